@@ -1,4 +1,4 @@
-# `make` alone lists what there is. The tools come from scripts/tools.sh.
+# `make` lists the targets. The tools come from scripts/tools.sh.
 .DEFAULT_GOAL := help
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
@@ -15,7 +15,7 @@ PAGE := --locked --no-default-features --features web --target wasm32-unknown-un
 
 .PHONY: help serve dev dist reproducible check test bench screenshot docs licences api-fields drains core fmt lint browser build-tools lint-tools test-tools
 
-help: ## this list
+help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
 
 serve: build-tools ## installs what is missing, builds the release page and serves it on this machine (PORT=8080)
@@ -57,7 +57,7 @@ bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" 
 	@scripts/tools.sh bench
 	@scripts/bench.sh $(OPTIONS)
 
-screenshot: test-tools dist ## takes the picture in the README again
+screenshot: test-tools dist ## retakes the README's screenshot
 	@node scripts/screenshot.mjs
 
 docs: ## regenerates docs/rules.md

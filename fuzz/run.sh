@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Fuzzes the readers, one target at a time on one core: fuzz/run.sh [TARGET...]
 # Without a target it runs all of fuzz_targets/. FUZZ_SECONDS is the time for each (default 180); 0 only builds.
-# Needs stable Rust and a C++ compiler. Starts from the texts of the tests. An input that crashes, hangs or exhausts memory is saved in
+# Needs stable Rust and a C++ compiler. The test fixtures are the seed corpus. An input that crashes, hangs or exhausts memory is saved in
 # fuzz/artifacts/TARGET/; add it to the tests of its format.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -1,4 +1,4 @@
-// Takes the README's picture again: the first screen for the lesson's cluster. Build the page first: make screenshot does both.
+// Retakes the README's screenshot: the first screen for the lesson's cluster. Build the page first: make screenshot does both.
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { page as pageFile } from './serve.mjs';

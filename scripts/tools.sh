@@ -96,7 +96,7 @@ test_tools() {
   debian "the browser tests drive a real browser" chromium
   debian "the page has to run in a stock Firefox, too" firefox-esr
   debian "the page has to run in the engine of Safari, too; WebKit with its display adds half a minute to the installation" webkit2gtk-driver xvfb
-  need kubectl || debian "its parser judges the commands that Porthole suggests" kubernetes-client
+  need kubectl || debian "its parser checks the commands that Porthole suggests" kubernetes-client
   debian "Chinese text in the browser tests and screenshots" fonts-noto-cjk
 }
 

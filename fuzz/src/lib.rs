@@ -1,4 +1,4 @@
-//! What every target checks: no panic, blocks in order and in range, spans in range, and the same reading however the text comes.
+//! The checks of every target: no panic, blocks in order and in range, spans in range, and the same result for any chunk size.
 
 use std::io::Read;
 
@@ -52,7 +52,7 @@ impl Sink for Counter {
     }
 }
 
-/// Gives a few bytes at a time.
+/// A reader that returns a few bytes at a time.
 struct Drip<'a>(&'a [u8], usize);
 
 impl Read for Drip<'_> {
@@ -86,15 +86,15 @@ fn blocks(from: &mut dyn Read) -> Option<(Vec<Block>, u64)> {
     Some((blocks, sink.records))
 }
 
-/// Reads a text in every way there is.
+/// Parses a text whole and in small chunks, then analyses it.
 pub fn text(text: &str) {
     let whole = blocks(&mut text.as_bytes());
     let drip = blocks(&mut Drip(text.as_bytes(), 7));
-    assert_eq!(whole, drip, "the same reading however the text comes");
+    assert_eq!(whole, drip, "the result depends on the chunk size");
     session(text.as_bytes());
 }
 
-/// Analyses an input, and looks at each line that is quoted.
+/// Analyses an input, and fetches every evidence line.
 pub fn session(bytes: &[u8]) {
     let mut session = Session::default();
     session.add("paste", bytes.to_vec());

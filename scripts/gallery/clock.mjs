@@ -1,5 +1,5 @@
-// The time of a story. A cluster that ran for months is made in seconds: whatever the servers wrote between two calls of `at` gets the time that
-// the story gives it, and so does everything that kubectl prints of it.
+// The clock of a story. A cluster that ran for months is built in seconds: every timestamp that the servers write between two calls of `at` is mapped
+// to story time, and so is every timestamp that kubectl prints.
 import { setTimeout as wait } from 'node:timers/promises';
 
 const UNITS = { s: 1e3, m: 6e4, h: 36e5, d: 864e5 };
@@ -15,16 +15,16 @@ export function length(text) {
 }
 
 /**
- * Starts a clock: before the servers are started, since they make objects at once.
- * @param {string} now when the story is told, RFC 3339
- * @param {string} age how long before that it begins
+ * Starts a clock. Call it before starting the servers, which create objects immediately.
+ * @param {string} now the story's present, RFC 3339
+ * @param {string} age how long before that the story starts
  */
 export function clock(now, age) {
   const told = Date.parse(now);
   const started = Math.floor(Date.now() / 1000) * 1000;
-  /** Nothing happens just as many days ago to the second. */
+  /** Adds a small offset, so that old events are not an exact number of days ago. */
   const means = (/** @type {number} */ ago) => told - ago - (ago < UNITS.d ? 0 : Math.round(ago / 2e6) * 1e3);
-  /** What the story calls the time from then on. */
+  /** Maps real time to story time, from each `from` onwards. */
   const phases = [{ from: started, means: means(length(age)) }];
   let shown = 0;
 
@@ -35,36 +35,36 @@ export function clock(now, age) {
     return phase.means + time - phase.from;
   };
   /**
-   * A time in the form that it had, fractions included.
+   * Formats a time with the same fractional seconds as `form`.
    * @param {string} form
    * @param {number} time
    */
   const written = (form, time) => new Date(time).toISOString().replace(/\.\d+Z$/, `${/\.\d+/.exec(form)?.[0] ?? ''}Z`);
   const clock = {
-    /** How long ago that is what happens now. */
+    /** How long ago the current events are in story time. */
     ago: length(age),
-    /** @param {string} ago what happens from now on happened so long before the story is told */
+    /** @param {string} ago dates everything from now on this long before the story's present */
     async at(ago) {
       clock.ago = length(ago);
       await wait(1000 - (Date.now() % 1000)); // many times are whole seconds
       phases.push({ from: Math.floor(Date.now() / 1000) * 1000, means: means(clock.ago) });
     },
     /**
-     * A time of the story, as objects have it.
+     * A story time, formatted as in objects.
      * @param {string | number} ago
      */
     before: (ago) => new Date(means(typeof ago === 'string' ? length(ago) : ago)).toISOString().replace(/\.\d+Z$/, 'Z'),
-    /** Fixes now: from here on, the story is told. */
+    /** Fixes the current moment as the story's present. */
     tell() {
       shown = Math.floor(Date.now() / 1000) * 1000 - told;
     },
     /**
-     * A stored object with the times that make kubectl print the ages of the story.
+     * Rewrites the times of a stored object so that kubectl prints the story's ages.
      * @param {string} json
      */
     store: (json) => json.replace(STAMP, (it) => written(it, inStory(Date.parse(it)) + shown)),
     /**
-     * What kubectl printed, with the days of the story.
+     * Rewrites the dates in kubectl's output to story time.
      * @param {string} text
      */
     print: (text) =>

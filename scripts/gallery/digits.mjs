@@ -1,4 +1,4 @@
-// Numbers of containers, images and machines. They look like any other hash, but all are cut from one row of digits, so that the gallery packs well.
+// Ids of containers, images and machines. They look like hashes, but are all cut from one sequence of digits so that the gallery compresses well.
 import { createHash } from 'node:crypto';
 
 /** @type {(text: string) => string} */

@@ -1,5 +1,5 @@
-// Plays what runs on machines: the kubelets, which report nodes and pods, and the driver that makes volumes. The words of events are those of the
-// kubelet of Kubernetes 1.36.
+// Simulates what runs on the machines: the kubelets, which report nodes and pods, and the storage driver. Events are worded as by the kubelet of
+// Kubernetes 1.36.
 import { setTimeout as wait } from 'node:timers/promises';
 import { length } from './clock.mjs';
 import { digits, hash } from './digits.mjs';
@@ -28,7 +28,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
   let events = 0;
 
   /**
-   * Writes an event, as happening now unless it says otherwise.
+   * Writes an event, dated now unless it specifies a time.
    * @param {Thing} about
    * @param {import('./states.mjs').Said} said
    * @param {string} [field]
@@ -47,12 +47,12 @@ export function kubelets(servers, clock, { entry = [], flat }) {
       ...{ firstTimestamp: when(first), lastTimestamp: when(last) },
     });
   }
-  /** By which uid a kubelet knows it: that of a pod from a file is not that of its mirror. */
+  /** The uid that the kubelet uses. A static pod's differs from that of its mirror pod. */
   const known = (/** @type {Thing} */ { metadata }) => metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;
   const kubelet = (/** @type {Thing} */ about) => ({ component: 'kubelet', host: about.spec?.nodeName ?? about.metadata.name });
 
   /**
-   * Runs a pod from a file on a node, such as the API server itself.
+   * Runs a static pod on a node, such as the API server itself.
    * @param {string} node
    * @param {Thing} pod
    */
@@ -82,13 +82,13 @@ export function kubelets(servers, clock, { entry = [], flat }) {
     const name = `${pod.metadata.namespace}/${pod.metadata.name} ${pod.spec.containers[0].image}`;
     const age = born.get(pod.metadata.uid) ?? clock.ago;
     born.set(pod.metadata.uid, age);
-    // What happened before it was made happened to another pod.
+    // States from before this pod was created belong to an earlier pod.
     const fits = (/** @type {typeof states[0]} */ it) => it.pod.test(name) && (it.container ?? container) === container && length(it.state.since ?? '') <= age;
     return states.findLast(fits)?.state ?? {};
   };
 
   /**
-   * Reports a pod, and says what led there.
+   * Reports a pod's status, and writes the events that led to it.
    * @param {Thing} pod
    */
   async function report(pod) {
@@ -104,7 +104,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
         .replaceAll('IMAGE', container.image)
         .replaceAll('ADDRESS', own)
         .replace(/\bPOD\b/, full);
-    let held = false; // by an init container that has not ended
+    let held = false; // by an init container that has not completed
     let failed = false;
     const soon = clock.ago < length('1h') && !told.has(uid);
     const statuses = async (/** @type {any[]} */ containers = [], /** @type {boolean} */ init = false) => {
@@ -207,7 +207,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
     return net + last;
   }
 
-  /** Makes the volumes that claims wait for, as a storage driver would. */
+  /** Provisions volumes for pending claims, as a storage driver would. */
   async function provision() {
     const classes = new Map((await ask('GET', path('StorageClass'))).items.map((/** @type {Thing} */ it) => [it.metadata.name, it]));
     for (const claim of (await ask('GET', path('PersistentVolumeClaim'))).items) {
@@ -245,7 +245,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
   const renew = (node, time) =>
     ask('PATCH', path('Lease', 'kube-node-lease', node), { spec: { renewTime: time.replace(/(\.\d+)?Z/, '.000000Z') } }, 'application/merge-patch+json');
 
-  /** Gives addresses to what is to be reached from outside. */
+  /** Assigns external addresses. */
   async function expose() {
     for (const kind of ['Service', 'Ingress'])
       for (const { metadata, spec, status } of (await ask('GET', path(kind))).items)
@@ -253,7 +253,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
           await ask('PATCH', `${path(kind, metadata.namespace, metadata.name)}/status`, { status: { loadBalancer: { ingress: entry } } }, MERGE);
   }
 
-  /** Does what the kubelets have to do now. */
+  /** Runs one round of the kubelets' pending work. */
   async function work() {
     for (const node of (await ask('GET', path('Node'))).items) nodes.set(node.metadata.name, node);
     for (const node of nodes.keys()) if (!lost.has(node)) await renew(node, new Date().toISOString());
@@ -286,16 +286,16 @@ export function kubelets(servers, clock, { entry = [], flat }) {
     mirror,
     work,
     /**
-     * Says what pods do from now on.
-     * @param {RegExp} pod as namespace/name, and its image after a blank
+     * Sets the state of the matching pods from now on.
+     * @param {RegExp} pod as namespace/name, followed by a space and its image
      * @param {State} state
      * @param {string} [container] all of them, unless named
      */
     behave: (pod, state, container) => states.push({ pod, container, state }),
     /**
-     * No kubelet works on this node any more; the cluster must have been given a short `grace`.
+     * Stops this node's kubelet. The cluster must have been given a short `grace`.
      * @param {string} node
-     * @param {string} ago when it was last heard of
+     * @param {string} ago the age of its last heartbeat
      */
     async lose(node, ago) {
       lost.add(node);
@@ -304,7 +304,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
       await ask('PATCH', `${path('Node', '', node)}/status`, { status: { conditions } }, MERGE);
       await renew(node, clock.before(ago));
     },
-    /** The last word of the kubelets before the story is told. */
+    /** Sends the kubelets' final reports before the outputs are recorded. */
     async rest() {
       for (const node of nodes.keys()) if (!lost.has(node)) await renew(node, clock.before('4s'));
     },
@@ -332,14 +332,14 @@ export function kubelets(servers, clock, { entry = [], flat }) {
 }
 
 /**
- * No two pods do the same at the same second.
+ * Offsets a time per pod, so that pods do not all act in the same second.
  * @param {number} ago
  * @param {string} pod
  */
 const sooner = (ago, pod) => Math.max(3e3, ago - (Number.parseInt(hash(pod).slice(0, 4), 16) % 8) * 1e3);
 
 /**
- * A message as the kubelet of that node says it: until 1.34, it named the container.
+ * Words a message for that node's kubelet version. Until 1.34, it named the container.
  * @param {Thing | undefined} node
  * @param {string} message
  * @param {string} [field]

@@ -1,5 +1,5 @@
-// What the control plane would have written in the time that a story skips: it repeats what it said of things that still wait, and gives up on
-// rollouts that do not get on.
+// Adds what the control plane would have written during the time that a story skips: repeated events for things that are still pending, and timeouts
+// of stalled rollouts.
 import { length } from './clock.mjs';
 
 /** @typedef {import('./servers.mjs').Thing} Thing */
@@ -7,11 +7,11 @@ import { length } from './clock.mjs';
 const since = (/** @type {string} */ time) => Date.now() - Date.parse(time);
 const ago = (/** @type {number} */ ms) => new Date(Date.now() - ms).toISOString();
 
-/** A number that is the same for the same text. */
+/** A pseudo-random number derived from a text. */
 const chance = (/** @type {string} */ text, /** @type {number} */ under) => [...text].reduce((sum, it) => (sum * 31 + it.charCodeAt(0)) % 99991, 7) % under;
 
 /**
- * The scheduler tries a pod again about every five minutes, and stores how often each half hour (`refreshTime` in client-go's tools/events).
+ * The scheduler retries a pod about every five minutes, and stores the count every half hour (`refreshTime` in client-go's tools/events).
  * @param {Thing} event
  */
 function rescheduled(event) {
@@ -22,7 +22,7 @@ function rescheduled(event) {
 }
 
 /**
- * The volume controller looks at a claim every 15 seconds; of what it says, one in five minutes is stored (`EventCorrelator` in client-go).
+ * The volume controller checks a claim every 15 seconds. One event in five minutes is stored (`EventCorrelator` in client-go).
  * @param {Thing} event
  */
 function stillUnbound(event) {
@@ -33,8 +33,8 @@ function stillUnbound(event) {
 }
 
 /**
- * A controller that may not make a pod tries again after 5 ms, then after twice as long, up to 1000 s.
- * @param {Thing} event which sums up those after the first nine
+ * A controller that fails to create a pod retries after 5 ms, and doubles the delay up to 1000 s.
+ * @param {Thing} event the aggregate of those after the first nine
  */
 function refusedAgain(event) {
   const first = since(event.firstTimestamp);
@@ -48,7 +48,7 @@ function refusedAgain(event) {
 }
 
 /**
- * A rollout has ten minutes to get on, unless its Deployment says otherwise.
+ * A rollout has ten minutes to make progress, unless its Deployment sets another deadline.
  * @param {Thing} deployment
  */
 function overdue({ spec, status }) {
@@ -62,7 +62,7 @@ function overdue({ spec, status }) {
 }
 
 /**
- * The newest time of a daily or more frequent schedule, such as `15 6 * * *` or `*\/30 * * * *`, before another.
+ * The last run before `before` of a daily or more frequent schedule, such as `15 6 * * *` or `*\/30 * * * *`.
  * @param {string} schedule
  * @param {Date} before
  */
@@ -77,9 +77,9 @@ function lastRun(schedule, before) {
 }
 
 /**
- * It ran on time, and kept no Jobs.
+ * Marks a CronJob as having run on time, with no Jobs kept.
  * @param {Thing} cron
- * @param {Date} told when the story is told
+ * @param {Date} told the story's present
  */
 function ran({ spec, status }, told) {
   const time = ago(told.getTime() - lastRun(spec.schedule, told).getTime()).replace(/\.\d+/, '');
@@ -90,8 +90,8 @@ function ran({ spec, status }, told) {
 /**
  * Brings an object up to date; its times are already those that kubectl will see.
  * @param {Thing} thing
- * @param {Set<string>} waiting the uids of what `waits`
- * @param {Date} told when the story is told
+ * @param {Set<string>} waiting the uids of the objects for which `waits` is true
+ * @param {Date} told the story's present
  */
 export function later(thing, waiting, told) {
   if (thing.kind === 'CronJob') ran(thing, told);

@@ -1,4 +1,4 @@
-// A machine of a cluster: how its kubelet registers it.
+// A cluster's machine, and how its kubelet registers it.
 import { digits, hash } from './digits.mjs';
 import { MERGE, path } from './servers.mjs';
 
@@ -17,14 +17,14 @@ import { MERGE, path } from './servers.mjs';
  * @property {string} [kernel]
  * @property {string} [runtime]
  * @property {number} [disk] in GiB
- * @property {string} [network] what says that it connected the machine: Calico, Cilium or Flannel
+ * @property {string} [network] the network plugin: Calico, Cilium or Flannel
  * @property {Record<string, string>} [more] resources, such as GPUs
  */
 
 const uuid = (/** @type {string} */ of) => digits(of, 32).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
 
 /**
- * Has a kubelet register its machine, and say that it is well.
+ * Registers a machine as a healthy node.
  * @param {import('./servers.mjs').Servers} servers
  * @param {import('./clock.mjs').Clock} clock
  * @param {Machine} it

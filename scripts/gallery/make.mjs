@@ -1,8 +1,9 @@
 // Makes the clusters of the gallery: node scripts/gallery/make.mjs [story…]
 //
-// Each story in stories/ is played in a cluster of its own. etcd, kube-apiserver, kube-controller-manager, kube-scheduler and kubectl of Kubernetes 1.34
-// (on PATH: conda-forge has them as kubernetes-server, kubernetes-client and etcd) do what they do everywhere; kubelet.mjs plays the machines, and
-// later.mjs adds what would have been repeated for hours. What an operator would then ask is written to gallery/<story>/outputs.txt, in the times of the story. Logs are ours. All of it listens on 127.0.0.1 only.
+// Each story in stories/ runs in its own cluster, with the real etcd, kube-apiserver, kube-controller-manager, kube-scheduler and kubectl of
+// Kubernetes 1.34. They must be on PATH: conda-forge has them as kubernetes-server, kubernetes-client and etcd. kubelet.mjs simulates the machines,
+// and later.mjs adds the events that would have repeated for hours. The output of an operator's commands is written to gallery/<story>/outputs.txt,
+// in story time. The logs are made up. All servers listen on 127.0.0.1 only.
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -16,16 +17,16 @@ import { nodeUsage, podUsage } from './usage.mjs';
 
 /**
  * @typedef {object} Story
- * @property {string} now when it is told
+ * @property {string} now the story's present
  * @property {string} age of the cluster
  * @property {import('./platforms.mjs').Platform} platform
- * @property {string} [upgraded] when its machines were upgraded last, which no pod survives
- * @property {string} [grace] how long its nodes may be silent, where one is lost
+ * @property {string} [upgraded] when its machines were last upgraded, which restarts all pods
+ * @property {string} [grace] the node monitor grace period, for stories that lose a node
  * @property {(stage: Stage) => Promise<unknown>} play what happens after the cluster was installed
- * @property {string[]} ask what an operator asks besides the usual, such as `describe pods -n shop`
- * @property {Record<string, string>} logs by the begin of namespace/pod; after a blank the end of its image, `:container` where there are several,
- *   `!` for the run before. In them, `ADDRESS` is that of the pod, `IP(namespace/pod)` that of another
- * @property {string} [also] what else was noted, with its commands
+ * @property {string[]} ask commands to record besides the usual ones, such as `describe pods -n shop`
+ * @property {Record<string, string>} logs keyed by a prefix of namespace/pod, optionally with a space and a suffix of its image, `:container`,
+ *   and `!` for the previous run. In a log, `ADDRESS` is the pod's address and `IP(namespace/pod)` that of another pod
+ * @property {string} [also] further outputs, with their commands
  */
 
 /** @typedef {Awaited<ReturnType<typeof open>>} Stage */
@@ -45,7 +46,7 @@ const USUAL = [
   'describe nodes',
 ];
 
-/** Kinds that a cluster may have none of; a list of several kinds does not say so. */
+/** Kinds of which a cluster may have no objects. A list of several kinds does not mention those. */
 const PERHAPS = ['sts', 'ds', 'jobs', 'cronjobs', 'ingress', 'pvc', 'pv', 'netpol', 'pdb', 'quota', 'limits', 'hpa'];
 
 /** @param {Story} story */
@@ -66,7 +67,7 @@ async function open(story) {
   const files = async () => {
     for (const { node, pod } of story.platform.files ?? []) await machines.mirror(node, pod);
   };
-  /** Starts all pods anew. */
+  /** Restarts all pods. */
   const upgrade = async () => {
     for (const { metadata, status } of (await servers.ask('GET', path('Pod'))).items)
       if (status.phase !== 'Succeeded') await servers.ask('DELETE', path('Pod', metadata.namespace, metadata.name));
@@ -80,12 +81,12 @@ async function open(story) {
   return {
     ...machines,
     env,
-    /** What commands said that were run in the course of the story. */
+    /** The output of commands that were run during the story. */
     notes,
     /**
-     * Runs kubectl while the cluster works, and notes what it says.
+     * Runs kubectl while the cluster is working, and records its output.
      * @param {string} command
-     * @param {string} [patience] after which it is ended
+     * @param {string} [patience] the timeout
      */
     async run(command, patience) {
       const program = spawn('kubectl', command.split(' '), { env });
@@ -99,7 +100,7 @@ async function open(story) {
     apply,
     servers,
     time,
-    /** From now on, things happen so long before the story is told. */
+    /** Dates everything from now on `ago` before the story's present. */
     async at(/** @type {string} */ ago) {
       if (upgraded) {
         await pass(upgraded);
@@ -108,7 +109,7 @@ async function open(story) {
       }
       await pass(ago);
     },
-    /** Runs the pods that lie as files on nodes. */
+    /** Runs the static pods. */
     files,
     /**
      * @param {string} kind
@@ -117,7 +118,7 @@ async function open(story) {
     remove: (kind, at) =>
       servers.ask('DELETE', path(kind, ...(at.includes('/') ? /** @type {[string, string]} */ (at.split('/')) : /** @type {[string, string]} */ (['', at])))),
     /**
-     * Changes an object that is there.
+     * Patches an existing object.
      * @param {string} kind
      * @param {string} at namespace/name
      * @param {object} change
@@ -133,7 +134,7 @@ async function open(story) {
 }
 
 /**
- * Gives everything the time that the story gives it, and drops the events that the API server would have dropped after an hour.
+ * Rewrites all times to story time, and drops the events that the API server would have dropped after an hour.
  * @param {Stage} stage
  */
 async function setBack({ servers, time }) {
@@ -151,7 +152,7 @@ async function setBack({ servers, time }) {
   const told = new Date(time.before(0));
   for (const { key, thing } of stored) {
     later(thing, waiting, told);
-    const gone = thing.reason === 'RegisteredNode' || Date.now() - lastSeen(thing) > 36e5; // each time when a controller manager starts
+    const gone = thing.reason === 'RegisteredNode' || Date.now() - lastSeen(thing) > 36e5; // written whenever a controller manager starts
     if (thing.kind === 'Event' && gone) await servers.store('deleterange', { key });
     else await servers.store('put', { key, value: encode(JSON.stringify(thing)) });
   }
@@ -202,7 +203,7 @@ async function tell(story) {
 }
 
 /**
- * What pods wrote, each below its command. Of several logs that fit a pod, the one that names it best is its own.
+ * The logs of the pods, each below its command. If several logs match a pod, the most specific one is used.
  * @param {Story} story
  * @param {Thing[]} pods
  * @param {import('./clock.mjs').Clock} time
@@ -228,7 +229,7 @@ function logs(story, pods, time) {
 }
 
 /**
- * What kubectl answers to those who ask for the log of a container that never ran.
+ * kubectl's error for the log of a container that never ran.
  * @param {Thing} pod
  */
 function unstarted({ metadata, status }) {

@@ -3,7 +3,7 @@
 /** @typedef {import('./servers.mjs').Thing} Thing */
 
 /**
- * A container; what is not listed here stands as in a manifest.
+ * A container. Other fields are written as in a manifest.
  * @typedef {object} Program
  * @property {string} image
  * @property {string} [name] that of its workload, unless given
@@ -99,7 +99,7 @@ export function service(at, port, target, { app, selector, type, clusterIP, more
 export const served = (at, work, port = 80) => [deployment(at, work), service(at, port, work.port)];
 
 /**
- * Anything else.
+ * Any other object.
  * @param {string} apiVersion
  * @param {string} kind
  * @param {string} at namespace/name, or name

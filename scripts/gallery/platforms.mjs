@@ -1,4 +1,4 @@
-// What clusters are made of before anybody installs an application: kubeadm on own machines, k3s, and a managed one at Amazon.
+// The base installations of the clusters: kubeadm, k3s and Amazon EKS.
 import { configMap, container, daemonSet, deployment, service, thing } from './objects.mjs';
 
 /** @typedef {import('./machine.mjs').Machine} Machine */
@@ -8,10 +8,10 @@ import { configMap, container, daemonSet, deployment, service, thing } from './o
  * @typedef {object} Platform
  * @property {Machine[]} machines
  * @property {Thing[]} objects
- * @property {{ node: string, pod: Thing }[]} [files] pods from files on nodes
+ * @property {{ node: string, pod: Thing }[]} [files] static pods
  * @property {string} address of the API
  * @property {object[]} [entry] where load balancers are reached
- * @property {boolean} [flat] pods have addresses of the network that their machines are in
+ * @property {boolean} [flat] pods get addresses from their machines' network
  */
 
 const critical = { priorityClassName: 'system-node-critical', tolerations: [{ operator: 'Exists' }], nodeSelector: { 'kubernetes.io/os': 'linux' } };
@@ -73,7 +73,7 @@ function dns(image, replicas, pod) {
 }
 
 /**
- * Where pods reach the API server.
+ * The address at which pods reach the API server.
  * @param {string[]} addresses
  * @param {number} port
  */
@@ -93,7 +93,7 @@ const api = (addresses, port) => {
 };
 
 /**
- * What `kubectl top` asks.
+ * The metrics server, for `kubectl top`.
  * @param {string} image
  */
 const metrics = (image) => [
@@ -105,8 +105,8 @@ const metrics = (image) => [
 ];
 
 /**
- * Own machines, installed with kubeadm.
- * @param {Machine[]} machines those with the role control-plane carry the control plane
+ * A self-managed cluster installed with kubeadm.
+ * @param {Machine[]} machines those with the role control-plane run the control plane
  * @param {{ version?: string, network?: 'calico' | 'flannel' | 'cilium', address?: string }} [how]
  * @returns {Platform}
  */
@@ -161,7 +161,7 @@ export function kubeadm(machines, { version = 'v1.36.2', network = 'calico', add
    * @param {string} name
    * @param {string} image
    * @param {string} cpu
-   * @param {[string, number, string, string, string?]} probes scheme, port, and the paths that say that it lives, and that it is ready
+   * @param {[string, number, string, string, string?]} probes scheme, port, and the liveness and readiness paths
    * @param {Record<string, string>} mounts names and paths, the same on the node
    * @param {string[]} flags
    */
@@ -306,7 +306,7 @@ export function k3s(machines, { version = 'v1.36.2+k3s1', traefik = true } = {})
 }
 
 /**
- * A managed cluster at Amazon: its control plane is not to be seen.
+ * An Amazon EKS cluster, whose control plane is not visible.
  * @param {{ ip: string, cpu: number, memory: number, type: string, zone: string, labels?: Record<string, string>, taints?: object[], more?: Record<string, string> }[]} machines
  * @param {string} region
  * @returns {Platform}
@@ -356,7 +356,7 @@ export function eks(machines, region) {
 /**
  * @param {string} name
  * @param {string} provisioner
- * @param {boolean} [standard] the one for claims that name none
+ * @param {boolean} [standard] whether it is the default class
  * @returns {Thing}
  */
 export const storageClass = (name, provisioner, standard) => ({

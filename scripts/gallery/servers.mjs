@@ -8,14 +8,14 @@ import { tmpdir } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
 
 /**
- * An object as the API server has it.
+ * An object as the API server stores it.
  * @typedef {{ apiVersion?: string, kind?: string, metadata: Record<string, any>, spec?: any, status?: any, [field: string]: any }} Thing
  */
 
 const PORT = Number(process.env.GALLERY_PORT ?? 23790);
 const [ETCD, PEER, API, MANAGER, SCHEDULER] = [0, 1, 2, 3, 4].map((it) => PORT + it);
 const TOKEN = 'made-for-this-run-only';
-/** The type of a change that adds to lists by their keys. */
+/** The content type of a patch that merges lists by key. */
 export const MERGE = 'application/strategic-merge-patch+json';
 
 /** Where each kind lives in the API: its group and version, its plural, and whether it has a namespace. */
@@ -116,7 +116,7 @@ export async function start() {
   );
 
   /**
-   * Asks the API server; an answer other than a success is an error, except that what is not there is `undefined`.
+   * Sends a request to the API server. Returns `undefined` if the object is not found, and throws on any other failure.
    * @param {string} method
    * @param {string} where
    * @param {object} [body]
@@ -155,8 +155,8 @@ export async function start() {
     /** For kubectl. */
     config,
     /**
-     * Starts what makes pods of Deployments and gives them nodes.
-     * @param {string} [grace] how long nodes may be silent
+     * Starts the controller manager and the scheduler.
+     * @param {string} [grace] the node monitor grace period
      */
     controllers(grace = '10m') {
       const common = { kubeconfig: config, 'bind-address': '127.0.0.1', 'leader-elect': 'false' };
@@ -174,18 +174,18 @@ export async function start() {
       run('kube-controller-manager', manager);
       run('kube-scheduler', { ...common, 'secure-port': SCHEDULER });
     },
-    /** Makes the controllers forget what they said, as they do after ten minutes: else they would sum up events that lie months apart. */
+    /** Clears the controllers' event cache, as happens after ten minutes. Otherwise they would aggregate events that are months apart. */
     async forget() {
       await end('kube-controller-manager');
       run('kube-controller-manager', manager);
       const alive = () => answer(secure(`https://127.0.0.1:${MANAGER}/healthz`, { rejectUnauthorized: false, agent: false })).catch(() => undefined);
       while ((await alive())?.status !== 200) await wait(300);
     },
-    /** Ends them, so that nobody touches the objects any more. */
+    /** Stops the controllers, so that the objects no longer change. */
     async freeze() {
       await Promise.all([end('kube-controller-manager'), end('kube-scheduler')]);
     },
-    /** Ends everything and deletes the folder. */
+    /** Stops all servers and deletes the folder. */
     async stop() {
       for (const name of [...programs.keys()].reverse()) await end(name);
       rmSync(folder, { recursive: true, force: true });

@@ -1,36 +1,36 @@
-// What containers can do besides running well, as the kubelet would come to report it.
+// Unhealthy states of containers, as the kubelet would report them.
 import { length } from './clock.mjs';
 
 /**
- * What a container does. Without any of it, it runs and is ready.
+ * The state of a container. With no field set, it is running and ready.
  * @typedef {object} State
- * @property {boolean} [ready] no: its readiness probe fails
- * @property {{ reason: string, message?: string }} [waits] it does not run
- * @property {boolean} [done] it ended for good
+ * @property {boolean} [ready] false if its readiness probe fails
+ * @property {{ reason: string, message?: string }} [waits] why it is not running
+ * @property {boolean} [done] it has completed
  * @property {number} [restarts]
- * @property {{ code: number, reason?: string, ago: string | number, ran?: string }} [last] how the run before ended
+ * @property {{ code: number, reason?: string, ago: string | number, ran?: string }} [last] how the previous run ended
  * @property {string} [since] how long it has run, if not since the pod started
  * @property {Said[]} [events] besides those of an ordinary start
  */
 
 /**
- * An event, first and last seen that long ago; else now, or that many seconds `after`.
+ * An event with the ages of its first and last occurrence. Without them it happens now, or `after` seconds later.
  * @typedef {{ reason: string, message: string, type?: string, count?: number, first?: string | number, last?: string | number, after?: number }} Said
  */
 
 /**
- * Something that a kubelet says, that many milliseconds ago.
+ * A kubelet event with its age in milliseconds.
  * @typedef {{ ago: number, reason: string, message: string, type?: string }} Word
  */
 
-/** A kubelet looks after a pod that does not work each 10 to 15 seconds. */
+/** A kubelet syncs a failing pod every 10 to 15 seconds. */
 const LOOK = 12.5e3;
 
 /** @type {(from: number, to: number, every: number) => number[]} */
 const each = (from, to, every) => Array.from({ length: Math.max(0, Math.ceil((from - to) / every)) }, (_, i) => from - i * every);
 
 /**
- * What is kept of what one kubelet says of one pod: 25 events, after that one in five minutes. Those in between only count (`EventCorrelator` in
+ * The events that are stored for one pod: the first 25, then one every five minutes. The others are only counted (`EventCorrelator` in
  * client-go).
  * @param {Word[]} words
  * @returns {Said[]}
@@ -56,9 +56,9 @@ function kept(words) {
 const present = { reason: 'Pulled', message: 'Container image "IMAGE" already present on machine and can be accessed by the pod', type: 'Normal' };
 
 /**
- * A container that fails again and again. The kubelet starts it anew at once, then after 10 s, and doubles that up to 5 minutes.
- * @param {string} age since when
- * @param {{ code?: number, reason?: string, ran?: string, container: string, ready?: boolean, said?: Word[] }} how what is said in each run, that long
+ * A container that keeps crashing. The kubelet restarts it at once, then after 10 s, and doubles the delay up to 5 minutes.
+ * @param {string} age how long it has been in this state
+ * @param {{ code?: number, reason?: string, ran?: string, container: string, ready?: boolean, said?: Word[] }} how `said` has the events of each run, with their delay
  *   after its start
  * @returns {State}
  */
@@ -92,8 +92,8 @@ export function crashing(age, { code = 1, reason = 'Error', ran = '1s', containe
 }
 
 /**
- * An image that nobody has.
- * @param {string} age since when
+ * An image that cannot be pulled.
+ * @param {string} age how long it has been in this state
  * @param {string} error of the container runtime
  * @returns {State}
  */
@@ -112,8 +112,8 @@ export function unpullable(age, error) {
 }
 
 /**
- * A container that the kubelet cannot make, since something that its settings name is not there.
- * @param {string} age since when
+ * A container that the kubelet cannot create, because its configuration refers to something missing.
+ * @param {string} age how long it has been in this state
  * @param {string} message
  * @returns {State}
  */
@@ -127,8 +127,8 @@ export function unconfigured(age, message) {
 
 /**
  * A container that runs, but whose readiness probe fails.
- * @param {string} age since when
- * @param {string} why as the probe says it
+ * @param {string} age how long it has been in this state
+ * @param {string} why the probe's error message
  * @param {string} [every]
  * @returns {State}
  */
@@ -138,7 +138,7 @@ export function unready(age, why, every = '10s') {
 }
 
 /**
- * A restart long ago, over which nobody needs to worry.
+ * A harmless restart long ago.
  * @param {string} ago
  * @param {number} [restarts]
  * @param {{ code: number, reason?: string }} [end]

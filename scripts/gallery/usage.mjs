@@ -1,11 +1,11 @@
-// What `kubectl top` prints: no machine runs here that could be measured, so the numbers are ours, the same for the same pod.
+// The output of `kubectl top`. There are no real machines to measure, so the numbers are made up, and are stable for each pod.
 import { createHash } from 'node:crypto';
 
 /** @typedef {import('./servers.mjs').Thing} Thing */
 
 const UNITS = { Ki: 1 / 1024, Mi: 1, Gi: 1024 };
 
-/** What programs of the cluster itself take that ask for less or more, in millis and MiB. */
+/** The usage of system components that differs from their requests, in millicores and MiB. */
 const KNOWN = /** @type {Record<string, [number, number]>} */ ({
   ...{ 'kube-apiserver': [52, 460], etcd: [31, 120], 'kube-controller-manager': [17, 74], 'kube-scheduler': [9, 36], coredns: [3, 22] },
   ...{ 'metrics-server': [4, 27], 'kube-proxy': [1, 24], 'calico-node': [28, 150], 'cilium-agent': [35, 210], 'kube-flannel': [6, 21] },
@@ -34,7 +34,7 @@ function usage(pod) {
 }
 
 /**
- * Columns as kubectl sets them.
+ * Aligns columns as kubectl does.
  * @param {string} command
  * @param {string[][]} rows
  */

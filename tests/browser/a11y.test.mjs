@@ -1,4 +1,4 @@
-// axe-core finds nothing to complain about, on any screen, in both themes and both languages.
+// axe-core reports no violation on any screen, in both themes and both languages.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { details, drawer, linesCome, openLesson, part, press, refusal, unfold } 
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
-// One page through all its screens: each step leads from the one before.
+// The screens that one page goes through. Each step starts where the previous one ended.
 const screens = [
   { name: 'result', go: async () => {} },
   ...['outputs', 'learn', 'more-menu', 'export'].map((id) => ({
@@ -28,7 +28,7 @@ const screens = [
   {
     name: 'the described API server with its flags',
     async go(page) {
-      // On a phone the healthy nodes are folded, so the address selects it.
+      // On a phone the healthy nodes are folded, so select the part through the URL.
       await page.evaluate(() => {
         location.hash = location.hash.replace(/&s=[^&]*|$/, '&s=pod/kube-system/kube-apiserver-xos-00002-294e');
       });
@@ -123,7 +123,7 @@ for (const { lang, colorScheme, viewport } of [
   });
 }
 
-// Every picture of one cluster, and a picture with the causal chain of its incident over it.
+// Every diagram of one cluster, and a diagram overlaid with the causal chain of its incident.
 for (const { lang, colorScheme, viewport } of [
   { lang: 'en-US', colorScheme: 'light', viewport: wide },
   { lang: 'en-US', colorScheme: 'dark', viewport: phone },
@@ -151,7 +151,7 @@ for (const { lang, colorScheme, viewport } of [
   });
 }
 
-// What axe-core finds on the page as it is. Colours are looked at when nothing fades any more.
+// The violations that axe-core reports for the current page. Contrast is checked after transitions have finished.
 async function violations(page, screen) {
   await page.evaluate(() =>
     Promise.all(
@@ -161,14 +161,14 @@ async function violations(page, screen) {
         .map((it) => it.finished.catch(() => {})),
     ),
   );
-  // Evaluated by the driver, outside of the page's policy, which stays in force for the page.
+  // The driver evaluates this outside the content security policy, which stays in force for the page.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource);
   const found = await page.evaluate(async () => {
     const found = await axe.run(document, { resultTypes: ['violations'] });
-    // Where the picture cuts a long detail, its accessible name has it in full: it cannot hold the ellipsis.
+    // Where the diagram truncates a label, the accessible name has the full text and so lacks the ellipsis.
     const cut = (node) => document.querySelector(node.target[0]).textContent.includes('…');
     for (const it of found.violations) if (it.id === 'label-content-name-mismatch') it.nodes = it.nodes.filter((node) => !cut(node));
-    // Links into the reference lead to an entry, which no element bears as its id.
+    // Links into the reference point at entries, not at element ids.
     for (const it of found.violations) if (it.id === 'skip-link') it.nodes = it.nodes.filter((node) => !node.html.includes('#ref='));
     return found;
   });

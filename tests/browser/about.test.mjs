@@ -1,4 +1,4 @@
-// "About Porthole": reached and left by keys, with the notices of what the page contains; axe-core finds nothing in it.
+// "About Porthole": keyboard access, the third-party notices, and accessibility.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -10,7 +10,7 @@ for (const { lang, colorScheme, width, name } of [
   { lang: 'en-US', colorScheme: 'light', width: 1440, name: 'About Porthole' },
   { lang: 'zh-CN', colorScheme: 'dark', width: 390, name: '关于 Porthole' },
 ]) {
-  test(`the licences are at hand: ${lang}, ${colorScheme}, ${width} px`, async (t) => {
+  test(`the licences are shown: ${lang}, ${colorScheme}, ${width} px`, async (t) => {
     const { page } = await openPage(t, { lang, colorScheme, viewport: { width, height: 844 } });
     const button = page.locator('#more-menu-open');
     await button.focus();

@@ -11,7 +11,7 @@ cart-api-67df58466c-qfq25   1/1     Running       0          33m
 const field = (page) => page.getByRole('textbox', { name: 'Paste output' });
 const question = 'Does the output list a finalizer?';
 
-test('an answer in a word stands in the trail, takes its command away and survives a reload', async (t) => {
+test('a yes or no answer appears in the trail, removes its command and survives a reload', async (t) => {
   const { page } = await openPage(t);
   await paste(page, hangs);
   await page.getByText(question).waitFor();

@@ -1,12 +1,11 @@
-// Opens the finished page in a real Chromium and watches everything it does.
-// What a test gets from here: openPage, paste, and a check at its end that nothing left the page and nothing went wrong.
+// Opens the built page in Chromium and records its requests and errors. `openPage` checks at the end of each test that there were no unexpected ones.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { page as pageFile, serve } from '../../scripts/serve.mjs';
 
-// Promises, so that pages that open side by side share them.
+// These are promises so that pages that open concurrently can share them.
 /** @type {Promise<import('playwright-core').Browser> | undefined} */
 let browser;
 /** @type {ReturnType<typeof serve> | undefined} */
@@ -16,7 +15,7 @@ after(async () => {
   await (await server)?.close();
 });
 
-// The page's address by scheme: 'http' or 'file'.
+// The page's URL for a scheme: 'http' or 'file'.
 export async function address(scheme) {
   if (scheme === 'file') return pathToFileURL(pageFile).href;
   server ??= serve(0);
@@ -25,22 +24,22 @@ export async function address(scheme) {
 
 /**
  * @typedef {object} Options
- * @property {string} [url] else the finished page
+ * @property {string} [url] defaults to the built page
  * @property {string} [scheme] 'http' or 'file'
- * @property {string} [view] the one that a result opens with; else the architecture, which most tests look at
+ * @property {string} [view] the view that a result opens with; defaults to the architecture
  * @property {string} [lang] the browser's language, for example 'zh-CN'
  * @property {string} [colorScheme] 'light' or 'dark'
  * @property {{ width: number, height: number }} [viewport]
  * @property {boolean} [javaScript] false switches it off
  * @property {(context: import('playwright-core').BrowserContext, page: import('playwright-core').Page) => unknown} [prepare] runs before the page is loaded
- * @property {boolean} [settle] false returns while the page still starts
+ * @property {boolean} [settle] false returns while the page is still starting
  */
 
 /**
- * Opens the page in a new profile and resolves to { page, url, requests, problems } once it runs or says why it does not.
+ * Opens the page in a new profile, and resolves to { page, url, requests, problems } once it runs or shows a startup error.
  * `requests` and `problems` fill up while the test runs. When it ends, both are checked: the only requests are the
  * document and its own blobs, and there was no console error, page error or refused action. A test that provokes
- * problems looks at them and empties the list.
+ * problems checks them itself and empties the list.
  * @param {import('node:test').TestContext} t
  * @param {Options} options
  */
@@ -59,7 +58,7 @@ export async function openPage(t, options = {}) {
 }
 
 /**
- * A page in a new profile whose requests and problems are recorded, not judged.
+ * A page in a new profile whose requests and problems are recorded but not checked.
  * @param {import('node:test').TestContext} t
  * @param {{ lang?: string, colorScheme?: string, viewport?: { width: number, height: number }, javaScript?: boolean }} options
  */
@@ -74,7 +73,7 @@ export async function watchedPage(t, { lang, colorScheme, viewport, javaScript =
     viewport,
     javaScriptEnabled: javaScript,
   });
-  // Two test files run beside each other: on a busy machine everything takes twice as long.
+  // Two test files run concurrently, so on a busy machine everything takes twice as long.
   context.setDefaultTimeout(Number(process.env.BROWSER_TIMEOUT ?? 60_000));
   // Loading takes longer than any action, so a short BROWSER_TIMEOUT does not apply to it.
   context.setDefaultNavigationTimeout(60_000);
@@ -92,7 +91,7 @@ export async function watchedPage(t, { lang, colorScheme, viewport, javaScript =
   return { context, page, requests, problems };
 }
 
-// The requests that are neither the document nor a blob of the document's own.
+// The requests for anything other than the document and its own blobs.
 export function foreign(requests, url) {
   const document = url.split('#')[0];
   return requests.filter((it) => it.split('#')[0] !== document && !it.startsWith('blob:'));
@@ -103,7 +102,7 @@ export async function settled(page) {
   await page.locator('#boot-notice:not([hidden]), body:not(:has(#boot-loading))').first().waitFor({ state: 'attached', timeout: 60_000 });
 }
 
-// Pastes a text as a user does: from the clipboard, with the keyboard, into whatever has the focus.
+// Pastes a text as a user does: from the clipboard, with the keyboard, into the focused element.
 export async function paste(page, text) {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.bringToFront();
@@ -111,7 +110,7 @@ export async function paste(page, text) {
   await page.keyboard.press('ControlOrMeta+V');
 }
 
-// Waits until a function that runs in the page resolves to true. Playwright's waitForFunction takes any promise for true and asks only once.
+// Polls until a function in the page resolves to true. Playwright's waitForFunction treats any promise as true and does not retry.
 export async function eventually(page, isTrue, argument) {
   for (const end = Date.now() + 60_000; !(await page.evaluate(isTrue, argument)); await page.waitForTimeout(50)) {
     assert.ok(Date.now() < end, `still false after 60 seconds: ${isTrue}`);

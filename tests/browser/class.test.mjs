@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { part, together } from './lesson.mjs';
 
-// The lesson's cluster in the view of the lesson.
+// Opens the lesson view for the lesson's cluster.
 async function lesson(t, options = {}) {
   const { page } = await openPage(t, { view: 'lesson', ...options });
   await paste(page, together);
@@ -39,7 +39,7 @@ for (const [lang, begin] of [
   ['en-US', 'Teach with this cluster'],
   ['zh-CN', '用这个集群上课'],
 ]) {
-  test(`one key leads through the class, and every letter can be read from the last row: ${lang}`, async (t) => {
+  test(`one key advances through the class, and all text is large enough for a projector: ${lang}`, async (t) => {
     const page = await lesson(t, { lang, viewport: { width: 1280, height: 720 } });
     await page.getByRole('button', { name: begin }).click();
     await page.locator('.class h2').waitFor();
@@ -153,7 +153,7 @@ test('the link for the class shows neither the diagnosis nor the solutions', asy
   await solutions.waitFor();
 });
 
-test('a second screen shows the answers before the class does, and its keys lead on', async (t) => {
+test('a second screen shows the answers before the class sees them, and its keys advance the class', async (t) => {
   const page = await lesson(t);
   await page.getByRole('button', { name: 'Teach with this cluster' }).click();
   const [notes] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('button', { name: 'Second screen' }).click()]);
@@ -170,7 +170,7 @@ test('a second screen shows the answers before the class does, and its keys lead
   await closed;
 });
 
-test('from every step, links lead to the reference and back to the same answers', async (t) => {
+test('every step links to the reference, and Back keeps the answers', async (t) => {
   const page = await lesson(t, { viewport: { width: 1280, height: 720 } });
   await page.getByRole('button', { name: 'Teach with this cluster' }).click();
   const title = page.locator('.class h2').first();
@@ -196,7 +196,7 @@ test('from every step, links lead to the reference and back to the same answers'
   assert.ok(links > 25, `${links} links`);
 });
 
-test('a wrong answer has a second try, and only then the solution', async (t) => {
+test('a wrong answer gets a second try before the solution is shown', async (t) => {
   const page = await lesson(t);
   const question = page.locator('.question').first();
   await question.getByRole('button', { name: '1 control plane, 2 workers' }).click();
@@ -227,7 +227,7 @@ test('a question is answered by a click on the picture', async (t) => {
   assert.equal(await page.locator('.details.is-open').count(), 0, 'the click selects nothing');
 });
 
-test('a set has an address, which gives everybody the same questions', async (t) => {
+test('a question set has a URL that gives everybody the same questions', async (t) => {
   const page = await lesson(t);
   const asked = () => page.locator('.question-ask').allTextContents();
   const before = await asked();

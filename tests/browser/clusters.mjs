@@ -2,15 +2,15 @@
 
 const row = (...cells) => cells.map((it, i) => String(it).padEnd([12, 26, 8, 20, 14, 6, 12, 10][i] ?? 12)).join('');
 
-// What `kubectl get pods -A -o wide` prints of some rows, with its command.
+// The output of `kubectl get pods -A -o wide` for these rows, with its command.
 export const pods = (rows) =>
   `$ kubectl get pods -A -o wide\n${row('NAMESPACE', 'NAME', 'READY', 'STATUS', 'RESTARTS', 'AGE', 'IP', 'NODE')}NOMINATED NODE   READINESS GATES\n${rows.map((it) => `${row(...it)}<none>           <none>`).join('\n')}\n`;
 
-// What `kubectl get nodes` prints of n-1, n-2 and so on; the first is the control plane.
+// The output of `kubectl get nodes` for n-1, n-2 and so on. The first is the control plane.
 export const nodes = (count) =>
   `$ kubectl get nodes\nNAME      STATUS   ROLES           AGE   VERSION\n${Array.from({ length: count }, (_, i) => `${`n-${i + 1}`.padEnd(9)} Ready    ${(i ? '<none>' : 'control-plane').padEnd(15)} 90d   v1.36.1`).join('\n')}\n\n`;
 
-// The row of the pod of that number, on one of so many nodes.
+// The row of pod number `i`, placed on one of `count` nodes.
 export const pod = (i, count, broken) => [
   'shop',
   `web-7d4b9c6f5d-${String(i).padStart(5, 'x')}`,
@@ -23,8 +23,8 @@ export const pod = (i, count, broken) => [
 ];
 
 /**
- * A cluster of so many nodes with 16 pods on each, of which the last 20 crash. Their names are as random as those that Kubernetes gives: such a
- * text hardly packs.
+ * A cluster of `count` nodes with 16 pods each. The last 20 pods crash. Names are as random as those that Kubernetes generates, so the
+ * text compresses poorly.
  * @param {number} count
  */
 export function large(count) {

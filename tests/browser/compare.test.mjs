@@ -1,4 +1,4 @@
-// Two outputs of one cluster: given, told, marked in the picture, either side shown, ended.
+// Comparing two outputs of one cluster: the summary, the marks in the diagram, switching sides and ending the comparison.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -32,7 +32,7 @@ const mended = texts['get-pods-kube-system.txt']
   .replace(/^(kube-apiserver-xos-hnbk692u +)0\/1 +CrashLoopBackOff +65301 \(118s ago\)/m, '$11/1     Running            65302 (9m ago)   ')
   .replace(/^(?=kube-apiserver-xos-00002)/m, 'etcd-xos-hnbk692u                                1/1     Running            0                  10m\n');
 
-test('a later output is pasted beside the first: what came back, both proofs, both sides, and the way back', async (t) => {
+test('a later output is compared with the first: changes, evidence, both sides, and ending the comparison', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1600, height: 900 } });
   await findings(page).locator('.findings-more > summary').click();
   await findings(page).getByRole('button', { name: 'Compare with earlier or later output…' }).click();
@@ -65,18 +65,18 @@ test('a later output is pasted beside the first: what came back, both proofs, bo
   await card(page).getByText('好转：etcd-xos-hnbk692u 回来了').waitFor();
   await page.getByRole('button', { name: '架构图', exact: true }).click();
 
-  // With keys alone: the older side, in which it was missing.
+  // Switch to the older side, where etcd was missing, with the keyboard.
   await side(page, '之前').focus();
   await page.keyboard.press('Enter');
   await part(page, /^etcd, 本应在此，列表中没有.*后来回来了$/).waitFor();
   assert.equal(await side(page, '之前').getAttribute('aria-pressed'), 'true');
   await language(page, 'English').click();
-  // A reload brings both sides back, and the one that was looked at.
+  // A reload restores both sides and the selected one.
   await page.waitForFunction(() => Object.keys(sessionStorage).filter((it) => /^porthole \d+$/.test(it)).length === 2);
   await page.reload();
   await part(page, /^etcd, expected here.*then back$/).waitFor();
   assert.equal(await side(page, 'Before').getAttribute('aria-pressed'), 'true');
-  // Nothing in the two lists tells their order, so the reader may.
+  // The two lists do not show which is older, so the user can swap them.
   await side(page, 'Swap').click();
   await card(page)
     .getByText(/^New: etcd is missing on xos-hnbk692u/)

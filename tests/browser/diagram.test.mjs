@@ -20,7 +20,7 @@ const cases = [
   ...(await Promise.all(refused.map(async (it) => [it, await readFile(new URL(`${errors}/${it}/paste.txt`, folder), 'utf8')]))),
 ];
 
-// Runs in the page: whether the diagram was laid out for the room that it has now.
+// Runs in the page: whether the diagram has been laid out for its current size.
 function isSettled() {
   const canvas = /** @type {SVGSVGElement | null} */ (document.querySelector('.is-fitted .dg-canvas'));
   const room = canvas?.getBoundingClientRect();
@@ -28,7 +28,7 @@ function isSettled() {
   return canvas && room && Math.abs(canvas.viewBox.baseVal.width - width) < 1 && Math.abs(room.width / room.height - width / height) < 0.01;
 }
 
-// Runs in the page: what is wrong with the diagram.
+// Runs in the page: the layout errors of the diagram.
 function faultsOfDiagram() {
   const canvas = document.querySelector('.dg-canvas');
   const room = canvas.getBoundingClientRect();

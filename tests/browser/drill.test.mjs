@@ -1,4 +1,4 @@
-// A drill as its maker and its trainee use it: made of a paste, sent as a link or a file, solved by typing commands.
+// Drills: made from a paste, shared as a link or a file, and solved by typing commands.
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import { press } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
-// The layer where a drill of a cluster with a lost node is made, and its link.
+// Makes a drill from a cluster with a lost node, and gets its link.
 async function made(t) {
   const { page } = await openPage(t);
   await paste(page, await corpus('04-node-notready'));
@@ -70,14 +70,14 @@ test('a drill of a paste opens through its link and is solved by typing', async 
   await page.locator('#prompt').waitFor();
 });
 
-test('a link of a drill that was cut or altered says so and shows no cluster', async (t) => {
+test('a truncated or altered drill link shows an error and no cluster', async (t) => {
   const { page, link } = await made(t);
   const altered = link.slice(0, 500) + (link[500] === 'A' ? 'B' : 'A') + link.slice(501);
   for (const [url, words] of [
     [link.slice(0, 700), /truncated at character \d+ of/],
     [altered, /altered in transit/],
   ]) {
-    // In the tab that has a cluster of its own.
+    // This tab already has a cluster of its own.
     await page.goto('about:blank');
     await page.goto(/** @type {string} */ (url));
     await page.getByText(words).waitFor();
@@ -85,7 +85,7 @@ test('a link of a drill that was cut or altered says so and shows no cluster', a
   }
 });
 
-test('a page with the drill in it opens from a file and gives nothing away', async (t) => {
+test('a page with an embedded drill opens from a file and does not reveal the solution', async (t) => {
   const { page } = await made(t);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /Page with this drill/ }).click()]);
   const path = join(await mkdtemp(join(tmpdir(), 'porthole-')), download.suggestedFilename());

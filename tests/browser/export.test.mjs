@@ -1,4 +1,4 @@
-// What leaves the page as a file: whole, readable elsewhere, harmless whatever the paste held, and made without asking anybody.
+// Exported files are complete, valid, safe for any paste, and made without network requests.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ async function take(page, name) {
   return { name: download.suggestedFilename(), body: await readFile(await download.path()) };
 }
 
-// What a program that reads XML finds in a file.
+// Parses a file as XML and applies `look` to the result.
 const parsed = (page, body, look) =>
   page
     .context()
@@ -31,7 +31,7 @@ const parsed = (page, body, look) =>
       return found;
     });
 
-// Opens a file as a document of its own, and tells what stands in it.
+// Opens a file as a separate document and applies `look` to it.
 async function reopen(t, type, body, look) {
   const { page, requests, problems } = await watchedPage(t, {});
   await page.goto(`data:${type};base64,${Buffer.from(body).toString('base64')}`);
@@ -73,7 +73,7 @@ const outline = () => ({
 });
 
 for (const scheme of ['http', 'file']) {
-  test(`from ${scheme}: the picture as SVG and PNG, in Chinese, whole and as it is seen`, async (t) => {
+  test(`from ${scheme}: the diagram as SVG and PNG, in Chinese, complete and as shown`, async (t) => {
     const { page } = await openLesson(t, { scheme, lang: 'zh-CN', colorScheme: 'dark' });
     const svg = await take(page, '完整图片: SVG');
     assert.match(svg.name, /^porthole-.*architecture\.svg$/);
@@ -98,7 +98,7 @@ for (const scheme of ['http', 'file']) {
     assert.ok(Math.abs(painted.height - (painted.width * height) / width) < 2, `${painted.height}`);
     assert.ok(painted.colours > 50, `${painted.colours} colours`);
 
-    // The menu lies over the picture.
+    // The menu covers the diagram.
     await page.keyboard.press('Escape');
     await page.locator('.dg-part[role=button]').first().press('+');
     const part = await take(page, '当前可见部分: SVG');
@@ -159,7 +159,7 @@ test('a hostile paste is text in every file', async (t) => {
     '`a`|b|<img/src=x>',
     'esc\u001b[31mred',
   ];
-  // As kubectl prints them with -o json: hidden characters come as escapes, which no cleaning of the text removes.
+  // As in `kubectl -o json`, hidden characters arrive as escapes, which cleaning the text does not remove.
   const items = names.map((name) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name }, status: { conditions: [{ type: 'Ready', status: 'True' }] } }));
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2);
   const text = list.replace(/[\u0080-\uffff]/g, (it) => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);

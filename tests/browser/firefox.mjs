@@ -1,5 +1,5 @@
-// Opens the finished page in a stock Firefox and watches what it does. Firefox speaks WebDriver BiDi itself, so that a socket is all
-// this needs: playwright-core asks an ESR for commands that it does not know yet, and other drivers bring eighty packages or a program.
+// Opens the built page in a stock Firefox and records what it does. Firefox supports WebDriver BiDi, so a socket is enough: playwright-core sends
+// commands that the ESR does not support yet, and other drivers need eighty packages or another program.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { after } from 'node:test';
 import WebSocket from 'ws';
 
-// What a new profile would otherwise ask the network for or show on top of the page.
+// Stops a new profile from making network requests and from showing overlays.
 const preferences = {
   'app.normandy.enabled': false,
   'browser.shell.checkDefaultBrowser': false,
@@ -79,13 +79,13 @@ async function launch() {
   };
 }
 
-// A new tab whose requests and problems are recorded, not judged:
+// A new tab whose requests and problems are recorded but not checked:
 //   goto(url)               resolves when the document has loaded
-//   evaluate(look, ...it)   runs a function in the page and resolves to its value, by way of JSON
+//   evaluate(look, ...it)   runs a function in the page and resolves to its value, passed as JSON
 //   until(look, ...it)      waits until that value is true
-//   problem(words)          waits until a problem is told that matches: Firefox tells them when it has time
-//   click(selector)         with the mouse, on its middle
-//   press(...keys)          one after the other, each held until the last is down
+//   problem(words)          waits for a matching problem, because Firefox reports them late
+//   click(selector)         clicks the element's centre
+//   press(...keys)          presses the keys in order and holds them until the last is down
 export async function watchedTab(t) {
   running ??= launch();
   const { send, listeners } = await running;

@@ -1,4 +1,4 @@
-// What a reader gets before doing anything: the verdict, whole and legible, in the first screen at any width.
+// The verdict is complete and legible on the first screen, at any width.
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -27,7 +27,7 @@ const SMALLEST = 14;
 const MAX_CONTROLS = 8;
 const SIDE_BY_SIDE = 3;
 
-// Runs in the page: what of the verdict is cut off, outside of the window, or too small to read.
+// Runs in the page: the parts of the verdict that are clipped, outside the window or too small.
 function outOfSight(smallest) {
   const faults = [];
   const parts = document.querySelectorAll(
@@ -64,7 +64,7 @@ function controlsInSight() {
   return all.filter((it) => it.checkVisibility() && it.getBoundingClientRect().top < innerHeight).map((it) => it.textContent.slice(0, 30));
 }
 
-// Pages share the clipboard of their browser: where several run side by side, the text comes as the event alone.
+// Pages share their browser's clipboard, so concurrent pages get only the paste event.
 const insert = (page, text) =>
   page.evaluate((it) => {
     const clipboardData = new DataTransfer();
@@ -72,7 +72,7 @@ const insert = (page, text) =>
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, text);
 
-// What is wrong with the first screen of a cluster, in each window and language. Leaves the page as it was.
+// The problems of a cluster's first screen, for each window size and language. Restores the page afterwards.
 async function faultsOf(page, name, text) {
   await page.setViewportSize(windows[0]);
   await insert(page, text);
@@ -143,7 +143,7 @@ test('on a phone one finger scrolls the page over the picture, which follows the
   assert.equal(await canvas.getAttribute('viewBox'), seen, 'the picture has not');
 });
 
-// One finger from there to there, in the middle of the window.
+// Swipes with one finger in the middle of the window.
 async function swipe(page, from, to) {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
@@ -225,7 +225,7 @@ const crashing =
 const running =
   '$ kubectl get pods -n shop\nNAME                   READY   STATUS    RESTARTS       AGE\ncart-5d8f7c6b9-2x4kz   1/1     Running   13 (20m ago)   70m\n';
 
-test('each further output is a line of the trail, and what was run leaves the next command', async (t) => {
+test('each further output adds a line to the trail, and a command that was run is no longer suggested', async (t) => {
   const { page } = await openPage(t);
   await paste(page, crashing);
   const next = page.locator('.verdict-next .command code');

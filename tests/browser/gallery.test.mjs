@@ -1,4 +1,4 @@
-// The gallery: a stranger finds it, chooses a cluster, and finds its fault by typing commands.
+// The gallery: a new user finds it, chooses a cluster, and finds its fault by typing commands.
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-// A paste whose every name and message tries to become markup or to hide something: in every view, panel and field it is text, and seen.
+// Names and messages that contain markup or invisible characters are shown as visible, plain text in every view, panel and field.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
@@ -48,19 +48,19 @@ const items = names.flatMap((name, i) => {
 });
 const text = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2);
 
-// Elements and attributes that could run or load something, and what is hidden in any text or attribute of the page.
+// Finds elements and attributes that could run or load something, and invisible characters in any text or attribute.
 const look = () => {
   const hidden = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]/;
   const found = [];
   for (const element of document.body.querySelectorAll('*')) {
     if (element.closest('script, textarea')) continue;
     const said = element.outerHTML.slice(0, 200);
-    // The page's own links lead to entries of its reference, by their own words.
+    // The page's own links point at entries of the reference.
     const known = element.localName === 'a' && /^#ref=[a-z0-9-]*$/.test(element.getAttribute('href'));
     if (!known && /^(img|script|iframe|object|embed|a|base|link|meta)$/i.test(element.localName)) found.push(`<${element.localName}>: ${said}`);
     for (const { name, value } of element.attributes) {
       if (!(known && name === 'href') && /^on|^(href|src|srcdoc|action|formaction)$/i.test(name)) found.push(`${name}: ${said}`);
-      // A field for corrections holds what was read, to be given back as it is.
+      // A correction field holds the original value, so that it can be submitted unchanged.
       if (hidden.test(value) && !element.matches('input, option')) found.push(`hidden in ${name}: ${JSON.stringify(value)}`);
     }
     for (const child of element.childNodes)
@@ -70,7 +70,7 @@ const look = () => {
   return [...new Set(found)];
 };
 
-test('a hostile paste is text in every view and panel, and what it hides is seen', async (t) => {
+test('a hostile paste is plain text in every view and panel, and its invisible characters are shown', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   const check = async (where) => assert.deepEqual(await page.evaluate(look), [], where);
   await paste(page, text);

@@ -22,7 +22,7 @@ test('nginx and Caddy send the same headers', () => {
   assert.deepEqual(Object.fromEntries([...block('caddyfile').matchAll(/^\t\t(\S+) "(.*)"$/gm)].map(([, name, value]) => [name, value])), headers);
 });
 
-test('under these headers and any path the page works, and no frame shows it', async (t) => {
+test('with these headers the page works at any path, and cannot be framed', async (t) => {
   const { url: origin, close } = await serve(0, (path, response) => {
     if (path === '/frame')
       return response.writeHead(200, { 'content-type': 'text/html' }).end('<link rel="icon" href="data:,"><iframe src="/tools/kubernetes/"></iframe>');

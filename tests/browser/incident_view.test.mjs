@@ -1,4 +1,4 @@
-// The details of an incident, at an old address and in the inspector, and the size of the letters in every view.
+// The incident view, through an old URL and in the inspector, and the font sizes of every view.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -8,7 +8,7 @@ import { details } from './lesson.mjs';
 const rule = (path) => readFile(new URL(`../rules/${path}.txt`, import.meta.url), 'utf8');
 const view = (page) => page.locator('.fault');
 
-// The font size of every visible letter, in pixels of the screen: what a picture scales counts as it is seen.
+// The font size of all visible text in screen pixels, including the scaling of diagrams.
 const smallest = (page) =>
   page.evaluate(() => {
     const sizes = [];
@@ -22,13 +22,13 @@ const smallest = (page) =>
     return sizes.sort((a, b) => a[0] - b[0])[0];
   });
 
-// Runs in the page: whether the picture, if there is one, has been drawn for its present room.
+// Runs in the page: whether the diagram, if there is one, has been laid out for its current size.
 function isFitted() {
   const canvas = /** @type {SVGSVGElement} */ (document.querySelector('.stage svg.dg-canvas'));
   if (!canvas) return true;
   const [room, shown] = [canvas.getBoundingClientRect(), canvas.viewBox.baseVal];
   const hasCamera = Math.abs(shown.width / shown.height - room.width / room.height) < 0.01;
-  // The architecture for a smaller room is magnified until the new one arrives.
+  // A diagram that was laid out for a smaller size is magnified until the new layout arrives.
   return hasCamera && (!canvas.closest('.is-fitted') || room.width < 1.5 * shown.width);
 }
 
@@ -47,7 +47,7 @@ test('a pod that cannot start shows how far it got, and what is missing', async 
   await details(page).getByRole('heading', { level: 2, name: 'smtp-login' }).waitFor();
 });
 
-test('one event lights one step, and a page without a node has a picture', async (t) => {
+test('one event highlights one step, and input without a node still has a diagram', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, '  Warning  FailedScheduling  38s (x10 over 3m)  default-scheduler  0/1 nodes are available: 1 Insufficient cpu.\n');
   await view(page).waitFor();
@@ -55,7 +55,7 @@ test('one event lights one step, and a page without a node has a picture', async
   assert.equal(await view(page).locator('.is-steps .is-unseen').count(), 7);
 });
 
-test('an API server that does not answer is a broken link, and every other comes with its test', async (t) => {
+test('an unreachable API server is a broken hop, and every other hop has a test command', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, await rule('apiserver-down/fires-refused'));
   await view(page).waitFor();
@@ -64,7 +64,7 @@ test('an API server that does not answer is a broken link, and every other comes
   assert.ok(unseen > 1 && unseen === (await view(page).locator('.is-way .is-unseen .command').count()));
 });
 
-test('no letter of any view is smaller than 12 pixels at first, on a phone and on a laptop', async (t) => {
+test('no text in any view is initially smaller than 12 pixels, on a phone or a laptop', async (t) => {
   const { page } = await openPage(t, { viewport: { width: 390, height: 844 } });
   await paste(page, await rule('pod-terminating-node-lost/fires-not-ready'));
   await page.locator('.dg-canvas .dg-part').first().waitFor();

@@ -1,5 +1,5 @@
-// Input that cannot be used, or only in part, or that comes in odd ways: the page says what it saw, where, and what to run
-// instead; it keeps the input and what it did understand.
+// Unusable, partly usable and unusual input. The page says what it found, where, and what to run instead, and keeps the input and the parts that it
+// could read.
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -58,7 +58,7 @@ for (const { what, name = 'Pasted text', bytes, text, en, zh, line, quoted } of 
   });
 }
 
-test('nothing on the clipboard changes nothing', async (t) => {
+test('an empty clipboard changes nothing', async (t) => {
   const { page } = await openPage(t);
   await paste(page, '');
   assert.ok(await page.getByRole('button', { name: 'Analyse' }).isDisabled());
@@ -67,7 +67,7 @@ test('nothing on the clipboard changes nothing', async (t) => {
   assert.equal(await outputs(page).locator('li').count(), 1);
 });
 
-test('half a table: what is whole is drawn, and the line of the cut is named', async (t) => {
+test('a truncated table: the complete rows are drawn, and the truncated line is named', async (t) => {
   const { page } = await openPage(t);
   const cut = [...rows.slice(0, crashing), rows[crashing].slice(0, rows[crashing].indexOf('LoopBackOff'))].join('\n');
   await paste(page, cut);
@@ -109,7 +109,7 @@ for (const { what, give } of odd) {
   });
 }
 
-// Written to the disk: so much does not go through the driver's pipe.
+// Writes the file to disk, because it is too large for the driver's pipe.
 async function largeFile(t, head, line) {
   const folder = await mkdtemp(join(tmpdir(), 'porthole-test-'));
   t.after(() => rm(folder, { recursive: true }));
@@ -124,7 +124,7 @@ for (const { what, head, line, ends } of [
   { what: '50 MB of a log below a table', head: `${pods}\n`, line: log, ends: (page) => part(page, parts.ghost.zh) },
   { what: '50 MB of one line', head: '', line: 'x', ends: (page) => page.getByRole('heading', { level: 1, name: '没有找到 kubectl 的输出' }) },
 ]) {
-  test(`${what}: the page answers while it reads, and says what came of it`, async (t) => {
+  test(`${what}: the page stays responsive while it reads, and shows the result`, async (t) => {
     const { page } = await openPage(t);
     await page.locator('input[type=file]').setInputFiles(await largeFile(t, head, line));
     await page

@@ -1,4 +1,4 @@
-// The whole way of a reader: paste, picture, cause, explanation, proof, the other language; with a mouse and with keys.
+// A complete user journey, with mouse and keyboard: paste, diagram, cause, explanation, evidence and language.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
@@ -61,7 +61,7 @@ for (const scheme of ['http', 'file']) {
   }
 }
 
-// Clicks each line of proof in the panel and looks whether the viewer marks that very line of what was given.
+// Clicks each evidence line in the panel, and checks that the viewer highlights exactly that line of the input.
 async function openEachLine(page, inputs) {
   await linesCome(page);
   const proof = await details(page).locator('.evidence-line:visible').all();
@@ -141,7 +141,7 @@ test('every flag of the described API server is explained, the notable ones firs
   assert.match(await audit.locator('.flag-remark').innerText(), /audit/);
 });
 
-// Tab until a part of the picture has the focus: the picture is one stop, at its worst part.
+// Presses Tab until the diagram has the focus. It is a single tab stop, at its least healthy part.
 async function tabToPicture(page) {
   for (let presses = 0; presses < 80; presses++) {
     await page.keyboard.press('Tab');

@@ -1,4 +1,4 @@
-// Every fault of three clusters is reached with the keyboard alone: in the picture by arrow keys, and from the incidents by `n`.
+// Every fault of three clusters can be reached by keyboard: with the arrow keys in the diagram, and with `n` through the incidents.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
@@ -25,7 +25,7 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
     for (const fault of faults) {
       assert.ok(ways.has(fault), `arrow keys lead to ${await page.locator(`#${fault}`).getAttribute('aria-label')}`);
     }
-    // The way to the farthest, walked from the entry with nothing but keys; Enter explains it. On a folded chip, Enter would unfold it.
+    // Walk to the farthest part by keyboard, and explain it with Enter. On a folded chip, Enter would unfold it instead.
     const folded = await page.locator('.dg-part:has(.dg-fold)').evaluateAll((all) => all.map((it) => it.id));
     const farthest = faults.filter((it) => !folded.includes(it)).reduce((a, b) => (ways.get(b).length > ways.get(a).length ? b : a));
     await page.locator(`#${entry}`).focus();
@@ -52,12 +52,12 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
   });
 }
 
-// The page is drawn a moment after the focus has moved, and only then do keys start from the new part.
+// The page renders shortly after the focus moves. Only then do keys start from the new part.
 const followsFocus = (page) => page.locator('.dg-part[tabindex="0"]:focus').waitFor();
 
 const here = (page) => page.evaluate(() => (document.activeElement?.matches('.dg-part') ? document.activeElement.id : null));
 
-// The keys that lead from the entry to every part, found by pressing each at each part: within the page, since there are hundreds.
+// Finds the keys that lead from the entry to every part, by trying each key at each part. Runs in the page because there are hundreds.
 async function explore(page, entry) {
   const ways = await page.evaluate(
     async ({ entry, keys }) => {

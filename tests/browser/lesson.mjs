@@ -1,4 +1,4 @@
-// The lesson's cluster, and the words in which a test says what a reader does with it.
+// The lesson's cluster, and helpers for common user actions.
 import { readFile } from 'node:fs/promises';
 import { openPage, paste } from './browser.mjs';
 
@@ -8,10 +8,10 @@ const names = ['cluster-info.txt', 'describe-pod-kube-apiserver.txt', 'get-nodes
 // Each of the four texts, by file name.
 export const texts = Object.fromEntries(await Promise.all(names.map(async (name) => [name, await readFile(new URL(name, folder), 'utf8')])));
 
-// All four as one reader's paste.
+// All four as one paste.
 export const together = Object.values(texts).join('\n');
 
-// The names of the parts of the picture that the tests look for, as a screen reader says them.
+// The accessible names of the diagram parts that the tests use.
 export const parts = {
   ghost: {
     en: /^etcd, expected here, not in the list, on xos-hnbk692u, expected, absent, broken$/,
@@ -22,18 +22,18 @@ export const parts = {
   described: { en: /^kube-apiserver, 31 restarts, on xos-00002-294e/ },
 };
 
-// Hands files to the page as its file dialog does: { name: text or bytes }.
+// Selects files as the file dialog does: { name: text or bytes }.
 export function choose(page, files) {
   const payload = Object.entries(files).map(([name, body]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(body) }));
   return page.locator('input[type=file]').setInputFiles(payload);
 }
 
-// A part of the picture by the name that a screen reader says.
+// A diagram part by its accessible name.
 export function part(page, name) {
   return page.locator('.diagram').getByRole('button', { name });
 }
 
-// Points at the line that leaves kubectl to the right until its tip is there. The picture moves once when the camera has measured its window.
+// Hovers over the edge to the right of kubectl until its tooltip appears. The diagram moves once after its viewport has been measured.
 export async function pointAtLine(page) {
   const kubectl = page.locator('.dg-canvas .dg-is-client');
   const tip = page.locator('.dg-tip');
@@ -51,8 +51,8 @@ export const findings = (page) => page.getByRole('region', { name: /^(Findings|�
 export const drawer = (page) => page.getByRole('region', { name: /^(Your text|原文)$/ });
 export const refusal = (page) => page.getByRole('heading', { level: 1, name: /^(No kubectl output found|没有找到 kubectl 的输出)$/ });
 
-// What to click to have the page in 'English' or '中文'. Its one button names the other language; if the page already speaks this one, it is the
-// empty middle of the top bar.
+// The element to click to switch to 'English' or '中文'. The button names the other language, so if the page is already in this one, it is the empty
+// middle of the top bar.
 export const language = (page, name) =>
   page.getByRole('button', { name, exact: true }).or(page.locator(`.top-bar:not(:has(.lang-switch:text-is("${name}"))) .top-gap`));
 
@@ -83,13 +83,13 @@ export async function openOutputs(page) {
   return page.getByRole('list', { name: /^(Inputs|已读取的内容)$/ });
 }
 
-// Turns to the architecture, which is shown whole.
+// Switches to the architecture view, which is shown in full.
 export async function wholePicture(page) {
   await page.locator('#tab-architecture').click();
   await page.locator('.stage-view .dg-canvas').waitFor();
 }
 
-// Opens the page, gives it the whole lesson and turns to its architecture; resolves when that is there.
+// Opens the page, pastes the whole lesson, and waits for its architecture diagram.
 export async function openLesson(t, options) {
   const opened = await openPage(t, options);
   await paste(opened.page, together);
@@ -98,7 +98,7 @@ export async function openLesson(t, options) {
   return opened;
 }
 
-// Waits until every line of the user's text that is in sight has come.
+// Waits until all visible lines of the user's text have loaded.
 export async function linesCome(page) {
   await page.waitForFunction(() => !/loading…|加载中/.test(document.querySelector('#app').innerText));
 }

@@ -1,4 +1,4 @@
-// What can be measured of the looks: nothing is wider than a phone, and no words run out of their part of the picture.
+// Measurable layout: nothing is wider than a phone, and no label overflows its part of the diagram.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
@@ -6,7 +6,7 @@ import { drawer, linesCome, openLesson, part, press, refusal, unfold } from './l
 
 const phone = { width: 390, height: 844 };
 
-// The elements that reach beyond the right edge of a page that can be scrolled sideways; none, if it cannot.
+// The elements that extend past the right edge, if the page scrolls sideways.
 async function wide(page) {
   return page.evaluate(() => {
     const root = document.scrollingElement;
@@ -42,7 +42,7 @@ for (const lang of ['en-US', 'zh-CN']) {
     assert.deepEqual(await wide(lesson), [], 'lesson');
   });
 
-  test(`in the picture every word stays within its part, and no two lie on each other, in ${lang}`, async (t) => {
+  test(`every label stays within its part of the diagram and overlaps no other, in ${lang}`, async (t) => {
     const { page } = await openLesson(t, { lang, viewport: { width: 1600, height: 1000 } });
     const { words, faults } = await page.evaluate(measureCaptions);
     assert.ok(words > 60, `${words} captions were measured`);
@@ -50,7 +50,7 @@ for (const lang of ['en-US', 'zh-CN']) {
   });
 }
 
-// Runs in the page. The focus ring of a part stands 4 units outside of its rectangle, that of a chip or a band 2.
+// Runs in the page. The focus ring is 4 units outside a part's rectangle, or 2 for a chip or a band.
 function measureCaptions() {
   const faults = [];
   let words = 0;
@@ -72,7 +72,7 @@ function measureCaptions() {
       }
       for (const b of captions.slice(i + 1)) {
         const [across, down] = [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
-        // Lines of text may touch: a box of text is higher than its letters.
+        // Lines may touch, because a text box is taller than its letters.
         if (across > 0.5 && down > 4) faults.push(`"${a.text}" lies on "${b.text}" in "${name}"`);
       }
     }

@@ -1,9 +1,8 @@
-// The main pictures look as they did: each is compared with a recorded one, coarsely.
+// Compares a screenshot of each main diagram with a recorded one, coarsely.
 //
-// Where things stand is kept by the text snapshots of tests/scene*.rs. What only a browser shows is whether the painters and the style sheet
-// still make a picture of it: a theme that lost a colour, a rule that no longer holds, shapes that are gone. So a screenshot is averaged
-// over squares of 16 pixels and compared square by square: another version of the font or of Chromium changes letters, not squares.
-// After a change that is meant: ACCEPT_PICTURES=1 node --test tests/browser/pictures.test.mjs, then look at tests/browser/pictures/.
+// The snapshots of tests/scene*.rs cover positions. This test catches rendering faults: a missing theme colour, a CSS rule that no longer
+// applies, or missing shapes. Screenshots are averaged over squares of 16 pixels, so that another font or Chromium version does not matter.
+// After an intended change, run `INSTA_UPDATE=always node --test tests/browser/pictures.test.mjs` and check tests/browser/pictures/.
 import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -13,7 +12,7 @@ import { together } from './lesson.mjs';
 
 const SQUARE = 16;
 const DIFFERENT = 16; // of 255, in any channel
-const ALLOWED = 0.01; // of all squares: another font changes 0.8 % at most, lines or signs that are gone 2 %
+const ALLOWED = 0.01; // of all squares: another font changes at most 0.8%, missing edges or icons 2%
 
 const recorded = new URL('pictures/', import.meta.url);
 const found = new URL('../../target/pictures/', import.meta.url);
@@ -37,12 +36,12 @@ for (const { name, text, view, colorScheme } of shots) {
     await page.locator(`#tab-${view}[aria-current=page]`).waitFor();
     await page.locator('.dg-canvas .dg-part').first().waitFor();
     await page.mouse.move(0, 0);
-    // Nothing fades any more, and the camera rests.
+    // Wait for transitions and camera movement to finish.
     await page.waitForTimeout(500);
     const png = await page.locator('.dg-window').screenshot();
     const { page: judge } = await watchedPage(t, { lang: 'en-US' });
     const now = await judge.evaluate(squares, { png: png.toString('base64'), size: SQUARE });
-    if (process.env.ACCEPT_PICTURES) {
+    if (process.env.INSTA_UPDATE === 'always') {
       await mkdir(recorded, { recursive: true });
       await writeFile(new URL(`${name}.png`, recorded), Buffer.from(now.small, 'base64'));
       return;
@@ -55,13 +54,13 @@ for (const { name, text, view, colorScheme } of shots) {
       await mkdir(found, { recursive: true });
       await writeFile(new URL(`${name}.png`, found), png);
       assert.fail(
-        `${differing} of ${now.pixels.length} squares differ from tests/browser/pictures/${name}.png. Look at target/pictures/${name}.png; if it is right, run this with ACCEPT_PICTURES=1`,
+        `${differing} of ${now.pixels.length} squares differ from tests/browser/pictures/${name}.png. Look at target/pictures/${name}.png; if it is right, run this with INSTA_UPDATE=always`,
       );
     }
   });
 }
 
-// Runs in an empty page: the mean colour of every square of a picture, and those as a picture.
+// Runs in an empty page. Returns the mean colour of every square of an image, also as a small PNG.
 async function squares({ png, size }) {
   const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${png}`)).blob());
   const canvas = new OffscreenCanvas(image.width, image.height);

@@ -1,4 +1,4 @@
-// What the printer gets: a hand-out, and nothing of the page around it.
+// Printing gives a hand-out without the page's controls.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { linesCome, openLesson } from './lesson.mjs';
@@ -7,11 +7,11 @@ for (const { lang, title, fix } of [
   { lang: 'en-US', title: 'Your cluster', fix: 'What to do' },
   { lang: 'zh-CN', title: '你的集群', fix: '处理建议' },
 ]) {
-  test(`a print has the whole picture on white and every incident with its proof: ${lang}`, async (t) => {
+  test(`a print has the whole diagram on white, and every incident with its evidence: ${lang}`, async (t) => {
     const { page } = await openLesson(t, { lang, colorScheme: 'dark' });
     await linesCome(page);
     const incidents = await page.locator('.findings .incident').count();
-    // What the browser does before it prints, seen through its own events.
+    // Dispatch the event that the browser sends before printing.
     await page.evaluate(() => {
       addEventListener('afterprint', () => {
         globalThis.printed = true;

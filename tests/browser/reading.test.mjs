@@ -1,4 +1,4 @@
-// What comes as people have it: archives, old encodings, several clusters; and what the reader says better than the text does.
+// Archives, legacy encodings, several clusters in one paste, and corrections by the user.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
@@ -38,7 +38,7 @@ const packed = tar({
 });
 
 for (const [name, bytes] of Object.entries({ 'dump.tar': packed, 'dump.tar.gz': gzipSync(packed) })) {
-  test(`${name}: one chip, its files in the drawer, and the picture of what is in them`, async (t) => {
+  test(`${name}: one chip, its files in the drawer, and a diagram of their contents`, async (t) => {
     const { page } = await openPage(t);
     await choose(page, { [name]: bytes });
     await part(page, parts.ghost.en).waitFor();
@@ -55,7 +55,7 @@ for (const [name, bytes] of Object.entries({ 'dump.tar': packed, 'dump.tar.gz': 
   });
 }
 
-test('a damaged archive: what was whole is drawn, and the rest is named', async (t) => {
+test('a damaged archive: the intact files are drawn, and the others are listed', async (t) => {
   const { page } = await openPage(t);
   const whole = gzipSync(packed);
   await choose(page, { 'dump.tgz': whole.subarray(0, whole.length - 100) });
@@ -67,7 +67,7 @@ test('a damaged archive: what was whole is drawn, and the rest is named', async 
     .waitFor();
 });
 
-test('GBK, as a Chinese Windows console writes it: read by the browser’s own tables', async (t) => {
+test('GBK from a Chinese Windows console is decoded by the browser', async (t) => {
   const { page } = await openPage(t);
   // "C:\Users\运维> kubectl get nodes"
   const prompt = Buffer.concat([Buffer.from('C:\\Users\\'), Buffer.from('d4cbceac', 'hex'), Buffer.from('> kubectl get nodes -o wide\r\n')]);
@@ -82,7 +82,7 @@ for (const [lang, said, first, second] of [
   ['en-US', 'This text covers 2 clusters, shown separately:', 'the cluster containing red-1 (3 nodes)', 'the cluster containing blue-1 (2 nodes)'],
   ['zh-CN', '这些文本来自 2 个集群，已分开显示：', 'red-1 所在的集群（3 个节点）', 'blue-1 所在的集群（2 个节点）'],
 ]) {
-  test(`two clusters in one paste, in ${lang}: said so, each drawn by itself`, async (t) => {
+  test(`two clusters in one paste are announced and drawn separately, in ${lang}`, async (t) => {
     const { page } = await openPage(t, { lang });
     await paste(page, `${nodes('blue', 2)}\n${nodes('red', 3)}`);
     await page.getByText(said).waitFor();
@@ -97,7 +97,7 @@ for (const [lang, said, first, second] of [
   });
 }
 
-test('the reader knows better: namespace, cluster, and what is to be left out; the report follows, and it can be taken back', async (t) => {
+test('corrections of namespace, cluster and ignored blocks change the report and can be undone', async (t) => {
   const { page } = await openPage(t);
   await paste(page, `${nodes('red', 3)}\nNAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   7          5m\n`);
   await part(page, /^red-3/).waitFor();

@@ -1,4 +1,4 @@
-// The reference: open to whoever has no cluster, linked from term to term, found by the search, each entry with an address.
+// The reference: available without a paste, cross-linked and searchable, with a URL for each entry.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -18,7 +18,7 @@ async function violations(page) {
   return found.violations.flatMap((it) => it.nodes.map((node) => `${it.id}: ${node.target.join(' ')}`));
 }
 
-// The page as somebody opens it who wrote the address by hand.
+// Opens the page at a hand-written URL fragment.
 async function openAt(t, hash, options = {}) {
   const opened = await openPage(t, options);
   await opened.page.goto(`${opened.url}#${hash}`);
@@ -27,7 +27,7 @@ async function openAt(t, hash, options = {}) {
   return opened;
 }
 
-test('the door is there without a paste, links lead on, and Back returns', async (t) => {
+test('the reference opens without a paste, its links work, and Back returns', async (t) => {
   const { page } = await openPage(t);
   await page.getByRole('banner').getByRole('link', { name: 'Reference' }).click();
   await title(page, 'Reference').waitFor();
@@ -63,7 +63,7 @@ for (const [hash, lang, name, text] of /** @type {[string, string, string | null
   ['ref=audit-log-path', 'en-US', '--audit-log-path', /kube-apiserver --audit-log-path/],
   ['ref=etcd-quorum-lost', 'en-US', null, /kubectl get pods/],
 ])) {
-  test(`an address by hand: #${hash}`, async (t) => {
+  test(`a hand-written URL: #${hash}`, async (t) => {
     const { page } = await openAt(t, hash, { lang });
     await page.locator('.reference article').waitFor();
     if (name) await title(page, name).waitFor();
@@ -71,13 +71,13 @@ for (const [hash, lang, name, text] of /** @type {[string, string, string | null
   });
 }
 
-test('an unknown name leads to what is near it, and to the list', async (t) => {
+test('an unknown name leads to similar entries and to the list', async (t) => {
   const { page } = await openAt(t, 'ref=taints%20and');
   await page.getByRole('heading', { level: 1, name: /taints and/ }).waitFor();
   await page.getByRole('heading', { level: 2, name: /Objects/ }).waitFor();
 });
 
-test('a search without a match says so and offers what was meant', async (t) => {
+test('a search without a match says so and suggests alternatives', async (t) => {
   const { page } = await openPage(t);
   await page.locator('#find').fill('crashlop');
   await page.getByText('No entry for “crashlop”').waitFor();
@@ -107,7 +107,7 @@ test('the search finds entries without a paste: by name, by sentence, with the k
   await page.locator('.reference article').getByText('ConfigMap').first().waitFor();
 });
 
-test('Enter opens the entry for the text in the field, even before the list has followed', async (t) => {
+test('Enter opens the entry for the text in the field, even before the list has updated', async (t) => {
   const { page } = await openPage(t);
   await page.locator('#find').fill('etcd');
   await page.locator('.find-entries a').first().waitFor();
@@ -119,7 +119,7 @@ test('Enter opens the entry for the text in the field, even before the list has 
   await title(page, 'OOMKilled').waitFor();
 });
 
-test('beside a diagnosis it covers the left column, shows what the cluster has of it, and Back returns to the part', async (t) => {
+test('beside a diagnosis, the reference covers the left column and shows matching objects, and Back returns to the part', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1440, height: 900 } });
   await page.locator('#find').fill('etcd');
   await page.locator('.find-entries a').first().waitFor();
@@ -130,7 +130,7 @@ test('beside a diagnosis it covers the left column, shows what the cluster has o
   await column.getByRole('button', { name: /etcd · expected here/ }).click();
   await details(page).getByRole('heading', { level: 2, name: 'etcd on xos-hnbk692u' }).waitFor();
 
-  // Terms in what is said of a part lead on as well.
+  // Terms in a part's explanation are links too.
   await details(page).locator('.article a').first().click();
   await column.waitFor();
   assert.match(fragment(page), /v=architecture.*s=component.*ref=/, 'what was shown stays in the address');

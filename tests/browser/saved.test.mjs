@@ -1,5 +1,4 @@
-// Work is not lost: a reload brings the session back, to each tab its own; and not kept unasked: longer only under a name, masked,
-// and one click wipes it all.
+// A reload restores each tab's own session. Anything longer-lived is saved only on request, masked, and can be wiped with one click.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually, openPage, paste, settled } from './browser.mjs';
@@ -32,7 +31,7 @@ status:
   phase: Running
 `;
 
-// Everything that the page has stored in the browser, as one text; packed texts are unpacked.
+// Everything that the page has stored in the browser, decompressed and joined.
 function stored(page) {
   return page.evaluate(async () => {
     const unpack = (blob) => new Response(blob.stream().pipeThrough(new DecompressionStream('gzip'))).text();
@@ -66,7 +65,7 @@ function stored(page) {
   });
 }
 
-// Waits until so many texts lie where a reload finds them.
+// Waits until `count` texts have been stored for a reload.
 const held = (page, count) => page.waitForFunction((count) => Object.keys(sessionStorage).filter((it) => /^porthole \d+$/.test(it)).length === count, count);
 
 async function reload(page) {
@@ -78,7 +77,7 @@ async function reload(page) {
 const titles = (page) => page.locator('.findings').locator('h2, h3, .note-heading').allTextContents();
 const dialog = (page) => page.getByRole('dialog');
 
-// Opens the form that sets a note aside.
+// Opens the form that dismisses a note.
 async function setNoteAside(page) {
   const notes = findings(page).locator('.notes');
   await notes.locator('> summary').click();
@@ -126,7 +125,7 @@ for (const scheme of ['http', 'file']) {
   });
 }
 
-test('what the user said of a block outlives a reload, and what is being typed outlives a new result', async (t) => {
+test('corrections survive a reload, and text being typed survives a new result', async (t) => {
   const { page } = await openPage(t);
   await paste(page, texts['get-pods-kube-system.txt']);
   await part(page, parts.ghost.en).waitFor();
@@ -135,7 +134,7 @@ test('what the user said of a block outlives a reload, and what is being typed o
   await form.locator('summary').click();
   const cluster = form.getByLabel('Cluster');
   await cluster.pressSequentially('prod');
-  // Something else has the page drawn anew, twice: another language, another result.
+  // Make the page render twice more: for another language and for another result.
   await page.evaluate(() => document.querySelector('.lang-switch[lang=zh-CN]').click());
   await page.locator('html[lang=zh-CN]').waitFor();
   assert.equal(await form.locator('input').nth(3).inputValue(), 'prod');
@@ -155,7 +154,7 @@ test('what the user said of a block outlives a reload, and what is being typed o
   assert.equal(await cluster.inputValue(), '');
 });
 
-test('the reason for setting something aside is not lost to a new result', async (t) => {
+test('the reason being typed for a dismissal survives a new result', async (t) => {
   const { page } = await openLesson(t);
   await setNoteAside(page);
   const why = page.getByLabel('Reason for dismissing');
@@ -166,7 +165,7 @@ test('the reason for setting something aside is not lost to a new result', async
   assert.equal(await why.inputValue(), 'known since');
 });
 
-test('what later outputs answered is still answered after a reload', async (t) => {
+test('answers from later outputs survive a reload', async (t) => {
   const { page } = await openPage(t);
   await paste(page, `${texts['get-nodes-wide.txt']}\n${texts['get-pods-kube-system.txt']}`);
   await part(page, parts.ghost.en).waitFor();
@@ -185,7 +184,7 @@ test('what later outputs answered is still answered after a reload', async (t) =
   assert.equal(await answers.innerText(), before);
 });
 
-test('two tabs do not mix, nor does a duplicate with the tab that it came from', async (t) => {
+test('two tabs keep separate sessions, and so do a tab and its duplicate', async (t) => {
   const { page } = await openPage(t);
   await paste(page, texts['get-nodes-wide.txt']);
   await part(page, /^xos-hnbk692u, .*Ready/).waitFor();
@@ -253,7 +252,7 @@ test('a text too large for the tab’s own storage comes back too, in a duplicat
   assert.notEqual(await key(twin), await key(page), 'each has its own copy');
 });
 
-test('what was cleared comes back, also after a reload and after another paste', async (t) => {
+test('a cleared session can be restored, even after a reload and another paste', async (t) => {
   const { page } = await openLesson(t);
   await part(page, parts.quorum.en).click();
   await held(page, 1);
@@ -379,7 +378,7 @@ for (const [what, deny] of Object.entries({
     };
   },
 })) {
-  test(`where storage ${what}, the page works, and says once that a reload starts it empty`, async (t) => {
+  test(`if storage ${what}, the page works and warns once that a reload loses the session`, async (t) => {
     const { page } = await openPage(t, { prepare: (context) => context.addInitScript(deny) });
     await paste(page, texts['get-pods-kube-system.txt']);
     await part(page, parts.ghost.en).waitFor();
@@ -395,7 +394,7 @@ for (const [what, deny] of Object.entries({
   });
 }
 
-test('what is pasted while the page still starts is read once it runs', async (t) => {
+test('a paste during startup is read once the page runs', async (t) => {
   const slow = () => {
     const compile = WebAssembly.compile;
     WebAssembly.compile = async (bytes) => {

@@ -1,4 +1,4 @@
-// What is handed on: a link, a page, a file. Each shows the same elsewhere, and asks nobody for anything.
+// Shared links, pages and files show the same result elsewhere, without network requests.
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { choose, details, findings, linesCome, openLesson, part, parts, press } 
 const share = (page) => press(page, /^(Share a link|分享链接)$/);
 const layer = (page) => page.getByRole('dialog', { name: /^(Share|分享)$/ });
 
-// What the reader is told of the cluster, without the numbers of lines: a link leaves out lines that no one reads.
+// What the page shows about the cluster, without line numbers, because a link omits the lines that no rule reads.
 const told = async (page) => {
   await findings(page).waitFor();
   await linesCome(page);
@@ -36,7 +36,7 @@ async function take(page, name) {
   await share(page);
   const [download] = await Promise.all([page.waitForEvent('download'), layer(page).getByRole('button', { name }).click()]);
   await page.keyboard.press('Escape');
-  // A browser goes by the end of the name.
+  // Browsers choose the file type by extension.
   const path = join(await mkdtemp(join(tmpdir(), 'porthole-')), download.suggestedFilename());
   await download.saveAs(path);
   return path;
@@ -56,7 +56,7 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
   await there.keyboard.press('Escape');
   assert.equal(await told(there), here);
   await there.getByText('Someone shared this diagnosis with you').waitFor();
-  // The address stays, so that the page can be loaded again.
+  // The URL is kept, so that the page can be reloaded.
   assert.ok(there.url().includes('#d=1d.'));
   await there.reload();
   await there.locator('.diagram').waitFor();
@@ -64,7 +64,7 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
   assert.equal(await told(there), here);
 });
 
-test('what was set aside goes along', async (t) => {
+test('dismissals are shared', async (t) => {
   const { page } = await openLesson(t);
   await findings(page).locator('.incident-more > summary').click();
   await findings(page).getByRole('button', { name: 'Dismiss' }).first().click();
@@ -75,7 +75,7 @@ test('what was set aside goes along', async (t) => {
   await findings(there).getByText('known since May').waitFor();
 });
 
-test('a link that was cut or altered says so and shows nothing', async (t) => {
+test('a truncated or altered link shows an error and no cluster', async (t) => {
   const { page } = await openLesson(t);
   const whole = (await link(page)).replace(/&.*$/, '');
   const altered = whole.slice(0, 500) + (whole[500] === 'A' ? 'B' : 'A') + whole.slice(501);
@@ -90,7 +90,7 @@ test('a link that was cut or altered says so and shows nothing', async (t) => {
   }
 });
 
-test('a cluster too large for a link gets one with its incidents', async (t) => {
+test('a link for a large cluster carries only its incidents', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, large(500));
   await page.locator('.fault').waitFor();
@@ -107,7 +107,7 @@ test('a cluster too large for a link gets one with its incidents', async (t) => 
   await findings(there).getByText('CrashLoopBackOff').first().waitFor();
 });
 
-test('the page with the diagnosis in it runs from a file and is as closed as this one', async (t) => {
+test('a page with an embedded diagnosis runs from a file and has the same content policy', async (t) => {
   const { page } = await openLesson(t);
   const here = await told(page);
   const path = await take(page, /Page with this diagnosis/);
@@ -119,7 +119,7 @@ test('the page with the diagnosis in it runs from a file and is as closed as thi
   const original = await readFile(new URL('../../dist/porthole.html', import.meta.url), 'utf8');
   const handed = await readFile(path, 'utf8');
   assert.equal(policy(handed), policy(original));
-  // It can be handed on again.
+  // It can be shared again.
   const again = await take(there, /Page with this diagnosis/);
   assert.ok((await readFile(again, 'utf8')) === handed, 'the page changes when it is handed on again');
 });

@@ -1,4 +1,4 @@
-// The frame around a result: its measures, its menus, the tabs, the namespace filter and full screen.
+// The layout around a result: sizes, menus, tabs, the namespace filter and full screen.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
@@ -56,7 +56,7 @@ test('a menu closes on Escape, on a click elsewhere and on a choice', async (t) 
   assert.equal(await open.count(), 0);
 });
 
-test('the lesson and what-if are no tabs, and have a way back', async (t) => {
+test('the lesson and what-if are not tabs, and have a way back', async (t) => {
   const { page } = await openLesson(t, { viewport: laptop });
   for (const name of ['Lesson', 'What if?']) {
     await press(page, name);
@@ -74,7 +74,7 @@ test('the lesson and what-if are no tabs, and have a way back', async (t) => {
   }
 });
 
-test('the namespace filter comes with a second namespace', async (t) => {
+test('the namespace filter appears once there is a second namespace', async (t) => {
   const { page } = await openPage(t, { viewport: laptop });
   const filter = page.getByRole('combobox', { name: 'Filter by namespace' });
   await paste(page, nodes(3) + pods([pod(1, 3, true)]));

@@ -1,4 +1,4 @@
-// What the released file contains: not too many bytes, and no way to reach a network.
+// The released file is within its size limit and contains no network API.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -17,7 +17,7 @@ test('the file is no larger than the alarm allows', (t) => {
 test('no network interface of the browser is compiled in', () => {
   const glue = file.toString().match(/<script id="glue">(.*?)<\/script>/s)[1];
   assert.match(glue, /__wbg_/, 'this looks for the imports of the glue');
-  // The glue's own loader mentions fetch() for an address; the page gives it a module. Imports are what Rust can call.
+  // The glue's own loader mentions fetch() for loading from a URL, but the page passes it a module. Rust can only call the imports.
   const imports = glue.match(/__wbg_(fetch|send|newWebSocket|newXmlHttp|new_?EventSource|sendBeacon|importScripts)\w*/gi);
   assert.deepEqual(imports, null);
 });

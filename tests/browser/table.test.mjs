@@ -1,4 +1,4 @@
-// The table: rows of every kind, sorted, filtered, walked through with the keyboard; the same for those who hear it.
+// The table view: rows of every kind, sorting, filtering, keyboard navigation and accessibility.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -43,7 +43,7 @@ test('every pod is a row, the worst first, and a heading sorts', async (t) => {
   assert.match((await cells(page, 6))[0], /^65301/);
 });
 
-test('words filter, another kind has its own columns', async (t) => {
+test('words filter the rows, and each kind has its own columns', async (t) => {
   const { page } = await openTable(t);
   await page.locator('#table-filter').fill('etcd xos');
   await page.getByRole('status').filter({ hasText: '2 of 26 rows' }).waitFor();
@@ -80,7 +80,7 @@ test('with the keyboard alone: down, End, Home, Enter explains', async (t) => {
   assert.deepEqual(await page.evaluate(() => document.activeElement.getAttribute('role')), 'grid', 'the keyboard stays');
 });
 
-test('of a hundred thousand rows only those in sight are drawn', async (t) => {
+test('only the visible rows of a hundred thousand are rendered', async (t) => {
   const { page } = await openPage(t);
   const rows = Array.from({ length: 100_000 }, (_, i) => `load        web-${String(i).padStart(6, '0')}   1/1     Running   ${i % 7}          5d`);
   await paste(page, `$ kubectl get pods -A\nNAMESPACE   NAME         READY   STATUS    RESTARTS   AGE\n${rows.join('\n')}\n`);

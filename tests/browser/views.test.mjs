@@ -1,4 +1,4 @@
-// The pictures, the search over them, and the conversation: what only a browser can show.
+// Diagrams, search and follow-up pastes, as far as they need a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste, settled } from './browser.mjs';
@@ -18,7 +18,7 @@ test('every tab shows its picture of the same cluster, and the address names it'
   }
 });
 
-test('a search dims what does not match, and stands in the address', async (t) => {
+test('a search dims what does not match, and appears in the URL', async (t) => {
   const { page } = await openPage(t);
   await paste(page, small);
   await page.locator('#tab-nodes').click();
@@ -42,7 +42,7 @@ test('a pod selected as a square stays selected in the next picture', async (t) 
   assert.match(await page.evaluate(() => location.hash), /s=pod\/shop\/web-7d4b9c6f5d-xxxx1/);
 });
 
-test('a large cluster is painted as pixels, told as a tree, and reached by keys', async (t) => {
+test('a large cluster is painted on a canvas, exposed as a tree, and reachable by keyboard', async (t) => {
   const { page } = await openPage(t);
   const count = 600;
   await paste(page, nodes(count) + pods(Array.from({ length: 3000 }, (_, i) => pod(i, count, i === 1234))));
@@ -69,7 +69,7 @@ test('a large cluster is painted as pixels, told as a tree, and reached by keys'
   await page.waitForFunction((old) => location.hash !== old && /at=/.test(location.hash), before);
 });
 
-test('further output settles a hypothesis, with the line of before and the line that decides', async (t) => {
+test('further output settles a hypothesis, and shows the earlier line and the deciding line', async (t) => {
   const { page } = await openPage(t);
   await paste(
     page,
@@ -91,7 +91,7 @@ test('further output settles a hypothesis, with the line of before and the line 
   await card.getByText('Reason: OOMKilled').waitFor();
 });
 
-test('a finding is set aside with a reason, listed, and brought back', async (t) => {
+test('a finding is dismissed with a reason, listed, and restored', async (t) => {
   const { page } = await openPage(t);
   await paste(page, small);
   const heading = page.getByRole('heading', { name: /is crash-looping/ });
@@ -105,7 +105,7 @@ test('a finding is set aside with a reason, listed, and brought back', async (t)
   await heading.first().waitFor();
 });
 
-test('a line tells who talks to whom, what for, and on which port; so does the panel of its ends', async (t) => {
+test('an edge shows its ends, purpose and port, and so do the panels of its ends', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1600, height: 900 } });
   await pointAtLine(page);
   await page
@@ -118,7 +118,7 @@ test('a line tells who talks to whom, what for, and on which port; so does the p
     .waitFor();
 });
 
-test('a folded group and the rows of the table stand in the address, and come back with it', async (t) => {
+test('folded groups and the state of the table are stored in the URL and restored from it', async (t) => {
   const { page, url } = await openPage(t);
   await paste(page, small);
   await page.locator('#tab-nodes').click();
@@ -150,7 +150,7 @@ test('a folded group and the rows of the table stand in the address, and come ba
   await page.waitForFunction(() => /rows=,\d+,/.test(location.hash));
 });
 
-test('a single error has the stage, and no tab that leads to nothing', async (t) => {
+test('a single error fills the stage, and there are no empty tabs', async (t) => {
   const { page } = await openPage(t);
   await paste(page, 'The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?\n');
   await findings(page).getByRole('heading', { level: 3 }).first().waitFor();

@@ -1,11 +1,11 @@
-// Opens the finished page in WebKit, the engine of Safari, by way of Debian's MiniBrowser and its WebDriver. The browser needs a display,
-// which Xvfb gives it. Neither tells what a page writes to its console, so the page is listened to from the moment it has loaded.
+// Opens the built page in WebKit, the engine of Safari, through Debian's MiniBrowser and its WebDriver. Xvfb provides the display. WebDriver does not
+// report console messages, so listeners are added once the page has loaded.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 
-// Debian keeps it beside the library, whose name has the processor and the version of its interface.
+// Debian installs it beside the library, in a folder whose name contains the architecture and the API version.
 function miniBrowser() {
   const inside = (folder, name) =>
     readdirSync(folder)
@@ -18,7 +18,7 @@ function miniBrowser() {
   return found[0];
 }
 
-// A port on which nobody listens.
+// An unused port.
 const freePort = () =>
   new Promise((done) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
@@ -37,20 +37,20 @@ async function display(screen) {
 
 // A window of 1366 by 860 pixels:
 //   goto(url)               resolves when the document has loaded
-//   evaluate(look, ...it)   runs a function in the page and resolves to its value, by way of JSON
+//   evaluate(look, ...it)   runs a function in the page and resolves to its value, passed as JSON
 //   until(look, ...it)      waits until that value is true
-//   press(...keys)          one after the other, each held until the last is down
-//   untilSeen(look, ...it)  the same for a function that is handed what the window shows, as a PNG in base64
-//   problems()              what was said to the console as an error, thrown or refused since the document has loaded
+//   press(...keys)          presses the keys in order and holds them until the last is down
+//   untilSeen(look, ...it)  like `until`, for a function that receives a screenshot as a base64 PNG
+//   problems()              console errors, exceptions and policy violations since the document loaded
 export async function watchedWindow(t) {
   const port = await freePort();
   const screen = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', '1400x900x24', '-nolisten', 'tcp'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
-  // Its sandbox cannot be built inside a container, and all that it opens is the page.
+  // WebKit's sandbox cannot be set up inside a container, and the browser only opens this page.
   const env = { ...process.env, DISPLAY: await display(screen), GDK_BACKEND: 'x11', WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: '1' };
   const driver = spawn('WebKitWebDriver', [`--port=${port}`, '--host=127.0.0.1'], { env, stdio: 'ignore' });
   let session;
   t.after(async () => {
-    // The window goes first: it needs both.
+    // Close the window first, because it needs both the driver and the display.
     if (session) await call('DELETE', session);
     for (const program of [driver, screen]) {
       const ended = new Promise((done) => program.once('close', done));
@@ -90,7 +90,7 @@ export async function watchedWindow(t) {
   return {
     evaluate,
     async goto(url) {
-      // From a page to another place in it nothing would be loaded.
+      // Navigating to another fragment of the same page would not reload it.
       await send('POST', 'url', { url: 'about:blank' });
       await send('POST', 'url', { url });
       await evaluate(() => {

@@ -1,4 +1,4 @@
-// The page in the engine of Safari, from the disk: it reads, draws, explains and shares.
+// The page in WebKit, opened from disk: reading, drawing, explaining and sharing.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { address } from './browser.mjs';
@@ -9,7 +9,7 @@ const [control, all, cut, insert] = ['\uE009', 'a', 'x', 'v'];
 
 const notShown = '.diagram .is-not-shown > .dg-endpoint, .diagram .is-not-shown > .dg-box, .diagram .dg-note';
 
-// Whether dots can be seen along the upper edge of a shape, in a picture of the window.
+// Whether a screenshot shows dots along the top edge of a shape.
 async function isDotted(png, selector) {
   const shape = document.querySelector(selector);
   if (!shape) return false;
@@ -30,7 +30,7 @@ test('paste, headline, fault, picture and a shared link', async (t) => {
   await page.until(() => !document.querySelector('#boot-loading'));
   assert.equal(await page.evaluate(() => document.querySelector('#boot-notice').hidden), true);
 
-  // By way of the clipboard, which a page may only fill at a reader's wish.
+  // Use the clipboard, which a page may only write to in response to a user action.
   await page.evaluate((text) => {
     const area = document.querySelector('textarea');
     area.value = text;
@@ -44,7 +44,7 @@ test('paste, headline, fault, picture and a shared link', async (t) => {
 
   await page.until(() => document.querySelector('.diagram [role=button]'));
 
-  // What the text does not show has a dotted outline. From afar, dashes that are short but not of no length would vanish here.
+  // Parts that the input does not show have a dotted outline. When zoomed out, short dashes of non-zero length would vanish in WebKit.
   await page.untilSeen(isDotted, notShown);
 
   await page.evaluate(() => [...document.querySelectorAll('button')].find((it) => it.textContent === 'Share a link').click());

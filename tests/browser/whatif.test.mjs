@@ -1,4 +1,4 @@
-// What if: a node is switched off on the picture, the clock moves, what is lost is said and drawn, and it is undone.
+// What-if: switching off a node in the diagram, moving the clock, showing what is lost, and undoing it.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -11,7 +11,7 @@ const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js
 const marks = (page) => page.locator('.dg-changes text').allTextContents();
 const clock = (page) => page.locator('.whatif-clock output');
 
-/** Opens the page with the shop's cluster, ready to let something fail. */
+/** Opens the page with the shop's cluster, ready to simulate a failure. */
 async function open(t, viewport) {
   const { page } = await openPage(t, { viewport });
   await paste(page, shop);
@@ -54,7 +54,7 @@ test('a node that is switched off on the picture takes its pods with it, until i
   assert.equal(await page.locator('.dg-part.is-off').count(), 0);
 });
 
-test('a node is drained from the list, the column holds all of it, and there is a way out', async (t) => {
+test('a node is drained from the list, the column shows the whole course, and what-if can be closed', async (t) => {
   const page = await open(t, { width: 1366, height: 768 });
   const action = (name) => page.getByRole('group', { name: 'What happens to the node' }).getByRole('button', { name });
   await action('Drain').click();
@@ -68,7 +68,7 @@ test('a node is drained from the list, the column holds all of it, and there is 
   await page.locator('.verdict').waitFor();
 });
 
-test('on a phone the clock stays in sight above the picture', async (t) => {
+test('on a phone the clock stays visible above the diagram', async (t) => {
   const page = await open(t, { width: 390, height: 844 });
   await page.getByRole('button', { name: 'worker-1', exact: true }).click();
   await page.getByRole('button', { name: 'Next step' }).click();

@@ -1,4 +1,4 @@
-// A town's archive: the scanner's claim names no StorageClass, and the cluster has none for such claims.
+// A town archive: the scanner's claim names no StorageClass, and the cluster has no default.
 import { claim, deployment, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';

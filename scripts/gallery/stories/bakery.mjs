@@ -1,4 +1,4 @@
-// A bakery's order page: since a change in the afternoon, the orders service gets a port that is no number.
+// A bakery's order page: since a change in the afternoon, the orders service is configured with a port that is not a number.
 import { claim, configMap, deployment, http, ingress, namespaces, secret, service, statefulSet, thing } from '../objects.mjs';
 import { k3s } from '../platforms.mjs';
 import { crashing, restarted } from '../states.mjs';

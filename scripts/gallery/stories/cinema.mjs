@@ -1,4 +1,4 @@
-// A cinema: ticket sales were scaled to nothing for an update on Monday, and nobody scaled them back.
+// A cinema: ticket sales were scaled to zero for an update on Monday, and were never scaled back up.
 import { configMap, deployment, http, ingress, namespaces, service, thing } from '../objects.mjs';
 import { eks } from '../platforms.mjs';
 import { restarted } from '../states.mjs';

@@ -1,4 +1,4 @@
-// A clinic: the laboratory link wants a key that its renewed Secret spells differently.
+// A clinic: the laboratory link needs a key that its renewed Secret spells differently.
 import { configMap, deployment, http, namespaces, secret, served, service, statefulSet, thing } from '../objects.mjs';
 import { kubeadm } from '../platforms.mjs';
 import { restarted, unconfigured } from '../states.mjs';

@@ -1,4 +1,4 @@
-// A harbour: one machine stood in the flooded shed. It has been silent for four minutes.
+// A harbour: one machine was in the flooded shed. It has been unreachable for four minutes.
 import { claim, deployment, http, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { k3s } from '../platforms.mjs';
 import { restarted } from '../states.mjs';

@@ -1,4 +1,4 @@
-// A post office: a typing error in CoreDNS' configuration. Nothing happened until its pods were started anew at night.
+// A post office: a typo in the CoreDNS configuration had no effect until its pods were restarted at night.
 import { configMap, http, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { COREFILE, kubeadm } from '../platforms.mjs';
 import { crashing, restarted, unready } from '../states.mjs';

@@ -1,4 +1,4 @@
-// A school: twelve examination rooms are wanted, and each asks for a whole CPU.
+// A school: twelve examination rooms are needed, and each requests a whole CPU.
 import { deployment, http, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { kubeadm } from '../platforms.mjs';
 import { restarted } from '../states.mjs';

@@ -1,4 +1,4 @@
-// A theatre: a machine is to be emptied for repair, and the budget of the box office does not let its only pod go.
+// A theatre: a machine is being drained for repair, and the box office's disruption budget blocks the eviction of its only pod.
 import { claim, deployment, http, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';

@@ -1,9 +1,9 @@
-// A town hall: one of three control-plane machines was left out when the others renewed their certificates, and its year is over.
+// A town hall: one of three control-plane machines was skipped when the certificates were renewed, and its certificates have expired.
 import { http, ingress, namespaces, served, service, statefulSet } from '../objects.mjs';
 import { kubeadm, traefik } from '../platforms.mjs';
 import { crashing, restarted, unready } from '../states.mjs';
 
-/** As they were a year ago. */
+/** The versions of a year ago. */
 const built = { os: 'Ubuntu 24.04.3 LTS', kernel: '6.8.0-87-generic', runtime: 'containerd://2.1.5' };
 
 const platform = kubeadm(

@@ -1,4 +1,4 @@
-// A travel agency: the new version of the booking service never gets ready, since its migration has not run; the old one goes on working.
+// A travel agency: the new version of the booking service never becomes ready, because its migration has not run. The old one keeps working.
 import { configMap, deployment, http, ingress, namespaces, served, service, statefulSet, thing } from '../objects.mjs';
 import { eks } from '../platforms.mjs';
 import { restarted, unready } from '../states.mjs';
