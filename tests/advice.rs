@@ -37,28 +37,28 @@ fn steps(diagnosis: &Diagnosis) -> impl Iterator<Item = &Step> {
 }
 
 #[test]
-fn advice_says_what_it_must() {
+fn advice_contains_the_required_text_and_no_forbidden_text() {
     let mut wrong = String::new();
     let all = files(Path::new("tests/advice"));
     assert!(all.len() > 15, "few cases: {}", all.len());
     for path in all {
         let case = Case::read(&path);
         assert!(!case.expected.is_empty(), "{}: no expectations", case.name);
-        let mut said = String::new();
+        let mut advice = String::new();
         for diagnosis in diagnoses(case.paste()) {
             for it in &diagnosis.findings {
-                said += &[&it.title, &it.why, &it.fix].map(|it| format!("{}\n{}\n", it.en, it.zh)).concat();
+                advice += &[&it.title, &it.why, &it.fix].map(|it| format!("{}\n{}\n", it.en, it.zh)).concat();
             }
-            said.extend(steps(&diagnosis).map(|it| format!("{}\n{}\n{}\n", it.command, it.purpose.en, it.purpose.zh)));
+            advice.extend(steps(&diagnosis).map(|it| format!("{}\n{}\n{}\n", it.command, it.purpose.en, it.purpose.zh)));
         }
         for line in &case.expected {
             let (sign, words) = line.split_at(2);
-            if said.contains(words) != (sign == "+ ") {
+            if advice.contains(words) != (sign == "+ ") {
                 wrong += &format!("{}: {line}\n", path.display());
             }
         }
         if !wrong.is_empty() && wrong.contains(&path.display().to_string()) {
-            wrong += &said;
+            wrong += &advice;
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
@@ -109,7 +109,7 @@ fn changes(command: &str) -> bool {
 }
 
 #[test]
-fn what_changes_something_is_marked() {
+fn commands_that_make_changes_are_marked() {
     let (mut wrong, mut marked) = (String::new(), 0);
     for path in ["tests/rules", "tests/incidents", "tests/advice"].iter().flat_map(|it| files(Path::new(it))) {
         let text = Case::read(&path).input;
@@ -167,7 +167,7 @@ fn spoiled(text: &str, word: &str, mark: &str) -> String {
 
 /// Appends a shell variable to each word that a command copied from the input, and checks that the command quotes it.
 #[test]
-fn no_word_of_a_text_is_run() {
+fn words_from_the_input_are_quoted_in_commands() {
     const MARK: &str = "$x";
     let (mut wrong, mut tried) = (String::new(), BTreeSet::new());
     for path in files(Path::new("tests/rules")).into_iter().filter(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-")) {

@@ -12,23 +12,23 @@ use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 use crate::support::fixture::{Cases, fixture};
 
 /// A command that at least this many rule inputs suggest needs sample output in `tests/answers/`.
-const OFTEN: usize = 8;
+const MIN_SUGGESTIONS: usize = 8;
 
 /// A first paste with its answers, each as the expected outcome and the text.
-struct Sitting {
+struct Exchange {
     title: String,
     first: String,
     answers: Vec<(String, String)>,
 }
 
-fn sittings() -> Vec<Sitting> {
-    let mut all: Vec<Sitting> = Vec::new();
+fn exchanges() -> Vec<Exchange> {
+    let mut all: Vec<Exchange> = Vec::new();
     for path in std::fs::read_dir("tests/answers").unwrap().map(|it| it.unwrap().path()) {
         for case in Cases::read(path).cases {
             let paste = case.paste().to_owned();
             match (case.name.as_str(), case.expected.as_slice()) {
                 ("answer", [outcome]) => all.last_mut().expect("a first paste").answers.push((outcome.clone(), paste)),
-                (title, []) if title != "answer" => all.push(Sitting { title: title.to_owned(), first: paste, answers: Vec::new() }),
+                (title, []) if title != "answer" => all.push(Exchange { title: title.to_owned(), first: paste, answers: Vec::new() }),
                 (name, _) => panic!("{name}: an answer has one expectation, and a first paste has none"),
             }
         }
@@ -49,7 +49,7 @@ fn diagnosis(text: String) -> Diagnosis {
 }
 
 /// Short and long names of resource kinds, after `shape` has removed the final `s`.
-const ALIKE: &[(&str, &str)] = &[
+const SHORT_NAMES: &[(&str, &str)] = &[
     ("svc", "service"),
     ("deploy", "deployment"),
     ("d", "daemonset"),
@@ -70,7 +70,7 @@ fn shape(command: &str) -> String {
             words.next();
         } else if !word.starts_with('-') {
             let word = word.trim_end_matches([';', 's']);
-            plain.push(ALIKE.iter().find(|(_, long)| *long == word).map_or(word, |(short, _)| short));
+            plain.push(SHORT_NAMES.iter().find(|(_, long)| *long == word).map_or(word, |(short, _)| short));
         }
     }
     let most = if ["get", "describe"].contains(plain.get(1).unwrap_or(&"")) { 3 } else { 2 };
@@ -79,7 +79,7 @@ fn shape(command: &str) -> String {
 }
 
 #[test]
-fn what_is_offered_often_has_its_answers() {
+fn commonly_suggested_commands_have_sample_output() {
     let mut offered: BTreeMap<String, (usize, String)> = BTreeMap::new();
     for folder in std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().path()) {
         for path in std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
@@ -91,16 +91,16 @@ fn what_is_offered_often_has_its_answers() {
         }
     }
     let typed = |text: &str| text.lines().filter_map(|it| it.strip_prefix("$ ")).map(shape).collect::<Vec<_>>();
-    let known: BTreeSet<String> = sittings().iter().flat_map(|it| &it.answers).flat_map(|(_, text)| typed(text)).collect();
-    let missing: Vec<_> = offered.iter().filter(|(shape, (count, _))| *count >= OFTEN && !known.contains(*shape)).collect();
+    let known: BTreeSet<String> = exchanges().iter().flat_map(|it| &it.answers).flat_map(|(_, text)| typed(text)).collect();
+    let missing: Vec<_> = offered.iter().filter(|(shape, (count, _))| *count >= MIN_SUGGESTIONS && !known.contains(*shape)).collect();
     assert!(missing.is_empty(), "no samples in tests/answers of what these print: {missing:#?}");
     assert!(known.len() > 10, "few shapes: {known:?}");
 }
 
 #[test]
-fn every_answer_is_read_and_moves_the_conversation() {
+fn every_answer_is_parsed_and_has_the_expected_outcome() {
     let mut wrong = String::new();
-    for it in sittings() {
+    for it in exchanges() {
         let offered = commands(&diagnosis(it.first.clone()));
         for (wanted, text) in &it.answers {
             let typed = text.lines().next().and_then(|it| it.strip_prefix("$ ")).unwrap();
@@ -108,19 +108,19 @@ fn every_answer_is_read_and_moves_the_conversation() {
             if !offered.contains(typed) && !it.first.contains(typed) {
                 writeln!(wrong, "{}: does not offer {typed}\n  but {offered:#?}", it.title).unwrap();
             }
-            let mut desk = WorkerState::default();
-            desk.add("first", Box::new(it.first.clone().into_bytes()));
-            desk.analyze(AnalysisOptions::default());
-            desk.add("second", Box::new(text.clone().into_bytes()));
-            let (brief, _) = desk.analyze(AnalysisOptions::default());
-            for block in brief.sources[1].blocks.iter().filter(|it| it.format == "unknown" || !it.issues.is_empty()) {
+            let mut worker = WorkerState::default();
+            worker.add("first", Box::new(it.first.clone().into_bytes()));
+            worker.analyze(AnalysisOptions::default());
+            worker.add("second", Box::new(text.clone().into_bytes()));
+            let (result, _) = worker.analyze(AnalysisOptions::default());
+            for block in result.sources[1].blocks.iter().filter(|it| it.format == "unknown" || !it.issues.is_empty()) {
                 writeln!(wrong, "{}, {typed}: line {} is not understood: {:?}", it.title, block.lines.0, block.issues).unwrap();
             }
-            let said: Vec<_> = brief.rounds.last().unwrap().answers.iter().collect();
-            let first = said.first().map_or("Nothing".to_owned(), |it| format!("{:?}", it.outcome));
+            let outcomes: Vec<_> = result.rounds.last().unwrap().answers.iter().collect();
+            let first = outcomes.first().map_or("Nothing".to_owned(), |it| format!("{:?}", it.outcome));
             if first != *wanted {
-                let told: Vec<_> = said.iter().map(|it| (it.outcome, &it.was.en, it.now.as_ref().map(|it| &it.en))).collect();
-                writeln!(wrong, "{}, {typed}\n  wants {wanted}, is {first}: {told:#?}", it.title).unwrap();
+                let details: Vec<_> = outcomes.iter().map(|it| (it.outcome, &it.was.en, it.now.as_ref().map(|it| &it.en))).collect();
+                writeln!(wrong, "{}, {typed}\n  wants {wanted}, is {first}: {details:#?}", it.title).unwrap();
             }
         }
     }

@@ -3,7 +3,7 @@
 use crate::support::read;
 
 #[test]
-fn what_cannot_be_used_says_why_and_what_to_run() {
+fn unusable_input_is_explained() {
     for (what, bytes, says) in [
         ("nothing", &b""[..], "input is empty"),
         ("blanks", b" \n\t\n", "input is empty"),
@@ -24,7 +24,7 @@ fn what_cannot_be_used_says_why_and_what_to_run() {
 }
 
 #[test]
-fn half_a_table_keeps_what_is_whole_and_says_where_it_was_cut() {
+fn a_truncated_table_keeps_its_complete_cells_and_reports_the_line() {
     let table = "$ kubectl get pods -n kube-system\nNAME                     READY   STATUS    RESTARTS   AGE\netcd-cp-1                1/1     Running   0          3d\nkube-apiserver-cp-1      0/1     CrashLo";
     let report = read(table.as_bytes());
     let block = &report.sources[0].blocks[0];
@@ -62,7 +62,7 @@ fn a_header_without_rows_asks_for_them() {
 }
 
 #[test]
-fn prose_around_a_table_is_kept_apart() {
+fn prose_around_a_table_is_a_separate_block() {
     let report =
         read("看一下这个：\n\nNAME    READY   STATUS    RESTARTS   AGE\nweb-1   1/1     Running   0          3d\n\n谢谢！\n".as_bytes());
     let formats: Vec<&str> = report.sources[0].blocks.iter().map(|it| it.format.as_str()).collect();
@@ -71,7 +71,7 @@ fn prose_around_a_table_is_kept_apart() {
 }
 
 #[test]
-fn a_cut_list_counts_no_quorum() {
+fn no_quorum_is_computed_from_a_truncated_list() {
     let text = String::from_utf8(std::fs::read("tests/corpus/seed/get-pods-kube-system.txt").unwrap()).unwrap();
     let cut = text.find("kube-apiserver-xos-hnbk692u").unwrap() + 60;
     let report = read(&text.as_bytes()[..cut]);

@@ -13,7 +13,7 @@ fn incidents(files: &[(String, String)]) -> Vec<String> {
 }
 
 #[test]
-fn a_file_at_the_top_of_a_bundle_was_not_chosen() {
+fn a_file_at_the_top_of_a_bundle_counts_as_background() {
     let found = |path: &str, logs: usize| {
         let line = "I0908 07:12:03.402113       1 main.go:58] listening\n";
         let mut files: Vec<_> = (0..logs).map(|at| (format!("export/node-{at}/agent.log"), line.repeat(3))).collect();
@@ -43,7 +43,7 @@ fn a_terminating_pod_in_a_bundle_may_fail_its_readiness_probe() {
 }
 
 #[test]
-fn a_sandbox_on_the_pod_network_ends_the_errors_about_its_configuration() {
+fn a_started_sandbox_on_the_pod_network_clears_cni_errors() {
     let found = |pod: &str| {
         let line = |secs: u32, rest: &str| {
             format!("Sep 08 07:12:{secs} pier-1 containerd[412]: time=\"2026-09-08T07:12:{secs}.402113000Z\" {rest}\n")
@@ -91,7 +91,7 @@ fn an_error_that_a_program_outlived_is_not_why_it_exited() {
 }
 
 #[test]
-fn an_error_between_stretches_of_work_is_not_why_a_program_exited() {
+fn a_recurring_error_that_the_program_survives_is_not_why_it_exited() {
     let is_blamed = |lines_between: usize| {
         let pods = PODS.replace("1/1     Running", "0/1     Error  ");
         let round = ["ERROR open /srv/cargo.csv: no such file or directory\n", &"crate weighed\n".repeat(lines_between)].concat();

@@ -87,7 +87,7 @@ fn the_released_reader_agrees_with_the_embedded_catalogue() {
 }
 
 #[test]
-fn every_entry_speaks_both_languages() {
+fn every_entry_has_both_languages() {
     let chinese = |text: &str| text.chars().any(|c| ('\u{4e00}'..='\u{9fff}').contains(&c));
     let whole = |it: &EntryText| [it.title, it.why, it.fix].iter().filter(|text| !text.is_empty()).count();
     each(|entry| {
@@ -115,7 +115,7 @@ fn every_entry_speaks_both_languages() {
 }
 
 #[test]
-fn every_slot_that_is_used_is_in_every_wording() {
+fn every_slot_that_is_used_is_in_every_pattern() {
     each(|entry| {
         let texts = [entry.en, entry.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
         // A command needs its slots in only one pattern, because it is omitted when a value is unknown.
@@ -148,7 +148,7 @@ fn samples_find_their_own_entry() {
 }
 
 #[test]
-fn wordings_are_telling() {
+fn every_pattern_has_a_literal_of_six_bytes() {
     each(|entry| {
         let short = entry.says.iter().filter(|says| porthole::catalogue::anchor(says).len() < 6);
         short.map(|says| format!("`{says}` has no six signs in a row to be looked for")).collect()
@@ -156,7 +156,7 @@ fn wordings_are_telling() {
 }
 
 #[test]
-fn ids_are_stored_and_stand_for_one_thing() {
+fn ids_are_unique_kebab_case_and_resolvable() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for entry in entries().iter().filter(|it| !it.id.is_empty() || it.sign.is_empty()) {
         *seen.entry(entry.id).or_default() += 1;

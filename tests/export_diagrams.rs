@@ -108,7 +108,7 @@ fn drawio_is_well_formed_and_every_name_is_a_plain_label() {
 }
 
 #[test]
-fn mermaid_holds_names_only_between_quotes_and_by_numbers() {
+fn mermaid_quotes_and_escapes_names() {
     for lang in Lang::ALL {
         let chart = mermaid(&hostile(), &|it| caption_text(it, lang), lang);
         assert!(!chart.contains(HIDDEN), "{chart}");
@@ -127,7 +127,7 @@ fn mermaid_holds_names_only_between_quotes_and_by_numbers() {
 }
 
 #[test]
-fn svg_text_is_text() {
+fn svg_text_is_escaped() {
     for name in HOSTILE {
         let elements = read(&format!("<svg><text class=\"{0}\">{0}</text></svg>", xml(name))).expect("well-formed XML");
         assert_eq!(elements.len(), 2, "{name}");
@@ -136,7 +136,7 @@ fn svg_text_is_text() {
 }
 
 #[test]
-fn the_lesson_is_drawn_with_what_is_missing() {
+fn the_lesson_is_drawn_with_its_missing_etcd() {
     let scene = seed();
     let chart = mermaid(&scene, &|it| caption_text(it, Lang::En), Lang::En);
     assert!(chart.starts_with("flowchart TB\n"), "{chart}");
@@ -169,7 +169,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
 }
 
 #[test]
-fn a_large_picture_stays_within_what_mermaid_reads() {
+fn a_large_diagram_stays_within_the_mermaid_limit() {
     let mut scene = hostile();
     scene.parts.extend((0..900).map(|i| part(&format!("worker-with-a-long-name-{i:04}"), Some(0), Shape::Card)));
     let chart = mermaid(&scene, &|it| caption_text(it, Lang::En), Lang::En);
@@ -177,7 +177,7 @@ fn a_large_picture_stays_within_what_mermaid_reads() {
 }
 
 #[test]
-fn nothing_gives_an_empty_drawing() {
+fn an_empty_scene_gives_an_empty_diagram() {
     let scene = Scene::default();
     assert!(mermaid(&scene, &|it| caption_text(it, Lang::En), Lang::En).starts_with("flowchart TB\n"));
     assert_eq!(read(&drawio(&scene, &|it| caption_text(it, Lang::En), Lang::En)).expect("well-formed XML").len(), 6);

@@ -19,70 +19,70 @@ const CRASHING: &str = "$ kubectl get pods -A\n\
     shop        shop-5d8f7c6b9-7x4kz   1/1     Running            0             40m\n\
     shop        shop-5d8f7c6b9-8x4kz   1/1     Running            0             40m\n";
 
-fn desk(text: &str) -> WorkerState {
-    let mut desk = WorkerState::default();
-    desk.add("paste", Box::new(text.as_bytes().to_vec()));
-    desk.analyze(AnalysisOptions::default());
-    desk
+fn worker(text: &str) -> WorkerState {
+    let mut worker = WorkerState::default();
+    worker.add("paste", Box::new(text.as_bytes().to_vec()));
+    worker.analyze(AnalysisOptions::default());
+    worker
 }
 
 #[test]
 fn a_summary_has_a_line_for_each_known_fact() {
-    let desk = desk(EVENTS);
-    let said = desk.summary(0, Lang::En, HideOptions::default(), "https://example.org/#d=1").unwrap();
-    let lines: Vec<&str> = said.lines().collect();
-    assert_eq!(lines.len(), 5, "{said}");
-    assert!(lines[1].starts_with("Since: ") && lines[1].contains("6h"), "{said}");
-    assert!(lines[2].contains("Pod shop/mailer-6db745bb65-mc99q"), "{said}");
-    assert!(lines[3].starts_with("Next: "), "{said}");
+    let worker = worker(EVENTS);
+    let message = worker.summary(0, Lang::En, HideOptions::default(), "https://example.org/#d=1").unwrap();
+    let lines: Vec<&str> = message.lines().collect();
+    assert_eq!(lines.len(), 5, "{message}");
+    assert!(lines[1].starts_with("Since: ") && lines[1].contains("6h"), "{message}");
+    assert!(lines[2].contains("Pod shop/mailer-6db745bb65-mc99q"), "{message}");
+    assert!(lines[3].starts_with("Next: "), "{message}");
     assert_eq!(lines[4], "https://example.org/#d=1");
-    let zh = desk.summary(0, Lang::Zh, HideOptions::default(), "").unwrap();
+    let zh = worker.summary(0, Lang::Zh, HideOptions::default(), "").unwrap();
     assert_eq!(zh.split('\n').count(), 4, "{zh}");
     assert!(zh.contains("影响范围：Pod shop/mailer"), "{zh}");
 }
 
 #[test]
-fn the_last_restart_is_not_when_it_began() {
-    let said = desk(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
-    assert!(!said.contains("Since:"), "{said}");
-    assert!(said.contains("Still working: The other 2 listed pods are ready."), "{said}");
+fn the_last_restart_is_not_the_start_of_the_incident() {
+    let message = worker(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
+    assert!(!message.contains("Since:"), "{message}");
+    assert!(message.contains("Still working: The other 2 listed pods are ready."), "{message}");
 }
 
 #[test]
-fn what_is_hidden_elsewhere_is_hidden_here() {
+fn the_summary_hides_namespaces_on_request() {
     let hide = HideOptions { namespaces: true, ..HideOptions::default() };
-    let said = desk(EVENTS).summary(0, Lang::En, hide, "link").unwrap();
-    assert!(!said.contains("shop/"), "{said}");
+    let message = worker(EVENTS).summary(0, Lang::En, hide, "link").unwrap();
+    assert!(!message.contains("shop/"), "{message}");
 }
 
 #[test]
-fn without_an_incident_the_verdict_is_told() {
-    let said = desk("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
-    let said = said.summary(0, Lang::En, HideOptions::default(), "link").unwrap();
-    assert!(said.starts_with("No fault found in this text"), "{said}");
+fn without_an_incident_the_summary_is_the_verdict() {
+    let message = worker("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
+    let message = message.summary(0, Lang::En, HideOptions::default(), "link").unwrap();
+    assert!(message.starts_with("No fault found in this text"), "{message}");
 }
 
 #[test]
-fn a_state_is_no_cause_and_an_answered_command_is_not_next() {
-    let mut desk = WorkerState::default();
-    desk.add("paste", Box::new(CRASHING.as_bytes().to_vec()));
-    let (brief, _) = desk.analyze(AnalysisOptions::default());
-    let incident = &brief.diagnosis.incidents[0];
-    assert!(!brief.diagnosis.causes.contains(&incident.root));
-    assert_eq!(impact(&brief.diagnosis, incident)[0].en, "Pod shop/cart-5d8f7c6b9-2x4kz");
-    let first = next_steps(&brief.diagnosis, incident, &|_| false)[0].command.clone();
-    let then = next_steps(&brief.diagnosis, incident, &|command| command == first);
+fn a_state_is_not_a_cause_and_an_answered_command_is_not_suggested() {
+    let mut worker = WorkerState::default();
+    worker.add("paste", Box::new(CRASHING.as_bytes().to_vec()));
+    let (result, _) = worker.analyze(AnalysisOptions::default());
+    let incident = &result.diagnosis.incidents[0];
+    assert!(!result.diagnosis.causes.contains(&incident.root));
+    assert_eq!(impact(&result.diagnosis, incident)[0].en, "Pod shop/cart-5d8f7c6b9-2x4kz");
+    let first = next_steps(&result.diagnosis, incident, &|_| false)[0].command.clone();
+    let then = next_steps(&result.diagnosis, incident, &|command| command == first);
     assert!(then.iter().all(|it| it.command != first) && !then.is_empty());
 }
 
 fn lost_node(files: &[&str]) -> String {
     let read = |name: &&str| std::fs::read_to_string(format!("tests/corpus/real/04-node-notready/{name}.txt")).unwrap();
-    let mut desk = WorkerState::default();
+    let mut worker = WorkerState::default();
     for name in files {
-        desk.add(name, Box::new(read(name).into_bytes()));
+        worker.add(name, Box::new(read(name).into_bytes()));
     }
-    desk.analyze(AnalysisOptions::default());
-    desk.summary(0, Lang::En, HideOptions::default(), "link").unwrap()
+    worker.analyze(AnalysisOptions::default());
+    worker.summary(0, Lang::En, HideOptions::default(), "link").unwrap()
 }
 
 #[test]
@@ -94,16 +94,16 @@ fn more_output_never_shortens_the_duration() {
 }
 
 #[test]
-fn applications_come_before_the_system() {
-    let said = lost_node(&["pods_A_wide", "nodes_wide"]);
-    assert!(said.contains("Impact: Kubernetes will not replace prometheus-k8s-0") && !said.contains("kube-system/"), "{said}");
+fn applications_are_listed_before_system_pods() {
+    let message = lost_node(&["pods_A_wide", "nodes_wide"]);
+    assert!(message.contains("Impact: Kubernetes will not replace prometheus-k8s-0") && !message.contains("kube-system/"), "{message}");
 }
 
 #[test]
 fn the_other_incidents_are_named() {
     let text = [CRASHING, "mail        smtp-7c5f9d8b6c-k2v9x  0/1     ImagePullBackOff   0             3h\n"].concat();
     for (shown, other) in [(0, 1), (1, 0)] {
-        let summary = |at| desk(&text).summary(at, Lang::En, HideOptions::default(), "link").unwrap();
+        let summary = |at| worker(&text).summary(at, Lang::En, HideOptions::default(), "link").unwrap();
         let expected = format!("\nOther incident: {}\nlink", summary(other).lines().next().unwrap());
         assert!(summary(shown).ends_with(&expected), "{}", summary(shown));
     }

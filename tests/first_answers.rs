@@ -79,7 +79,7 @@ fn sorted_files(folder: impl AsRef<std::path::Path>) -> Vec<PathBuf> {
 }
 
 #[test]
-fn of_rule_inputs() {
+fn rule_inputs() {
     let mut areas: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut faults = Vec::new();
     for folder in sorted_files("tests/rules") {
@@ -97,7 +97,7 @@ fn of_rule_inputs() {
 }
 
 #[test]
-fn of_catalogue_samples() {
+fn catalogue_samples() {
     let mut answers: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut faults = Vec::new();
     for (area, entries) in areas() {
@@ -118,7 +118,7 @@ fn of_catalogue_samples() {
 }
 
 #[test]
-fn faults_of_wording_are_recognised() {
+fn wording_errors_are_recognised() {
     for (text, expected) in [
         ("The kubelet on NODE is stopped", Some("a placeholder in a sentence")),
         ("Run `kubectl uncordon NODE`", None),

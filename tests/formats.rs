@@ -19,13 +19,13 @@ use crate::support::prose;
 
 /// Collects the relevant records as line number and description.
 #[derive(Default)]
-struct Noted(Vec<(u32, String)>);
+struct Records(Vec<(u32, String)>);
 
-impl Sink for Noted {
+impl Sink for Records {
     fn begin(&mut self, _at: Span, _context: &Context) {}
 
     fn record(&mut self, record: Record<'_>) {
-        let (span, said) = match record {
+        let (span, description) = match record {
             Record::Version(it) => (it.span, format!("version of {}: {}", if it.server { "the server" } else { "kubectl" }, it.version)),
             Record::Check(it) => (it.span, format!("check {}: {}", it.name, if it.passed { "passed" } else { "failed" })),
             Record::Row(it) => (it.span, format!("row {} {}/{}", it.resource, it.namespace.unwrap_or("?"), it.name)),
@@ -38,21 +38,21 @@ impl Sink for Noted {
             Record::Object(it) => (it.name_span(), format!("object {} {}", it.kind, it.name)),
             _ => return,
         };
-        self.0.push((span.line, said));
+        self.0.push((span.line, description));
     }
 }
 
-fn blocks(text: &str) -> (Vec<Read>, Noted) {
+fn blocks(text: &str) -> (Vec<Read>, Records) {
     let mut bytes = text.as_bytes();
     let mut window = Window::new(SourceId(0), &mut bytes, None, usize::MAX).unwrap();
-    let mut noted = Noted::default();
-    let read = read(&mut window, "paste", &[], &mut noted);
-    (read, noted)
+    let mut records = Records::default();
+    let read = read(&mut window, "paste", &[], &mut records);
+    (read, records)
 }
 
 /// One line per block, followed by the block's records and issues.
-fn told(text: &str) -> String {
-    let (read, noted) = blocks(text);
+fn describe(text: &str) -> String {
+    let (read, records) = blocks(text);
     let mut out = String::new();
     for block in read {
         let (from, to) = block.lines;
@@ -60,8 +60,8 @@ fn told(text: &str) -> String {
         let resource = part.resource.as_deref().map(|it| format!(" {it}")).unwrap_or_default();
         let sure = if part.sure == MatchCertainty::Certain { String::new() } else { format!(", {:?}", part.sure) };
         writeln!(out, "{from}-{to} {}{resource} {}: {}{sure}", part.format, part.rows, part.taken_for.en).unwrap();
-        for (line, said) in noted.0.iter().filter(|(line, _)| (from..=to).contains(line)) {
-            writeln!(out, "  {line} {said}").unwrap();
+        for (line, description) in records.0.iter().filter(|(line, _)| (from..=to).contains(line)) {
+            writeln!(out, "  {line} {description}").unwrap();
         }
         for issue in part.issues.iter().filter(|issue| !issue.message.en.starts_with("Not recognised")) {
             writeln!(out, "  {} ! {}", issue.span.line, issue.message.en).unwrap();
@@ -77,7 +77,7 @@ fn cases(name: &str) -> Vec<Case> {
 fn check(name: &str) {
     let mut wrong = String::new();
     for case in cases(name) {
-        let (found, expected) = (told(case.paste()), case.expected.join("\n"));
+        let (found, expected) = (describe(case.paste()), case.expected.join("\n"));
         if found.trim() != expected {
             writeln!(wrong, "{}\nfound:\n{found}\nexpected:\n{expected}\n", case.name).unwrap();
         }
@@ -96,7 +96,7 @@ fn health() {
 }
 
 #[test]
-fn answers_to_changes() {
+fn results_of_changes() {
     check("rollout.txt");
 }
 
@@ -116,12 +116,12 @@ fn other_programs() {
 }
 
 #[test]
-fn empty_cells_values_and_sums() {
+fn empty_cells_values_and_totals() {
     check("printed.txt");
 }
 
 #[test]
-fn as_people_paste_them() {
+fn damaged_pastes() {
     check("pasted.txt");
 }
 
@@ -134,10 +134,10 @@ fn manifests() {
 fn a_comment_of_any_length_above_an_object_is_skipped() {
     for lines in 1..80 {
         let comment = "# Install it with\n#   kubectl apply -f web.yaml\n\n".lines().cycle().take(lines).collect::<Vec<_>>().join("\n");
-        let (read, noted) =
+        let (read, records) =
             blocks(&format!("{comment}\napiVersion: v1\nkind: Service\nmetadata:\n  name: web\n{}", "  # more\n".repeat(40)));
         let found: Vec<_> = read.iter().map(|block| (block.part.format, block.command.as_deref(), block.part.issues.len())).collect();
-        assert_eq!((found, noted.0.len()), (vec![("objects", None, 0)], 1), "{lines} lines");
+        assert_eq!((found, records.0.len()), (vec![("objects", None, 0)], 1), "{lines} lines");
     }
 }
 
@@ -163,13 +163,13 @@ fn a_command_ends_the_output_above_it() {
 }
 
 #[test]
-fn what_is_none_of_these() {
+fn lookalikes_of_these_formats() {
     check("none.txt");
 }
 
 /// A kubectl table must never be mistaken for another program's.
 #[test]
-fn tables_of_kubectl_are_its_own() {
+fn kubectl_tables_are_always_recognised() {
     for it in printed() {
         let always: Vec<&str> = it.always().collect();
         let wide: Vec<&str> = always.iter().copied().chain(it.wide()).collect();
@@ -187,7 +187,7 @@ fn tables_of_kubectl_are_its_own() {
 }
 
 #[test]
-fn words_are_bilingual() {
+fn block_descriptions_have_both_languages() {
     for name in ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "foreign.txt"] {
         for case in cases(name) {
             // The name adds a line that is not recognised, so the phrases for such lines are checked too.

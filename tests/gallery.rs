@@ -59,7 +59,7 @@ fn flaws(story: &Story) -> Vec<String> {
 }
 
 #[test]
-fn each_story_hides_what_the_diagnosis_finds() {
+fn the_diagnosis_finds_the_fault_of_each_story() {
     let all = gallery();
     assert!(all.len() >= 20, "{}", all.len());
     assert!(all.iter().any(|it| it.finding.is_none()), "healthy clusters belong to it");
@@ -81,7 +81,7 @@ fn wrong_choices_are_related_and_no_choice_quotes_the_fault() {
 }
 
 #[test]
-fn each_story_is_told_in_both_languages() {
+fn each_story_has_both_languages() {
     for story in gallery() {
         prose::check(&story.id, &story.title.en, &story.title.zh);
         prose::check(&story.id, &story.situation.en, &story.situation.zh);
@@ -90,7 +90,7 @@ fn each_story_is_told_in_both_languages() {
 }
 
 #[test]
-fn a_story_that_is_not_whole_is_left_out() {
+fn an_incomplete_story_is_skipped() {
     let whole =
         "inn\u{1e}level 1\ntopic storage\nfinding none\n\n# The inn\nAll is well.\n\n# 客栈\n一切正常。\n\u{1e}$ kubectl get nodes\n";
     for (joined, count) in

@@ -3,14 +3,14 @@
 use crate::support::read;
 
 /// The affected, still working and at-risk sentences of the first incident.
-fn told(text: &str) -> [Vec<String>; 3] {
+fn impact(text: &str) -> [Vec<String>; 3] {
     let diagnosis = read(text).diagnosis;
     let first = &diagnosis.incidents[0];
     [&first.hit, &first.still_works, &first.at_risk].map(|it| it.iter().map(|it| it.en.clone()).collect())
 }
 
 #[test]
-fn a_lost_node_takes_what_runs_on_it_and_leaves_the_other_replicas() {
+fn a_lost_node_affects_its_pods_but_not_other_replicas() {
     let text = "$ kubectl get nodes\n\
         NAME   STATUS     ROLES    AGE   VERSION\n\
         w-1    NotReady   <none>   90d   v1.33.1\n\
@@ -22,7 +22,7 @@ fn a_lost_node_takes_what_runs_on_it_and_leaves_the_other_replicas() {
         shop        cart-5d8f7c6b9-2x4kz    1/1     Running   0          9d    10.0.0.2   w-1    <none>           <none>\n\
         shop        cart-5d8f7c6b9-4w5xz    1/1     Running   0          9d    10.0.0.3   w-1    <none>           <none>\n";
     assert_eq!(
-        told(text),
+        impact(text),
         [
             vec![
                 "3 of the 4 listed pods are unavailable, across 2 workloads in namespace shop.",
@@ -44,20 +44,20 @@ fn a_service_without_pods_is_named_where_selectors_and_labels_are_shown() {
         NAME                   READY   STATUS             RESTARTS      AGE   LABELS\n\
         cart-5d8f7c6b9-2x4kz   0/1     CrashLoopBackOff   12 (3m ago)   40m   app=cart,pod-template-hash=5d8f7c6b9\n\
         web-7d4b9c6f5d-2x4kz   1/1     Running            0             40m   app=web,pod-template-hash=7d4b9c6f5d\n";
-    let [hit, works, risk] = told(text);
+    let [hit, works, risk] = impact(text);
     assert_eq!(hit, ["Service shop/cart is down: it has no ready pods."]);
     assert_eq!((works, risk), (vec![], vec![]));
 }
 
 #[test]
-fn pods_that_have_ended_and_what_is_well_are_not_hit() {
+fn completed_and_healthy_pods_are_not_affected() {
     let text = "$ kubectl get pods -n shop\n\
         NAME                   READY   STATUS             RESTARTS      AGE\n\
         cart-5d8f7c6b9-2x4kz   0/1     CrashLoopBackOff   12 (3m ago)   40m\n\
         seed-28364-x7x2k       0/1     Completed          0             40m\n\
         web-7d4b9c6f5d-2x4kz   1/1     Running            0             40m\n\
         web-7d4b9c6f5d-9q8wz   1/1     Running            0             40m\n";
-    assert_eq!(told(text)[..2], [vec![], vec!["The other 3 listed pods are ready."]]);
+    assert_eq!(impact(text)[..2], [vec![], vec!["The other 3 listed pods are ready."]]);
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn the_impact_reaches_the_hosts_that_users_visit() {
         ("svc-selector-no-pods/fires-manifests", "Requests to shop.example.com fail when Ingress shop routes them to Service catalog."),
     ] {
         let text = crate::support::fixture::fixture(std::path::Path::new(&format!("tests/rules/{input}.txt"))).0;
-        let [hit, ..] = told(&text);
+        let [hit, ..] = impact(&text);
         assert!(hit[0].starts_with(host), "{input}: {hit:?}");
     }
 }

@@ -29,7 +29,7 @@ fn sign(it: &Item) -> char {
 }
 
 /// The items of one form as state sign and name, with their follow-on items in parentheses.
-fn told(groups: &[Group], form: Form) -> String {
+fn outline(groups: &[Group], form: Form) -> String {
     fn one(it: &Item) -> String {
         let then: Vec<String> = it.then.iter().map(one).collect();
         let then = if then.is_empty() { String::new() } else { format!(" ({})", then.join(", ")) };
@@ -70,8 +70,8 @@ fn a_pod_shows_how_far_its_start_got() {
 }
 
 #[test]
-fn what_is_missing_is_marked() {
-    assert_eq!(told(&groups("config-error/fires-secret-absent"), Form::Cards), "Xsmtp-login");
+fn a_missing_reference_is_marked() {
+    assert_eq!(outline(&groups("config-error/fires-secret-absent"), Form::Cards), "Xsmtp-login");
     let described = "Name: mailer-6db745bb65-mc99q\nNamespace: apps\nNode: w-2/10.0.0.2\nStatus: Pending\n\
         Controlled By: ReplicaSet/mailer-6db745bb65\nContainers:\n  mailer:\n    Image: example.org/mailer:1\n    State: Waiting\n      \
         Reason: CreateContainerConfigError\n    Ready: False\n    Restart Count: 0\n    Environment Variables from:\n      \
@@ -79,20 +79,20 @@ fn what_is_missing_is_marked() {
         C:  <set to the key 'd' of config map 'late'>  Optional: false\nEvents:\n  Type  Reason  Age  From  Message\n  \
         ----  ------  ----  ----  -------\n  Warning  Failed  10s (x16 over 6m)  kubelet  Error: couldn't find key b in Secret apps/smtp\n";
     // The kubelet resolves `envFrom` first and stops at the first error, so a later reference is unchecked.
-    let cards = told(&of(described.as_bytes()), Form::Cards);
+    let cards = outline(&of(described.as_bytes()), Form::Cards);
     assert!(cards.starts_with("+example.org/mailer:1, Xsmtp, ?late, +web-conf"), "{cards}");
 }
 
 #[test]
-fn a_lost_node_shows_what_took_the_place_of_its_pods() {
+fn a_lost_node_shows_the_replacements_of_its_pods() {
     let groups = groups("pod-terminating-node-lost/fires-not-ready");
-    assert_eq!(told(&groups, Form::Tiles), "Xw-1, +w-2");
+    assert_eq!(outline(&groups, Form::Tiles), "Xw-1, +w-2");
     let pods = "Xpg-0 (Xnot replaced until the node recovers or is deleted), Xweb-6f8d9c7b5d-2x4kz (+web-6f8d9c7b5d-8fqvn)";
-    assert_eq!(told(&groups, Form::Cards), format!("Xw-1 ({pods})"));
+    assert_eq!(outline(&groups, Form::Cards), format!("Xw-1 ({pods})"));
 }
 
 #[test]
-fn a_way_shows_its_broken_link_and_how_to_test_the_others() {
+fn a_path_shows_its_broken_hop_and_how_to_test_the_others() {
     for (path, links) in [
         ("apiserver-down/fires-refused", "+kubectl, X192.0.2.10:6443, ?kube-apiserver, ?etcd"),
         ("svc-no-endpoints/fires-none", "!payments, XEndpoints, ?Backend pods"),
@@ -101,14 +101,14 @@ fn a_way_shows_its_broken_link_and_how_to_test_the_others() {
         ("etcd-member-missing/fires-pods-only", "!kube-apiserver (+cp-1, +cp-2, Xcp-3), !etcd (+cp-1, +cp-2, Xcp-3)"),
     ] {
         let groups = groups(path);
-        assert_eq!(told(&groups, Form::Way), links, "{path}");
+        assert_eq!(outline(&groups, Form::Way), links, "{path}");
         let way = groups.iter().find(|it| it.form == Form::Way).expect("a way");
         assert!(way.items.iter().skip(1).all(|it| it.state != State::NotShown || !it.run.is_empty()), "{path}");
     }
 }
 
 #[test]
-fn no_incident_is_without_a_picture() {
+fn every_incident_has_a_view() {
     for folder in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules")).expect("the texts of the rules") {
         for file in std::fs::read_dir(folder.expect("a folder").path()).into_iter().flatten().flatten() {
             let mut session = Session::default();
@@ -116,8 +116,8 @@ fn no_incident_is_without_a_picture() {
             let report = session.analyze();
             for at in 0..report.diagnosis.incidents.len() {
                 let groups = picture(&report, at);
-                let said = groups.iter().flat_map(|it| &it.items).any(|it| it.state != State::NotShown || !it.run.is_empty());
-                assert!(said, "{}: {}", file.path().display(), report.diagnosis.incidents[at].headline.en);
+                let has_content = groups.iter().flat_map(|it| &it.items).any(|it| it.state != State::NotShown || !it.run.is_empty());
+                assert!(has_content, "{}: {}", file.path().display(), report.diagnosis.incidents[at].headline.en);
             }
         }
     }
@@ -129,6 +129,6 @@ fn a_pod_on_a_lost_node_shows_only_its_own_replacement() {
     let pod = report.cluster.pods.keys().find(|it| it.name == "web-6f8d9c7b5d-2x4kz").expect("the old pod");
     let inspection = explain(&report, &PartId::Pod(pod.clone())).inspection;
     let groups = groups_about(&picture(&report, 0), &inspection);
-    assert_eq!(told(&groups, Form::Cards), "Xw-1 (Xweb-6f8d9c7b5d-2x4kz (+web-6f8d9c7b5d-8fqvn))");
+    assert_eq!(outline(&groups, Form::Cards), "Xw-1 (Xweb-6f8d9c7b5d-2x4kz (+web-6f8d9c7b5d-8fqvn))");
     assert_eq!(groups.len(), 1);
 }

@@ -37,7 +37,7 @@ fn a_network_agent_that_fails_explains_its_own_node_and_no_other() {
 }
 
 #[test]
-fn a_dead_node_explains_the_quorum_that_its_member_leaves_thin() {
+fn a_lost_node_explains_the_quorum_at_risk() {
     let row = |product: &str, node: &str| format!("{:33}1/1     Running   0          90d\n", format!("{product}-{node}"));
     let pods: String = ["cp-1", "cp-2", "cp-3"].iter().map(|node| row("etcd", node) + &row("kube-apiserver", node)).collect();
     let text = format!(
@@ -74,7 +74,7 @@ fn each_paste_gives_its_incidents() {
 }
 
 #[test]
-fn findings_by_object_are_those_about_it() {
+fn the_index_by_object_agrees_with_a_search() {
     for path in std::fs::read_dir("tests/incidents").unwrap() {
         let diagnosis = diagnosis(&Case::read(path.unwrap().path()).input);
         let by_object = diagnosis.by_object();
@@ -88,7 +88,7 @@ fn findings_by_object_are_those_about_it() {
 }
 
 #[test]
-fn a_missing_secret_is_told_with_what_else_has_its_name() {
+fn a_missing_secret_mentions_objects_of_the_same_name() {
     let why = |listed: &str| {
         let text = format!(
             "$ kubectl get pods -n shop\nNAME   READY   STATUS                       RESTARTS   AGE\ntea    0/1     CreateContainerConfigError   0          9m\n\n\
@@ -104,7 +104,7 @@ fn a_missing_secret_is_told_with_what_else_has_its_name() {
 }
 
 #[test]
-fn pods_of_one_node_that_lack_their_sandbox_for_two_reasons_stay_apart() {
+fn sandbox_failures_with_different_causes_are_separate_findings() {
     let failed = |pod: &str, reason: &str| {
         format!(
             "shop        9s          Warning   FailedCreatePodSandBox   pod/{pod}   Failed to create pod sandbox: rpc error: code = Unknown desc = {reason}\n"

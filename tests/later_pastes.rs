@@ -18,16 +18,16 @@ const ETCD_MISSING: &str = "$ kubectl get nodes\n\
     kube-apiserver-cp-3   0/1     CrashLoopBackOff   90 (1m ago)    90d\n";
 
 /// A worker and the pastes that it has received so far.
-struct Sitting {
-    desk: WorkerState,
+struct Conversation {
+    worker: WorkerState,
     texts: Vec<(&'static str, String)>,
 }
 
-impl Sitting {
+impl Conversation {
     fn begin(text: &str) -> Self {
-        let mut sitting = Self { desk: WorkerState::default(), texts: vec![("first", text.to_owned())] };
-        assert!(sitting.answers().is_empty(), "nothing was said before the first paste");
-        sitting
+        let mut conversation = Self { worker: WorkerState::default(), texts: vec![("first", text.to_owned())] };
+        assert!(conversation.answers().is_empty(), "nothing was said before the first paste");
+        conversation
     }
 
     fn paste(&mut self, name: &'static str, text: &str) -> Vec<(Outcome, String, u32)> {
@@ -37,12 +37,12 @@ impl Sitting {
 
     /// Reads all pastes again, as the page does. Returns the outcome, the new statement and the deciding source of each answer.
     fn answers(&mut self) -> Vec<(Outcome, String, u32)> {
-        self.desk.clear();
+        self.worker.clear();
         for (name, text) in &self.texts {
-            self.desk.add(name, Box::new(text.clone().into_bytes()));
+            self.worker.add(name, Box::new(text.clone().into_bytes()));
         }
-        let (brief, _) = self.desk.analyze(AnalysisOptions::default());
-        brief
+        let (result, _) = self.worker.analyze(AnalysisOptions::default());
+        result
             .rounds
             .iter()
             .rev()
@@ -54,8 +54,8 @@ impl Sitting {
 
 #[test]
 fn a_list_that_shows_the_member_refutes_that_it_is_missing() {
-    let mut sitting = Sitting::begin(ETCD_MISSING);
-    let answers = sitting.paste(
+    let mut conversation = Conversation::begin(ETCD_MISSING);
+    let answers = conversation.paste(
         "second",
         "$ kubectl get pods -n kube-system -l component=etcd\nNAME        READY   STATUS    RESTARTS   AGE\netcd-cp-3   1/1     Running   0          2m\n",
     );
@@ -64,10 +64,10 @@ fn a_list_that_shows_the_member_refutes_that_it_is_missing() {
 
 #[test]
 fn a_log_names_the_cause_of_a_crash_loop() {
-    let mut sitting = Sitting::begin(
+    let mut conversation = Conversation::begin(
         "$ kubectl get pods -n shop\nNAME                   READY   STATUS             RESTARTS      AGE\ncart-5d8f7c6b9-2x4kz   0/1     CrashLoopBackOff   12 (3m ago)   40m\n",
     );
-    let answers = sitting.paste(
+    let answers = conversation.paste(
         "second",
         "$ kubectl describe pod -n shop cart-5d8f7c6b9-2x4kz\nName:             cart-5d8f7c6b9-2x4kz\nNamespace:        shop\nStatus:           Running\nContainers:\n  cart:\n    State:          Waiting\n      Reason:       CrashLoopBackOff\n    Last State:     Terminated\n      Reason:       OOMKilled\n      Exit Code:    137\n    Ready:          False\n    Restart Count:  12\n    Limits:\n      memory:  64Mi\n",
     );
@@ -84,13 +84,13 @@ fn a_node_that_is_ready_again_is_over_not_refuted() {
             "{{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":{{\"name\":\"w-1\"}},\"status\":{{\"conditions\":[{{\"type\":\"Ready\",\"status\":\"{status}\",\"reason\":\"KubeletNotReady\",\"lastHeartbeatTime\":\"{at}\",\"lastTransitionTime\":\"{at}\"}}]}}}}\n"
         )
     };
-    let mut sitting = Sitting::begin(&nodes("False", "2026-11-20T10:00:00Z"));
-    let answers = sitting.paste("second", &nodes("True", "2026-11-20T11:00:00Z"));
+    let mut conversation = Conversation::begin(&nodes("False", "2026-11-20T10:00:00Z"));
+    let answers = conversation.paste("second", &nodes("True", "2026-11-20T11:00:00Z"));
     assert_eq!(answers.iter().map(|(outcome, _, source)| (*outcome, *source)).collect::<Vec<_>>(), [(Outcome::Over, 1)]);
 }
 
 #[test]
-fn what_was_repaired_is_over_whatever_was_pasted_in_between() {
+fn a_repaired_fault_is_over_regardless_of_pastes_in_between() {
     let list = |rows: &str| {
         format!(
             "$ kubectl get pods -n kube-system\nNAME                       READY   STATUS             RESTARTS        AGE\n{rows}etcd-cp-1                  1/1     Running            0               41d\n"
@@ -108,16 +108,16 @@ fn what_was_repaired_is_over_whatever_was_pasted_in_between() {
             // With the prompt line, and without it, as most people copy a table.
             for prompt in [true, false] {
                 let shown = |text: &str| if prompt { text.to_owned() } else { text.split_once('\n').unwrap().1.to_owned() };
-                let mut sitting = Sitting::begin(&shown(&broken));
+                let mut conversation = Conversation::begin(&shown(&broken));
                 for text in between {
-                    sitting.paste("between", text);
+                    conversation.paste("between", text);
                 }
-                let answers = sitting.paste("last", &shown(&repaired));
+                let answers = conversation.paste("last", &shown(&repaired));
                 let last = u32::try_from(between.len() + 1).unwrap();
                 let over = answers.iter().any(|(outcome, _, source)| (*outcome, *source) == (Outcome::Over, last));
                 assert!(over, "{how}, {} in between, prompt {prompt}: {answers:?}", between.len());
-                let (brief, _) = sitting.desk.analyze(AnalysisOptions::default());
-                let titles: Vec<&str> = brief.diagnosis.incidents.iter().map(|it| it.headline.en.as_str()).collect();
+                let (result, _) = conversation.worker.analyze(AnalysisOptions::default());
+                let titles: Vec<&str> = result.diagnosis.incidents.iter().map(|it| it.headline.en.as_str()).collect();
                 assert!(titles.is_empty(), "{how}, {} in between, prompt {prompt}: {titles:?}", between.len());
             }
         }
@@ -125,54 +125,54 @@ fn what_was_repaired_is_over_whatever_was_pasted_in_between() {
 }
 
 #[test]
-fn the_pods_of_another_namespace_replace_none() {
+fn pods_of_another_workload_are_not_replacements() {
     let list = |row: &str| format!("$ kubectl get pods\nNAME                    READY   STATUS             RESTARTS      AGE\n{row}\n");
-    let mut sitting = Sitting::begin(&list("cart-6d8d55d55d-dqbxz   0/1     CrashLoopBackOff   31 (3m ago)   2d"));
-    let answers = sitting.paste("second", &list("mail-7c5f9d8b6c-k2v9x   1/1     Running            0             3m"));
+    let mut conversation = Conversation::begin(&list("cart-6d8d55d55d-dqbxz   0/1     CrashLoopBackOff   31 (3m ago)   2d"));
+    let answers = conversation.paste("second", &list("mail-7c5f9d8b6c-k2v9x   1/1     Running            0             3m"));
     assert!(answers.is_empty(), "{answers:?}");
-    let (brief, _) = sitting.desk.analyze(AnalysisOptions::default());
-    assert_eq!(brief.diagnosis.incidents.len(), 1);
+    let (result, _) = conversation.worker.analyze(AnalysisOptions::default());
+    assert_eq!(result.diagnosis.incidents.len(), 1);
 }
 
 #[test]
-fn a_replacement_that_fails_too_is_no_recovery() {
+fn a_failing_replacement_is_not_a_recovery() {
     let list =
         |row: &str| format!("$ kubectl get pods -n shop\nNAME                    READY   STATUS             RESTARTS      AGE\n{row}\n");
-    let mut sitting = Sitting::begin(&list("cart-6d8d55d55d-dqbxz   0/1     CrashLoopBackOff   31 (3m ago)   2d"));
-    let answers = sitting.paste("second", &list("cart-7c5f9d8b6c-k2v9x   0/1     CrashLoopBackOff   4 (20s ago)   3m"));
+    let mut conversation = Conversation::begin(&list("cart-6d8d55d55d-dqbxz   0/1     CrashLoopBackOff   31 (3m ago)   2d"));
+    let answers = conversation.paste("second", &list("cart-7c5f9d8b6c-k2v9x   0/1     CrashLoopBackOff   4 (20s ago)   3m"));
     assert!(answers.iter().all(|(outcome, ..)| *outcome != Outcome::Over), "{answers:?}");
 }
 
 #[test]
-fn what_has_nothing_to_do_with_it_answers_nothing_and_what_is_taken_away_unsays_it() {
-    let mut sitting = Sitting::begin(ETCD_MISSING);
-    assert_eq!(sitting.paste("second", "$ kubectl get ns\nNAME      STATUS   AGE\ndefault   Active   90d\n"), []);
-    let said = sitting.paste(
+fn an_unrelated_paste_answers_nothing_and_removing_a_paste_removes_its_answers() {
+    let mut conversation = Conversation::begin(ETCD_MISSING);
+    assert_eq!(conversation.paste("second", "$ kubectl get ns\nNAME      STATUS   AGE\ndefault   Active   90d\n"), []);
+    let outcomes = conversation.paste(
         "third",
         "$ kubectl get pods -n kube-system -l component=etcd\nNAME        READY   STATUS    RESTARTS   AGE\netcd-cp-3   1/1     Running   0          2m\n",
     );
-    assert!(!said.is_empty());
-    sitting.texts.remove(0);
-    assert_eq!(sitting.answers(), []);
+    assert!(!outcomes.is_empty());
+    conversation.texts.remove(0);
+    assert_eq!(conversation.answers(), []);
 }
 
 #[test]
-fn what_is_set_aside_is_listed_with_its_reason_and_marks_nothing() {
-    let mut desk = WorkerState::default();
-    desk.add("first", Box::new(ETCD_MISSING.as_bytes().to_vec()));
-    let roots = |desk: &mut WorkerState, dismissals: Vec<Dismissal>| {
-        let (brief, _) = desk.analyze(AnalysisOptions { dismissals, ..AnalysisOptions::default() });
-        let diagnosis = brief.diagnosis.into_owned();
+fn a_dismissed_finding_is_listed_and_its_effects_remain() {
+    let mut worker = WorkerState::default();
+    worker.add("first", Box::new(ETCD_MISSING.as_bytes().to_vec()));
+    let roots = |worker: &mut WorkerState, dismissals: Vec<Dismissal>| {
+        let (result, _) = worker.analyze(AnalysisOptions { dismissals, ..AnalysisOptions::default() });
+        let diagnosis = result.diagnosis.into_owned();
         let roots: Vec<String> = diagnosis.incidents.iter().map(|it| diagnosis.findings[it.root].rule.clone()).collect();
         (roots, diagnosis.dismissed)
     };
-    let (before, dismissed) = roots(&mut desk, Vec::new());
+    let (before, dismissed) = roots(&mut worker, Vec::new());
     assert_eq!((before.first().map(String::as_str), dismissed.len()), (Some("etcd-member-missing"), 0));
     let by = Dismissal { rule: "etcd-member-missing".to_owned(), subject: None, reason: "runs elsewhere".to_owned() };
-    let (after, dismissed) = roots(&mut desk, vec![by.clone()]);
+    let (after, dismissed) = roots(&mut worker, vec![by.clone()]);
     assert!(!after.is_empty() && after.iter().all(|it| it != "etcd-member-missing"), "{after:?}: what followed from it stands by itself");
     assert_eq!(dismissed.iter().map(|it| &it.by).collect::<Vec<_>>(), [&by]);
-    assert_eq!(roots(&mut desk, Vec::new()).0, before, "taken back");
+    assert_eq!(roots(&mut worker, Vec::new()).0, before, "taken back");
 }
 
 /// Pods that hang at the same time are one incident, both before and after their node is known to be lost.
@@ -183,13 +183,13 @@ fn pods_of_a_lost_node_are_one_incident_after_each_output() {
     let wide = text("pods_A_wide").replace(" -o wide", "");
     let width = wide.lines().find_map(|line| line.find("IP ")).unwrap();
     let pods: String = wide.lines().map(|line| [line.get(..width).unwrap_or(line).trim_end(), "\n"].concat()).collect();
-    let mut desk = WorkerState::default();
+    let mut worker = WorkerState::default();
     let mut seen = Vec::new();
     for (name, text) in [("pods", pods), ("nodes", text("nodes_wide")), ("node", text("describe_node_worker-2"))] {
-        desk.add(name, Box::new(text.into_bytes()));
-        let (brief, _) = desk.analyze(AnalysisOptions::default());
-        let roots: Vec<String> = brief.diagnosis.incidents.iter().map(|it| brief.diagnosis.findings[it.root].rule.clone()).collect();
-        let round = brief.rounds.last().and_then(|it| it.answers.first()).map(|it| it.outcome);
+        worker.add(name, Box::new(text.into_bytes()));
+        let (result, _) = worker.analyze(AnalysisOptions::default());
+        let roots: Vec<String> = result.diagnosis.incidents.iter().map(|it| result.diagnosis.findings[it.root].rule.clone()).collect();
+        let round = result.rounds.last().and_then(|it| it.answers.first()).map(|it| it.outcome);
         seen.push((roots, round));
     }
     let one = |rule: &str, round| (vec![rule.to_owned()], round);
@@ -204,15 +204,15 @@ fn pods_of_a_lost_node_are_one_incident_after_each_output() {
 }
 
 #[test]
-fn an_answer_in_a_word_is_a_line_of_the_trail_and_a_no_names_another_cause() {
+fn a_yes_or_no_answer_is_recorded_and_no_suggests_another_cause() {
     const NODES: &str = "$ kubectl get nodes\nNAME   STATUS     ROLES    AGE   VERSION\nw-1    Ready      <none>   90d   v1.36.1\nw-2    NotReady   <none>   90d   v1.36.1\n\n$ kubectl get pods -A\nNAMESPACE   NAME   READY   STATUS    RESTARTS   AGE\nshop        a-0    1/1     Running   0          9d\n";
     let lost = "$ kubectl describe node w-2\nName:               w-2\nConditions:\n  Type    Status    LastHeartbeatTime                 LastTransitionTime                Reason              Message\n  ----    ------    -----------------                 ------------------                ------              -------\n  Ready   Unknown   Mon, 23 Nov 2026 19:56:32 +0000   Mon, 23 Nov 2026 19:57:32 +0000   NodeStatusUnknown   Kubelet stopped posting node status.\n";
     let command = "systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager";
-    let mut sitting = Sitting::begin(&[NODES, lost].concat());
-    let no = sitting.paste("second", &format!("$ {command}\nPorthole: no\n"));
+    let mut conversation = Conversation::begin(&[NODES, lost].concat());
+    let no = conversation.paste("second", &format!("$ {command}\nPorthole: no\n"));
     assert!(matches!(no.as_slice(), [(Outcome::Unseen, now, 1)] if now.starts_with("Also possible: ")), "{no:?}");
-    let yes = sitting.paste("third", &format!("$ {command}\nPorthole: yes\n"));
+    let yes = conversation.paste("third", &format!("$ {command}\nPorthole: yes\n"));
     assert_eq!(yes.first().map(|(outcome, _, source)| (*outcome, *source)), Some((Outcome::Seen, 2)));
     // An answer to a command that was never suggested is ignored.
-    assert_eq!(sitting.paste("fourth", "$ uptime\nPorthole: no\n").len(), 2);
+    assert_eq!(conversation.paste("fourth", "$ uptime\nPorthole: no\n").len(), 2);
 }

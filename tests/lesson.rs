@@ -18,10 +18,10 @@ use crate::support::prose;
 use crate::support::seed::{SEED, report};
 
 /// More recorded clusters with their known facts. They are not part of the repository, and are skipped if absent.
-const MORE: &str = "../shared/corpus";
+const EXTRA_CORPUS: &str = "../shared/corpus";
 
 /// Larger files are skipped.
-const MOST_BYTES: u64 = 3_000_000;
+const MAX_BYTES: u64 = 3_000_000;
 
 fn right<'a>(questions: &'a [Question], id: &str) -> Option<&'a str> {
     let it = questions.iter().find(|it| it.id == id)?;
@@ -47,7 +47,7 @@ fn the_homework_of_the_course() {
 }
 
 #[test]
-fn the_controller_manager_is_not_what_is_broken() {
+fn the_controller_manager_is_offered_as_a_wrong_answer() {
     let questions = questions(&report(&SEED), 0);
     let it = questions.iter().find(|it| it.id == "what-is-broken").expect("one control-plane pod is not ready");
     assert!(right(&questions, "what-is-broken").is_some_and(|it| it.starts_with("kube-apiserver-")));
@@ -58,7 +58,7 @@ fn the_controller_manager_is_not_what_is_broken() {
 }
 
 #[test]
-fn a_question_is_set_only_where_the_text_answers_it() {
+fn a_question_is_asked_only_if_the_input_answers_it() {
     assert_eq!(questions(&report(&[]), 0), []);
     let kinds = |inputs: &[&str]| every_question(&report(inputs), 0).iter().map(|it| it.kind().to_owned()).collect::<BTreeSet<_>>();
     let nodes = kinds(&["get-nodes-wide"]);
@@ -86,7 +86,7 @@ fn another_cluster_has_other_answers() {
 }
 
 #[test]
-fn a_cause_is_asked_for_only_if_it_is_no_other_name_of_its_effect() {
+fn no_question_asks_for_a_cause_that_only_restates_its_effect() {
     let ask = |folder: &str, file: &str| {
         let mut session = Session::default();
         session.add(file, std::fs::read(format!("tests/corpus/real/{folder}/{file}")).unwrap());
@@ -113,7 +113,7 @@ fn flannel_inside_k3s_has_not_failed() {
 }
 
 #[test]
-fn what_a_step_lights_is_in_the_picture() {
+fn the_parts_that_a_step_highlights_are_drawn() {
     let report = report(&SEED);
     let steps = steps(&report);
     let ids: Vec<&str> = steps.iter().map(|it| it.id.as_str()).collect();
@@ -151,7 +151,7 @@ fn the_board_has_a_line_from_the_service_to_each_of_its_pods() {
 }
 
 #[test]
-fn a_supposed_failure_and_a_risky_setting_are_asked_about_as_such() {
+fn hypothetical_failures_and_risky_settings_have_their_own_questions() {
     let steps = steps(&report(&SEED));
     let ask = |id: &str| steps.iter().find(|it| it.id == id).unwrap().notes.ask.en.clone();
     assert!(ask("etcd").starts_with("Suppose "));
@@ -170,7 +170,7 @@ fn the_course_is_a_class_of_45_minutes() {
 }
 
 #[test]
-fn a_service_is_shown_with_the_pods_that_answer_for_it() {
+fn a_service_is_shown_with_its_backend_pods() {
     let service = |texts: &[&str]| {
         let mut session = Session::default();
         for text in texts {
@@ -195,21 +195,21 @@ fn a_service_is_shown_with_the_pods_that_answer_for_it() {
 }
 
 /// Checks that the phrase is a well-formed sentence in both languages.
-fn said(what: &str, text: &Phrase) {
+fn check_phrase(what: &str, text: &Phrase) {
     prose::check_sentences(what, &text.en, &text.zh);
 }
 
 fn check_question(session: &Session, what: &str, it: &Question) {
     let what = format!("{what}: {}", it.id);
-    said(&what, &it.ask);
-    said(&what, &it.because);
+    check_phrase(&what, &it.ask);
+    check_phrase(&what, &it.because);
     assert!((2..=5).contains(&it.choices.len()), "{what}: {} choices", it.choices.len());
     for (at, choice) in it.choices.iter().enumerate() {
         assert!(!choice.text.en.is_empty() && !choice.text.zh.is_empty(), "{what}");
         if it.is_right(at) {
             assert_eq!(choice.why, Phrase::default(), "{what}: the right one is not wrong");
         } else {
-            said(&what, &choice.why);
+            check_phrase(&what, &choice.why);
         }
     }
     for lang in Lang::ALL {
@@ -238,8 +238,8 @@ fn check_steps(what: &str, steps: &[Step]) {
     for it in steps {
         let what = format!("{what}: {}", it.id);
         // A question comes with the answers to choose from.
-        let most = if it.screen[0].en.ends_with('?') { 6 } else { 3 };
-        assert!((1..=most).contains(&it.screen.len()), "{what}: {:?}", it.screen);
+        let max_lines = if it.screen[0].en.ends_with('?') { 6 } else { 3 };
+        assert!((1..=max_lines).contains(&it.screen.len()), "{what}: {:?}", it.screen);
         assert!(!it.notes.ask.en.is_empty() && it.notes.minutes > 0, "{what}");
         assert!(!it.covered.is_empty() || it.run.is_some(), "{what}: neither an answer nor a command");
         assert!(!it.read_on.is_empty(), "{what}: nothing to read");
@@ -253,20 +253,20 @@ fn check_steps(what: &str, steps: &[Step]) {
 /// Checks the right answers against the recording's `truth.json`.
 fn agrees(what: &str, truth: &Value, report: &Report, all: &[Question]) {
     let roles = truth["nodes"]["roles"].as_object();
-    if let (Some(roles), Some(said)) = (roles, right(all, "node-roles")) {
+    if let (Some(roles), Some(given)) = (roles, right(all, "node-roles")) {
         let count = |deciding: bool| {
             let of_half = roles.iter().filter(|(role, _)| role.split(',').any(|it| matches!(it, "control-plane" | "master")) == deciding);
             of_half.filter_map(|(_, count)| count.as_u64()).sum::<u64>()
         };
-        assert!(said.starts_with(&format!("{} control plane, {} worker", count(true), count(false))), "{what}: {said}");
+        assert!(given.starts_with(&format!("{} control plane, {} worker", count(true), count(false))), "{what}: {given}");
     }
-    if let (Some(cni), Some(said)) = (truth["cni"].as_str(), right(all, "which-cni")) {
+    if let (Some(cni), Some(given)) = (truth["cni"].as_str(), right(all, "which-cni")) {
         let bare = |name: &str| name.to_ascii_lowercase().replace(['-', ' '], "");
-        assert!(bare(cni).starts_with(&bare(said)), "{what}: {cni} is not {said}");
+        assert!(bare(cni).starts_with(&bare(given)), "{what}: {cni} is not {given}");
     }
     let runtime = all.iter().find(|it| it.kind() == "node-runtime").and_then(|it| right(all, &it.id));
-    if let (Some(runtime), Some(said)) = (truth["runtime"].as_str(), runtime) {
-        assert!(runtime.starts_with(&said.to_ascii_lowercase()), "{what}: {runtime} is not {said}");
+    if let (Some(runtime), Some(given)) = (truth["runtime"].as_str(), runtime) {
+        assert!(runtime.starts_with(&given.to_ascii_lowercase()), "{what}: {runtime} is not {given}");
     }
     let counts =
         |what: &str| truth["nodes"][what].as_object().into_iter().flatten().filter_map(|(word, n)| Some((word.as_str(), n.as_u64()?)));
@@ -281,9 +281,9 @@ fn agrees(what: &str, truth: &Value, report: &Report, all: &[Question]) {
         assert!(counts("kubelet_versions").any(|(_, n)| n == 1), "{what}: one node has a version of its own");
     }
     let faults = truth["faults"].as_array().map_or(&[][..], Vec::as_slice);
-    if let Some(said) = right(all, "what-is-broken") {
-        let named = |fault: &Value| fault["object"].as_str().is_some_and(|it| it.contains(said));
-        assert!(faults.iter().any(named), "{what}: {said} is no fault");
+    if let Some(given) = right(all, "what-is-broken") {
+        let named = |fault: &Value| fault["object"].as_str().is_some_and(|it| it.contains(given));
+        assert!(faults.iter().any(named), "{what}: {given} is no fault");
     }
     if faults.is_empty() {
         assert_eq!(right(all, "cause"), None, "{what}: nothing is broken ({:?})", report.diagnosis.incidents.first());
@@ -295,7 +295,7 @@ fn texts(folder: &Path) -> Vec<PathBuf> {
     let files = std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
     let text = |path: &PathBuf| {
         let name = path.file_name().unwrap().to_string_lossy();
-        path.is_file() && !name.ends_with(".json") && !name.starts_with("dump") && path.metadata().unwrap().len() < MOST_BYTES
+        path.is_file() && !name.ends_with(".json") && !name.starts_with("dump") && path.metadata().unwrap().len() < MAX_BYTES
     };
     let mut files: Vec<PathBuf> = files.filter(text).collect();
     files.sort();
@@ -305,7 +305,7 @@ fn texts(folder: &Path) -> Vec<PathBuf> {
 /// Each cluster with all its files, and each file of the repository's corpus on its own.
 fn clusters() -> Vec<(String, Vec<PathBuf>)> {
     let mut found = Vec::new();
-    for root in ["tests/corpus", MORE] {
+    for root in ["tests/corpus", EXTRA_CORPUS] {
         let root = Path::new(root);
         if !root.exists() {
             continue;
@@ -316,7 +316,7 @@ fn clusters() -> Vec<(String, Vec<PathBuf>)> {
             if !name.ends_with("mangled") && !name.ends_with("client-errors") {
                 found.push((name, files.clone()));
             }
-            let alone = files.into_iter().filter(|_| root != Path::new(MORE));
+            let alone = files.into_iter().filter(|_| root != Path::new(EXTRA_CORPUS));
             found.extend(alone.map(|file| (file.to_string_lossy().into_owned(), vec![file])));
         }
     }

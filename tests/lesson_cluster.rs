@@ -28,7 +28,7 @@ fn rules(report: &Report) -> BTreeSet<String> {
 }
 
 #[test]
-fn what_each_block_was_taken_for() {
+fn the_format_of_each_block() {
     let report = session(&seed()).analyze();
     assert!(report.sources.iter().flat_map(|it| &it.blocks).all(|block| block.issues.is_empty()));
     let out = blocks(&report);
@@ -100,7 +100,7 @@ fn order_and_repetition_change_nothing() {
 }
 
 #[test]
-fn one_paste_in_any_order_and_twice_says_the_same() {
+fn order_and_repetition_within_one_paste_change_nothing() {
     let inputs = seed();
     let expected = facts(&inputs);
     let joined = |parts: &[&(String, Vec<u8>)]| {
@@ -115,7 +115,7 @@ fn one_paste_in_any_order_and_twice_says_the_same() {
 }
 
 #[test]
-fn without_one_output_no_rule_starts_to_lie() {
+fn removing_an_output_adds_no_finding_and_raises_none() {
     let inputs = seed();
     let whole = rules(&session(&inputs).analyze());
     for (at, (name, _)) in inputs.iter().enumerate() {

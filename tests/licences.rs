@@ -28,7 +28,7 @@ fn every_crate_that_is_linked_is_listed() {
         let listed: BTreeSet<&str> = names.flat_map(|names| names.split(", ")).collect();
         assert!(listed.iter().any(|it| it.starts_with("Rust standard library ")), "{file} leaves out the standard library");
         let missing: Vec<_> = crates.iter().filter(|it| !listed.contains(it.as_str())).collect();
-        assert!(missing.is_empty(), "{file} lacks {missing:?}; `make licences` writes it anew");
+        assert!(missing.is_empty(), "{file} lacks {missing:?}; `make licences` regenerates it");
     }
 }
 

@@ -19,7 +19,7 @@ fn plain(line: &str) -> String {
 }
 
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
-fn told(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
+fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
     let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&session.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
     let findings = report
@@ -80,10 +80,10 @@ fn a_link_gives_the_same_report() {
         }
         // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
         let quoted = !name.ends_with("mangled");
-        let (before, after) = (told(&session, &report, quoted), told(&again, &same, quoted));
+        let (before, after) = (describe(&session, &report, quoted), describe(&again, &same, quoted));
         if before != after {
             let only = |these: &[String], those: &[String], sign| {
-                these.iter().filter(|it| !those.contains(it)).fold(String::new(), |told, it| format!("{told}    {sign} {it}\n"))
+                these.iter().filter(|it| !those.contains(it)).fold(String::new(), |diff, it| format!("{diff}    {sign} {it}\n"))
             };
             differ.push(format!("{name}\n{}{}", only(&before, &after, '-'), only(&after, &before, '+')));
         }
@@ -207,7 +207,7 @@ fn company() -> Inputs {
 }
 
 #[test]
-fn three_hundred_pods_fit_a_chat() {
+fn a_link_for_three_hundred_pods_fits_a_chat_message() {
     let (session, report) = read(&company());
     let pods = report.cluster.pods.len();
     assert!(
@@ -219,11 +219,11 @@ fn three_hundred_pods_fit_a_chat() {
     let link = shared.parcel.link();
     assert!(link.len() <= COMFORTABLE, "{} characters", link.len());
     let (again, same) = opened(&shared);
-    assert_eq!(told(&again, &same, true), told(&session, &report, true));
+    assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
 }
 
 #[test]
-fn what_was_set_aside_and_corrected_goes_along() {
+fn dismissals_and_corrections_are_shared() {
     let mut inputs = crate::support::seed();
     inputs.push((
         "more.txt".to_owned(),
@@ -231,9 +231,9 @@ fn what_was_set_aside_and_corrected_goes_along() {
     ));
     let mut session = crate::support::session(&inputs);
     let subject = session.analyze().diagnosis.findings.iter().find(|it| it.rule == "crashloop").expect("web-1 crashes").subject.clone();
-    let told_of = CorrectedFields { namespace: Some("shop".to_owned()), ..CorrectedFields::default() };
+    let fields = CorrectedFields { namespace: Some("shop".to_owned()), ..CorrectedFields::default() };
     let notes = Notes {
-        corrections: vec![Correction { source: "more.txt".to_owned(), line: 1, told: told_of.clone() }],
+        corrections: vec![Correction { source: "more.txt".to_owned(), line: 1, told: fields.clone() }],
         dismissals: vec![Dismissal {
             rule: "crashloop".to_owned(),
             subject: Some(ObjectRef { namespace: Some("shop".to_owned()), ..subject }),
@@ -249,7 +249,7 @@ fn what_was_set_aside_and_corrected_goes_along() {
     let arrived = Notes::read(&shared.parcel.notes, NAME);
     assert_eq!((arrived.version.as_str(), arrived.corrections.len()), (env!("CARGO_PKG_VERSION"), 1));
     let (again, same) = opened(&shared);
-    assert_eq!(told(&again, &same, true), told(&session, &report, true));
+    assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
     assert_eq!(same.diagnosis.dismissed.first().map(|it| it.by.reason.as_str()), Some("known since May"));
 }
 
@@ -262,7 +262,7 @@ fn the_lesson_fits_a_qr_code() {
 }
 
 #[test]
-fn no_secret_is_handed_on() {
+fn no_secret_is_shared() {
     // Every planted secret contains this.
     const MARK: &str = "leak";
     let folder = std::path::Path::new("tests/secrets");
@@ -286,7 +286,7 @@ fn no_secret_is_handed_on() {
 }
 
 #[test]
-fn hidden_names_leave_the_report_as_it_is() {
+fn hiding_names_does_not_change_the_findings() {
     let everything = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
     for (name, inputs) in [("the lesson", crate::support::seed()), ("three hundred pods", company())] {
         let (session, report) = read(&inputs);

@@ -5,7 +5,7 @@ use porthole::ingest::link_format::flaw::Flaw;
 use porthole::ingest::link_format::named::Named;
 use proptest::prelude::*;
 
-fn parcel(texts: &[String]) -> Payload {
+fn packed(texts: &[String]) -> Payload {
     let texts = texts.iter().enumerate().map(|(at, text)| Named { name: format!("{at}.txt"), text: text.clone() });
     Payload { notes: "notes\nof two lines".to_owned(), texts: texts.collect() }
 }
@@ -38,14 +38,14 @@ fn objects() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn comes_out_as_it_went_in(texts in prop::collection::vec(prop_oneof![table(), objects(), "([ -~节点\t]{0,30}\n){0,9}"], 0..5)) {
-        let parcel = parcel(&texts);
-        prop_assert_eq!(Payload::of_link(&parcel.link()), Ok(parcel.clone()));
-        prop_assert_eq!(Payload::of_file(&parcel.file()), Ok(parcel));
+    fn texts_survive_a_round_trip(texts in prop::collection::vec(prop_oneof![table(), objects(), "([ -~节点\t]{0,30}\n){0,9}"], 0..5)) {
+        let packed = packed(&texts);
+        prop_assert_eq!(Payload::of_link(&packed.link()), Ok(packed.clone()));
+        prop_assert_eq!(Payload::of_file(&packed.file()), Ok(packed));
     }
 
     #[test]
-    fn any_bytes_are_answered(bytes in prop::collection::vec(any::<u8>(), 0..300), letters in "[ -~]{0,80}") {
+    fn arbitrary_input_does_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..300), letters in "[ -~]{0,80}") {
         let _ = Payload::open(&bytes);
         let _ = Payload::of_file(&bytes);
         let _ = Payload::of_file(&[b"porthole 1d\n".as_slice(), &bytes].concat());
@@ -54,8 +54,8 @@ proptest! {
     }
 
     #[test]
-    fn one_letter_that_changed_is_noticed(at in any::<prop::sample::Index>(), to in "[A-Za-z0-9_-]") {
-        let whole = parcel(&["some text\nof two lines\n".repeat(9)]);
+    fn one_changed_character_is_detected(at in any::<prop::sample::Index>(), to in "[A-Za-z0-9_-]") {
+        let whole = packed(&["some text\nof two lines\n".repeat(9)]);
         let mut link = whole.link();
         // Skip the format marker, which has its own errors.
         let at = 3 + at.index(link.len() - 3);
@@ -66,8 +66,8 @@ proptest! {
 }
 
 #[test]
-fn a_link_that_was_cut_says_where() {
-    let link = parcel(&["a line\nand another\n".to_owned()]).link();
+fn a_truncated_link_reports_the_position() {
+    let link = packed(&["a line\nand another\n".to_owned()]).link();
     for at in 0..link.len() {
         let flaw = Payload::of_link(&link[..at]).expect_err("a part is not the whole");
         let Flaw::Cut { have, of } = flaw else { panic!("{at}: {flaw:?}") };
@@ -78,9 +78,9 @@ fn a_link_that_was_cut_says_where() {
 }
 
 #[test]
-fn what_others_add_to_a_link_does_not_matter() {
-    let parcel = parcel(&["a line\n".to_owned()]);
-    let link = parcel.link();
+fn text_around_a_link_is_ignored() {
+    let packed = packed(&["a line\n".to_owned()]);
+    let link = packed.link();
     for text in [
         format!("https://porthole.test/#d={link}"),
         format!("  <https://porthole.test/#d={link}>\n"),
@@ -88,12 +88,12 @@ fn what_others_add_to_a_link_does_not_matter() {
         format!("#d={link}."),
         format!("https://porthole.test/#d={}\r\n{}\n", &link[..20], &link[20..]),
     ] {
-        assert_eq!(Payload::of_file(text.as_bytes()), Ok(parcel.clone()), "{text}");
+        assert_eq!(Payload::of_file(text.as_bytes()), Ok(packed.clone()), "{text}");
     }
 }
 
 #[test]
-fn what_is_none_is_told_apart() {
+fn invalid_links_have_distinct_errors() {
     let of = |payload: &str| Payload::of_link(payload).expect_err(payload);
     assert_eq!(of("2z.AAAA"), Flaw::Newer);
     assert_eq!(of("pako:eNpV"), Flaw::Foreign);

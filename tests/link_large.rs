@@ -53,7 +53,7 @@ fn large(whole: bool) -> Inputs {
 }
 
 #[test]
-fn a_cluster_too_large_for_a_link_gets_one_with_its_incidents() {
+fn a_link_for_a_large_cluster_carries_its_incidents() {
     let (session, report) = read(&large(true));
     let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
     assert_eq!(shared.detail, Detail::Incidents);
@@ -103,7 +103,7 @@ fn more_of_the_large() -> Inputs {
 }
 
 #[test]
-fn what_the_incidents_do_not_touch_does_not_cost_a_large_cluster_its_link() {
+fn outputs_unrelated_to_the_incidents_do_not_make_the_link_too_long() {
     let mut inputs = large(true);
     inputs.extend(more_of_the_large());
     let (session, report) = read(&inputs);
@@ -117,7 +117,7 @@ fn what_the_incidents_do_not_touch_does_not_cost_a_large_cluster_its_link() {
 }
 
 #[test]
-fn what_is_missing_in_a_large_cluster_is_missing_in_its_link() {
+fn a_missing_member_is_still_missing_in_the_link() {
     let (session, report) = read(&large(false));
     let missing = |it: &Report| it.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
     assert!(missing(&report));

@@ -32,13 +32,13 @@ impl Sink for Lines {
         if let Record::Log(it) = record
             && it.of.program != Some(PEOPLE)
         {
-            self.0.push((it.span.line, it.signature, told(&it)));
+            self.0.push((it.span.line, it.signature, describe(&it)));
         }
     }
 }
 
 /// Formats level, signal, origin, time and message on one line.
-fn told(it: &LogLine<'_>) -> String {
+fn describe(it: &LogLine<'_>) -> String {
     let place: Vec<&str> = [it.of.namespace, it.of.name, it.of.program].into_iter().flatten().collect();
     let signature = if it.signature.is_empty() { "-" } else { it.signature };
     let at = it.at.map(|at| at.utc()).unwrap_or_default();
@@ -63,8 +63,8 @@ fn printed(path: &str, text: &str) -> String {
         let (from, to) = block.lines;
         writeln!(out, "{from}-{to} {} {}: {} / {}", block.part.format, block.part.rows, block.part.taken_for.en, block.part.taken_for.zh)
             .unwrap();
-        for (line, _, told) in lines.0.iter().filter(|(line, ..)| (from..=to).contains(line)) {
-            writeln!(out, "  {line} {}", told.trim()).unwrap();
+        for (line, _, description) in lines.0.iter().filter(|(line, ..)| (from..=to).contains(line)) {
+            writeln!(out, "  {line} {}", description.trim()).unwrap();
         }
     }
     out
@@ -115,7 +115,7 @@ fn signature_in(container: &str, text: &str) -> &'static str {
 }
 
 #[test]
-fn each_signature_holds_for_its_lines_and_not_for_others() {
+fn each_signal_matches_its_lines_and_no_others() {
     let cases = Cases::read("tests/logs/signatures.txt").cases;
     let mut seen: BTreeMap<&str, [u32; 2]> = BTreeMap::new();
     let mut wrong = String::new();
@@ -143,7 +143,7 @@ fn each_signature_holds_for_its_lines_and_not_for_others() {
 }
 
 #[test]
-fn a_word_of_failure_in_a_line_without_one_means_nothing() {
+fn error_words_in_harmless_lines_do_not_match() {
     for text in [
         "2026-11-23T20:11:02Z INFO finished with 0 errors",
         "time=\"2026-11-23T20:11:02Z\" level=info msg=\"done\" error=nil",
@@ -162,7 +162,7 @@ fn a_word_of_failure_in_a_line_without_one_means_nothing() {
 }
 
 #[test]
-fn one_program_does_not_speak_for_another() {
+fn a_signal_matches_only_the_log_of_its_program() {
     let etcd = "{\"level\":\"warn\",\"ts\":\"2026-11-23T20:11:02.1Z\",\"caller\":\"x/y.go:1\",\"msg\":\"apply request took too long\"}";
     assert_eq!(signature_in("etcd", etcd), "etcd-slow-fsync");
     assert_eq!(signature_in("app", etcd), "");
@@ -174,7 +174,7 @@ fn one_program_does_not_speak_for_another() {
 }
 
 #[test]
-fn what_was_cut_off_is_still_a_log() {
+fn a_truncated_log_is_still_a_log() {
     let text = "{\"level\":\"warn\",\"ts\":\"2026-11-23T20:11:02.1Z\",\"caller\":\"wal/wal.go:1\",\"msg\":\"slow fdatasync\",\"took\":\"1.9s\"}\n\
         {\"level\":\"fatal\",\"ts\":\"2026-11-23T20:11:03.1Z\",\"caller\":\"etcdserver/server.go:1\",\"msg\":\"failed to save\",\"error\":\"no space left on device\"}\n";
     let whole = look("paste", text).1.0.len();
@@ -186,7 +186,7 @@ fn what_was_cut_off_is_still_a_log() {
 }
 
 #[test]
-fn a_long_log_is_one_part_and_keeps_its_numbers() {
+fn a_long_log_is_one_block_with_correct_line_numbers() {
     let mut text = String::new();
     for at in 0..20_000 {
         writeln!(text, "I1123 20:11:{:02}.000001       1 garbagecollector.go:1] \"Processing item\" item={at}", at % 60).unwrap();
@@ -242,7 +242,7 @@ proptest! {
 
     /// kubectl output is never mistaken for a log, wherever it is truncated.
     #[test]
-    fn tables_and_descriptions_are_no_logs(pods in proptest::collection::vec(("[a-z]{3,9}-[a-z0-9]{5}", 0..3_u32, 1..400_u32), 1..9), from in 0..6_usize, to in 4..40_usize) {
+    fn tables_and_descriptions_are_not_logs(pods in proptest::collection::vec(("[a-z]{3,9}-[a-z0-9]{5}", 0..3_u32, 1..400_u32), 1..9), from in 0..6_usize, to in 4..40_usize) {
         let mut text = String::from("NAMESPACE     NAME            READY   STATUS    RESTARTS   AGE\n");
         for (name, restarts, age) in &pods {
             writeln!(text, "kube-system   {name:<15} 1/1     Running   {restarts:<10} {age}d").unwrap();

@@ -8,7 +8,7 @@
     clippy::string_slice,
     clippy::format_collect,
     clippy::case_sensitive_file_extension_comparisons,
-    reason = "in a test, to stop is to fail"
+    reason = "a panic is how a test fails"
 )]
 
 mod support;

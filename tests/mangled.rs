@@ -56,11 +56,11 @@ fn cells_survive() {
         let mut session = Session::default();
         session.add(path, std::fs::read(format!("tests/corpus/real/{path}")).unwrap());
         let pods = session.analyze().cluster.pods;
-        let told = |pod: &porthole::model::pod::Pod| {
+        let cells = |pod: &porthole::model::pod::Pod| {
             let cell = |it: &Option<porthole::base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
             (cell(&pod.status), pod.ready.as_ref().map(|it| it.value), pod.restarts.as_ref().map(|it| it.value.count), cell(&pod.node))
         };
-        pods.iter().map(|(id, pod)| (id.to_string(), told(pod))).collect::<Vec<_>>()
+        pods.iter().map(|(id, pod)| (id.to_string(), cells(pod))).collect::<Vec<_>>()
     };
     let source = pods("04-node-notready/pods_A_wide.txt");
     assert_eq!(source.len(), 54);
@@ -105,7 +105,7 @@ fn mailed(text: &str, width: usize) -> String {
     })
 }
 
-/// One pod that was OOMKilled, in the format that the file name gives.
+/// One pod that was `OOMKilled`, in the format that the file name gives.
 fn crashing_pod(file: &str) -> String {
     std::fs::read_to_string(format!("tests/copies/{file}")).unwrap()
 }

@@ -92,7 +92,7 @@ fn recorded(name: &str) -> String {
 }
 
 #[test]
-fn a_missing_manifest_closes_the_case() {
+fn a_missing_manifest_confirms_the_incident() {
     for prompt in ["root@m-3:~#", "[root@m-3 ~]#", "$"] {
         let Shown { diagnosis, outcomes, next } = after(&[NO_ETCD, &check(prompt, false, 50)]);
         let [incident] = diagnosis.incidents.as_slice() else { panic!("{prompt}: {:#?}", diagnosis.incidents) };
@@ -186,7 +186,7 @@ fn a_chain_quotes_no_line_twice_and_restates_no_step() {
 }
 
 #[test]
-fn notices_have_a_heading_and_ask_for_no_paste_under_an_answer() {
+fn input_notices_have_a_heading_and_do_not_ask_for_a_paste_after_an_answer() {
     let (short, ..) = reports(&["lorem ipsum dolor\n\n", NO_ETCD].concat());
     let at = short.iter().position(|it| matches!(it, Block::Heading { text, .. } if text == "About the input")).expect("a heading");
     assert!(matches!(&short[at + 1..], [Block::Item { text, .. }] if text.starts_with("paste:1") && !text.contains("Paste")), "{short:#?}");

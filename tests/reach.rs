@@ -11,7 +11,7 @@ use crate::support::read;
 const CLUSTER: &str = include_str!("reach/cluster.yaml");
 
 #[test]
-fn every_case_of_the_documentation_holds() {
+fn every_documented_case_has_the_expected_outcome() {
     let (mut wrong, mut count) = (Vec::new(), 0);
     for case in Cases::read("tests/reach/cases.txt").cases {
         let report = read(format!("{CLUSTER}{}\n", case.paste()));
@@ -31,7 +31,7 @@ fn every_case_of_the_documentation_holds() {
 }
 
 #[test]
-fn a_name_that_cannot_be_used_lists_the_candidates() {
+fn an_unusable_name_lists_the_candidates() {
     let report = read(CLUSTER);
     for (from, to, words) in [
         ("wbe", "api", "closest matches: deployment/shop/web"),
@@ -46,7 +46,7 @@ fn a_name_that_cannot_be_used_lists_the_candidates() {
 }
 
 #[test]
-fn a_pod_of_a_table_is_an_end() {
+fn a_pod_from_a_table_can_be_source_or_target() {
     let table = "$ kubectl get pods -n shop --show-labels\n\
                  NAME                     READY   STATUS    RESTARTS   AGE   LABELS\n\
                  cart-7d4b9c6f5d-2x4kz    1/1     Running   0          2d    app=cart\n\

@@ -34,7 +34,7 @@ fn descriptions_of_many_kinds() {
 }
 
 #[test]
-fn what_kubectl_says_instead_of_output() {
+fn kubectl_errors() {
     let report =
         session(&corpus("real/25-client-errors").into_iter().filter(|(name, _)| name.ends_with(".txt")).collect::<Vec<_>>()).analyze();
     insta::assert_snapshot!(blocks(&report));
@@ -110,7 +110,7 @@ fn two_clusters_are_kept_apart_whatever_their_order() {
 }
 
 #[test]
-fn a_command_right_below_the_longest_row_is_no_part_of_it() {
+fn a_command_directly_below_the_longest_row_is_not_a_wrapped_cell() {
     let report = read(
         "$ kubectl get events\n\
          LAST SEEN   TYPE      REASON         OBJECT                      MESSAGE\n\
@@ -145,7 +145,7 @@ fn the_newer_observation_wins_and_the_change_is_kept() {
 }
 
 #[test]
-fn a_log_is_of_the_pod_that_its_path_names() {
+fn a_log_belongs_to_the_pod_in_its_path() {
     let pods = "NAMESPACE   NAME                   READY   STATUS             RESTARTS   AGE\n\
         pay         web-7d9b774848-ml9x9   0/1     CrashLoopBackOff   12         40m\n\
         pay         db-0                   1/1     Running            0          40m\n\
@@ -182,48 +182,48 @@ fn secrets_are_never_kept() {
 }
 
 /// Analyses a text with the user's corrections, each given with the first line of its block.
-fn told(text: &str, said: &[(u32, CorrectedFields)]) -> Report {
+fn corrected(text: &str, corrections: &[(u32, CorrectedFields)]) -> Report {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
-    session.correct(said.iter().map(|(line, told)| Correction { source: "paste".to_owned(), line: *line, told: told.clone() }).collect());
+    session.correct(corrections.iter().map(|(line, fields)| Correction { source: "paste".to_owned(), line: *line, told: fields.clone() }).collect());
     session.analyze()
 }
 
 #[test]
-fn what_the_user_says_of_a_block_counts() {
+fn corrections_by_the_user_are_applied() {
     let say = CorrectedFields::default;
     let own = |it: &str| Some(it.to_owned());
     // The kind: unrecognised rows become objects of the given kind.
     let text = "web-1   one   two\nweb-2   three   four\n";
     assert!(!read(text).understood());
-    let report = told(text, &[(1, CorrectedFields { resource: own("configmaps"), ..say() })]);
+    let report = corrected(text, &[(1, CorrectedFields { resource: own("configmaps"), ..say() })]);
     let names: Vec<_> = report.cluster.others.keys().map(|id| (id.kind.plural().to_owned(), id.name.clone())).collect();
     assert_eq!(names, [("configmaps".to_owned(), "web-1".to_owned()), ("configmaps".to_owned(), "web-2".to_owned())]);
     // The namespace: set for a table that has none, and overriding the one in the command.
     let pods = "NAME    READY   STATUS    RESTARTS   AGE\nweb-1   1/1     Running   0          5m\n";
     let namespace = |report: &Report| report.cluster.pods.keys().next().and_then(|id| id.namespace.clone());
-    assert_eq!(namespace(&told(pods, &[])), None);
-    assert_eq!(namespace(&told(pods, &[(1, CorrectedFields { namespace: own("shop"), ..say() })])), own("shop"));
+    assert_eq!(namespace(&corrected(pods, &[])), None);
+    assert_eq!(namespace(&corrected(pods, &[(1, CorrectedFields { namespace: own("shop"), ..say() })])), own("shop"));
     let asked = format!("$ kubectl get pods -n other\n{pods}");
-    assert_eq!(namespace(&told(&asked, &[])), own("other"));
-    assert_eq!(namespace(&told(&asked, &[(2, CorrectedFields { namespace: own("shop"), ..say() })])), own("shop"));
+    assert_eq!(namespace(&corrected(&asked, &[])), own("other"));
+    assert_eq!(namespace(&corrected(&asked, &[(2, CorrectedFields { namespace: own("shop"), ..say() })])), own("shop"));
     // Without a correction, the later of two outputs wins.
     let later = pods.replace("Running  ", "Error    ").replace("1/1", "0/1");
     let both = format!("{later}\n{pods}");
     let status = |report: &Report| report.cluster.pods.values().next().and_then(|pod| pod.status.clone()).unwrap().value;
-    assert_eq!(status(&told(&both, &[])), "Running", "the later one of a text");
+    assert_eq!(status(&corrected(&both, &[])), "Running", "the later one of a text");
     // An ignored block.
-    let report = told(&both, &[(4, CorrectedFields { ignored: true, ..say() })]);
+    let report = corrected(&both, &[(4, CorrectedFields { ignored: true, ..say() })]);
     assert_eq!((status(&report), report.cluster.changes.len()), ("Error".to_owned(), 0));
     // The cluster, given as a new name or as the name of one of its nodes.
     let nodes = "NAME    STATUS   ROLES    AGE   VERSION\nnode-1   Ready    <none>   9d    v1.33.1\n";
-    let report = told(&format!("{nodes}\n{pods}"), &[(4, CorrectedFields { cluster: own("prod"), ..say() })]);
+    let report = corrected(&format!("{nodes}\n{pods}"), &[(4, CorrectedFields { cluster: own("prod"), ..say() })]);
     let seen: Vec<_> = report.clusters().iter().map(|(it, _)| (it.name.clone(), it.nodes.len(), it.pods.len())).collect();
     assert_eq!(seen, [(None, 1, 0), (own("prod"), 0, 1)]);
-    let report = told(&format!("{nodes}\n{pods}"), &[(4, CorrectedFields { cluster: own("node-1"), ..say() })]);
+    let report = corrected(&format!("{nodes}\n{pods}"), &[(4, CorrectedFields { cluster: own("node-1"), ..say() })]);
     assert_eq!((report.clusters().len(), report.cluster.pods.len()), (1, 1));
     // A line where no block begins changes nothing.
-    assert_eq!(told(pods, &[(2, CorrectedFields { ignored: true, ..say() })]), told(pods, &[]));
+    assert_eq!(corrected(pods, &[(2, CorrectedFields { ignored: true, ..say() })]), corrected(pods, &[]));
 }
 
 /// Pods with namespace, name and STATUS.
@@ -234,14 +234,14 @@ fn pods(report: &Report) -> Vec<String> {
 }
 
 #[test]
-fn a_status_alone_tells_the_state() {
+fn a_status_section_alone_gives_the_state() {
     let status = "status:\n  phase: Running\n  containerStatuses:\n  - name: app\n    ready: false\n    restartCount: 9\n    state:\n      waiting:\n        reason: CrashLoopBackOff\n";
     let report = read(format!("$ kubectl get pod web-1 -n shop -o yaml\n{status}"));
     assert_eq!(pods(&report), ["shop/web-1 CrashLoopBackOff"]);
 }
 
 #[test]
-fn events_are_of_the_pod_that_they_name() {
+fn events_belong_to_the_pod_that_they_name() {
     let old = "LAST SEEN   FIRST SEEN   COUNT   NAME                     KIND   SUBOBJECT              TYPE      REASON    SOURCE            MESSAGE\n1m          8m           25      web-1.157be1efb7ad1a77   Pod    spec.containers{app}   Warning   BackOff   kubelet, node-1   Back-off restarting failed container\n";
     assert_eq!(pods(&read(old)), ["?/web-1 CrashLoopBackOff"]);
     let copied = "Normal   Scheduled  5m                default-scheduler  Successfully assigned shop/web-1 to node-1\nWarning  BackOff    9s (x25 over 5m)  kubelet            Back-off restarting failed container\n";
@@ -249,7 +249,7 @@ fn events_are_of_the_pod_that_they_name() {
 }
 
 #[test]
-fn prompts_tell_clusters_and_namespaces() {
+fn prompts_identify_clusters_and_namespaces() {
     let table = |ready: &str| format!("NAME    READY   STATUS    RESTARTS   AGE\nweb-1   {ready}     Running   0          3d\n");
     let report =
         read(format!("(⎈|prod:shop) ~ $ kubectl get pods\n{}(⎈|staging:web) ~ $ kubectl get pods\n{}", table("1/1"), table("0/1")));

@@ -46,7 +46,7 @@ fn no_planted_secret_survives() {
 }
 
 #[test]
-fn what_is_no_secret_stays() {
+fn harmless_values_are_not_masked() {
     let text = include_str!("secrets/silent.txt");
     let changed: Vec<String> =
         text.lines().filter(|line| redact::mask_text(line).text != *line).map(|line| redact::mask_text(line).text).collect();
@@ -204,7 +204,7 @@ fn pieces() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn any_text_is_masked_the_same_however_it_comes(text in pieces(), cut in any::<prop::sample::Index>()) {
+    fn masking_does_not_depend_on_chunk_boundaries(text in pieces(), cut in any::<prop::sample::Index>()) {
         let once = redact::mask_text(&text);
         prop_assert_eq!(once.text.matches('\n').count(), text.matches('\n').count());
         prop_assert_eq!(&by_line(&text), &once.text);
@@ -216,7 +216,7 @@ proptest! {
     }
 
     #[test]
-    fn any_value_is_masked(key in "[a-z.]{0,12}", value in "\\PC{0,80}") {
+    fn arbitrary_values_do_not_panic(key in "[a-z.]{0,12}", value in "\\PC{0,80}") {
         redact::value(&key, &value);
         redact::mask_text(&value);
     }

@@ -43,40 +43,40 @@ fn leak(way: &str, out: &[u8]) -> Option<String> {
 }
 
 /// Everything that the page shares, unpacked.
-fn shared(desk: &WorkerState) -> Vec<(&'static str, String)> {
+fn shared(worker: &WorkerState) -> Vec<(&'static str, String)> {
     let hide = HideOptions::default();
-    let unpacked = |whole| format!("{:?}", Payload::of_link(&desk.share(whole, hide).unwrap().payload).unwrap());
-    let drill = format!("{:?}", Drill::of_link(&desk.make_drill("").unwrap().payload).unwrap());
-    let mut all = vec![("link", unpacked(false)), ("file", unpacked(true)), ("review", desk.file_text(hide).unwrap()), ("drill", drill)];
+    let unpacked = |whole| format!("{:?}", Payload::of_link(&worker.share(whole, hide).unwrap().payload).unwrap());
+    let drill = format!("{:?}", Drill::of_link(&worker.make_drill("").unwrap().payload).unwrap());
+    let mut all = vec![("link", unpacked(false)), ("file", unpacked(true)), ("review", worker.file_text(hide).unwrap()), ("drill", drill)];
     for lang in Lang::ALL {
-        all.push(("JSON", desk.report(true, lang).unwrap()));
-        all.push(("Markdown", desk.report(false, lang).unwrap()));
-        all.push(("summary", desk.summary(0, lang, hide, "").unwrap()));
+        all.push(("JSON", worker.report(true, lang).unwrap()));
+        all.push(("Markdown", worker.report(false, lang).unwrap()));
+        all.push(("summary", worker.summary(0, lang, hide, "").unwrap()));
     }
     all
 }
 
 #[test]
-fn text_that_the_user_masks_leaves_by_no_way() {
-    let mut desk = WorkerState::default();
-    desk.add("leakcorp.txt", Box::new(include_bytes!("masks/unrecognised.txt").to_vec()));
-    let subject = desk.analyze(AnalysisOptions::default()).0.diagnosis.findings[0].subject.clone();
+fn text_that_the_user_masks_is_in_no_output() {
+    let mut worker = WorkerState::default();
+    worker.add("leakcorp.txt", Box::new(include_bytes!("masks/unrecognised.txt").to_vec()));
+    let subject = worker.analyze(AnalysisOptions::default()).0.diagnosis.findings[0].subject.clone();
     let dismissal = Dismissal { rule: "none".to_owned(), subject: Some(subject), reason: "leakcorp knows".to_owned() };
-    desk.analyze(AnalysisOptions { dismissals: vec![dismissal], ..AnalysisOptions::default() });
+    worker.analyze(AnalysisOptions { dismissals: vec![dismissal], ..AnalysisOptions::default() });
     let mut masks = Masks::default();
     masks.add("leakcorp\nLEAK_*open<sesame>\nabsent");
-    desk.set_masks(masks);
-    assert_eq!(desk.mask_counts(), [3, 1, 0]);
-    for (way, text) in shared(&desk) {
+    worker.set_masks(masks);
+    assert_eq!(worker.mask_counts(), [3, 1, 0]);
+    for (way, text) in shared(&worker) {
         assert_eq!(leak(way, text.as_bytes()), None);
         assert!(way == "drill" || text.contains("masked1-api"), "{way} names the pod: {text}");
     }
-    desk.set_masks(Masks::default());
-    assert!(desk.file_text(HideOptions::default()).unwrap().contains("LEAK_*open<sesame>"));
+    worker.set_masks(Masks::default());
+    assert!(worker.file_text(HideOptions::default()).unwrap().contains("LEAK_*open<sesame>"));
 }
 
 #[test]
-fn no_planted_secret_leaves_by_any_way() {
+fn no_output_contains_a_planted_secret() {
     let mut leaks = Vec::new();
     for (name, planted) in files("secrets").into_iter().filter(|(name, _)| !name.starts_with("silent")) {
         let mut out: Vec<(String, Vec<u8>)> = Vec::new();
@@ -100,18 +100,18 @@ fn no_planted_secret_leaves_by_any_way() {
                 out.push((format!("{picture:?} draw.io"), drawio(&scene, &say, lang).into_bytes()));
             }
         }
-        let mut desk = WorkerState::default();
-        desk.add("paste", Box::new(planted.into_bytes()));
-        let (brief, scene) = desk.analyze(AnalysisOptions::default());
-        out.push(("brief and scene".to_owned(), encode(&(brief, scene.clone()))));
-        out.extend(shared(&desk).into_iter().map(|(way, text)| (way.to_owned(), text.into_bytes())));
-        out.push(("lesson".to_owned(), format!("{:?} {:?}", desk.steps(), desk.lesson(0)).into_bytes()));
+        let mut worker = WorkerState::default();
+        worker.add("paste", Box::new(planted.into_bytes()));
+        let (result, scene) = worker.analyze(AnalysisOptions::default());
+        out.push(("summary and scene".to_owned(), encode(&(result, scene.clone()))));
+        out.extend(shared(&worker).into_iter().map(|(way, text)| (way.to_owned(), text.into_bytes())));
+        out.push(("lesson".to_owned(), format!("{:?} {:?}", worker.steps(), worker.lesson(0)).into_bytes()));
         for part in &scene.parts {
-            out.push((format!("explanation of {:?}", part.id), encode(&desk.explain(&part_word(&part.id)))));
+            out.push((format!("explanation of {:?}", part.id), encode(&worker.explain(&part_word(&part.id)))));
         }
         for kind in Kind::BUILT_IN {
             let request = RowsRequest { kind: Some(kind.clone()), to: 400, ..RowsRequest::default() };
-            out.push((format!("rows of {kind:?}"), encode(&desk.rows(&request))));
+            out.push((format!("rows of {kind:?}"), encode(&worker.rows(&request))));
         }
         leaks.extend(out.iter().filter_map(|(way, out)| leak(&format!("{name}, {way}"), out)));
     }
@@ -124,12 +124,12 @@ fn findings(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_masked_text_tells_the_same() {
+fn masking_does_not_change_the_findings() {
     let rules = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/rules")).expect("the folder");
     let mut folders: Vec<String> = rules.filter_map(|it| Some(format!("rules/{}", it.ok()?.file_name().to_string_lossy()))).collect();
     folders.push("secrets".to_owned());
     let mut differ = Vec::new();
-    let mut told = 0;
+    let mut compared = 0;
     for folder in folders {
         for (name, text) in files(&folder) {
             let masked = redact::mask_text(&text);
@@ -138,13 +138,13 @@ fn a_masked_text_tells_the_same() {
                 continue;
             }
             let before = findings(&text);
-            told += before.len();
+            compared += before.len();
             if findings(&masked.text) != before {
                 differ.push(format!("{folder}/{name}: {:?}", masked.hits));
             }
         }
     }
-    assert!(told > 2, "{told} findings are too few to tell");
+    assert!(compared > 2, "{compared} findings are too few to tell");
     assert!(differ.is_empty(), "\n{}\n", differ.join("\n"));
 }
 
@@ -152,13 +152,13 @@ fn a_masked_text_tells_the_same() {
 type Inputs = Vec<(String, Vec<u8>)>;
 
 /// Analyses the inputs together, and returns the findings as lines and the names in the cluster.
-fn sitting(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Names) {
+fn findings_and_names(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Names) {
     let report = crate::support::session(inputs).analyze();
     (report.diagnosis.findings.iter().map(crate::support::line).collect(), Names::of(&report.cluster))
 }
 
 #[test]
-fn a_text_with_other_names_tells_the_same() {
+fn aliases_do_not_change_the_findings() {
     let hide = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
     let mut cases: Vec<(String, Inputs)> = vec![("seed".to_owned(), crate::support::seed())];
     for folder in ["rules", "incidents", "corpus/real"] {
@@ -171,12 +171,12 @@ fn a_text_with_other_names_tells_the_same() {
     let (mut differ, mut replaced) = (Vec::new(), 0);
     // Aliases apply to decoded text, so skip archives and UTF-16.
     for (name, inputs) in cases.into_iter().filter(|(_, inputs)| inputs.iter().all(|(_, bytes)| !bytes.contains(&0))) {
-        let (before, names) = sitting(&inputs);
+        let (before, names) = findings_and_names(&inputs);
         let mut aliases = Aliases::new(hide, names);
         let hidden: Inputs =
             inputs.iter().map(|(name, bytes)| (name.clone(), aliases.text(&String::from_utf8_lossy(bytes)).into_bytes())).collect();
         replaced += aliases.replaced().len();
-        let mut after = sitting(&hidden).0;
+        let mut after = findings_and_names(&hidden).0;
         let mut expected: Vec<String> = before.iter().map(|it| aliases.text(it)).collect();
         after.sort();
         expected.sort();

@@ -102,14 +102,14 @@ proptest! {
     }
 
     #[test]
-    fn cut_anywhere_the_seed_still_reads(file in 0usize..4, at in 0usize..6_000) {
+    fn a_truncated_output_gives_a_report(file in 0usize..4, at in 0usize..6_000) {
         let (name, mut bytes) = seed().swap_remove(file);
         bytes.truncate(at.min(bytes.len()));
         checked(&[(name, bytes)]);
     }
 
     #[test]
-    fn a_changed_byte_breaks_nothing(file in 0usize..4, at in 0usize..6_000, byte in any::<u8>()) {
+    fn a_changed_byte_gives_a_report(file in 0usize..4, at in 0usize..6_000, byte in any::<u8>()) {
         let (name, mut bytes) = seed().swap_remove(file);
         let len = bytes.len();
         bytes[at % len] = byte;
@@ -117,7 +117,7 @@ proptest! {
     }
 
     #[test]
-    fn a_printed_table_reads_as_it_was(rows in proptest::collection::btree_map("[a-z][a-z0-9-]{0,30}[a-z0-9]", ("[0-9]/[0-9]", "(Running|CrashLoopBackOff|Init:0/1|Completed)", "([0-9]{1,5}|[0-9]{1,4} \\([0-9]{1,3}[smhd] ago\\))", "[1-9][0-9]{0,2}[smhd]"), 1..20)) {
+    fn a_printed_table_is_read_back_unchanged(rows in proptest::collection::btree_map("[a-z][a-z0-9-]{0,30}[a-z0-9]", ("[0-9]/[0-9]", "(Running|CrashLoopBackOff|Init:0/1|Completed)", "([0-9]{1,5}|[0-9]{1,4} \\([0-9]{1,3}[smhd] ago\\))", "[1-9][0-9]{0,2}[smhd]"), 1..20)) {
         let header = ("NAME".to_owned(), ("READY".to_owned(), "STATUS".to_owned(), "RESTARTS".to_owned(), "AGE".to_owned()));
         let lines: Vec<[&str; 5]> = std::iter::once((&header.0, &header.1)).chain(rows.iter()).map(|(name, (ready, status, restarts, age))| [name.as_str(), ready, status, restarts, age]).collect();
         let width = |column: usize| lines.iter().map(|line| line[column].len()).max().unwrap_or(0);

@@ -32,7 +32,7 @@ fn found(text: &str, path: &Path) -> Vec<Finding> {
 
 /// `INSTA_UPDATE=always` writes the verdicts into the `fires-*` inputs. Read the diff before you commit it.
 #[test]
-fn every_rule_gives_its_verdict_and_stays_silent() {
+fn every_rule_fires_and_stays_silent_as_expected() {
     let folders = std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().file_name().into_string().unwrap());
     let ids: BTreeSet<String> = folders.chain(RULES.iter().map(|rule| rule.id.to_owned())).collect();
     let mut wrong = String::new();
@@ -56,7 +56,7 @@ fn every_rule_gives_its_verdict_and_stays_silent() {
 
 /// A catalogue entry that replaced a rule keeps that rule's folder.
 #[test]
-fn every_folder_is_a_rule_or_a_meaning_and_every_file_a_case() {
+fn every_folder_is_a_rule_or_an_entry_and_every_file_a_case() {
     let ids: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).collect();
     assert_eq!(ids.len(), RULES.len(), "ids are unique");
     for folder in std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().path()) {
@@ -73,7 +73,7 @@ fn every_folder_is_a_rule_or_a_meaning_and_every_file_a_case() {
 }
 
 #[test]
-fn a_link_names_a_rule_or_a_meaning() {
+fn every_link_names_a_rule_or_an_entry() {
     let ids: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).chain(entries().iter().map(|it| it.id)).collect();
     for link in RULES.iter().flat_map(|rule| rule.explains) {
         assert!(ids.contains(link.effect), "nothing is called {}", link.effect);

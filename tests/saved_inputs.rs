@@ -42,7 +42,7 @@ fn files_and_pastes_are_read_as_before() {
 }
 
 #[test]
-fn an_archive_keeps_the_names_in_it() {
+fn an_archive_keeps_its_file_names() {
     let mut tar = tar::Builder::new(Vec::new());
     for (name, bytes) in seed() {
         let mut header = tar::Header::new_gnu();
@@ -65,7 +65,7 @@ fn other_encodings_and_compressed_files_are_read_as_before() {
 }
 
 #[test]
-fn what_is_no_text_is_not_stored_and_what_is_too_large_is_refused() {
+fn binary_input_is_not_stored_and_oversized_input_is_refused() {
     let large = "I1123 23:55:00.000001 1 controller.go:42] \"Something was written\"\n".repeat(1_100_000);
     let inputs = [("shot.png".to_owned(), b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec()), ("large.log".to_owned(), large.into_bytes())];
     let mut session = session(&inputs);

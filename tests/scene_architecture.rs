@@ -38,7 +38,7 @@ fn on_a_phone(report: &Report) -> Scene {
 }
 
 #[test]
-fn every_size_keeps_the_rules() {
+fn every_size_keeps_the_invariants() {
     for (members, workers) in SIZES {
         let report = cluster(*members, *workers);
         let scene = layout(&report);
@@ -71,9 +71,9 @@ fn among_many_nodes_no_fault_is_hidden() {
 }
 
 #[test]
-fn every_line_tells_its_purpose_and_port() {
+fn every_edge_has_its_purpose_and_port() {
     let scene = layout(&lesson());
-    let told = |from: &PartId, to: &PartId| {
+    let purpose = |from: &PartId, to: &PartId| {
         let edge = scene.edges.iter().find(|it| it.from == *from && it.to == *to).expect("a line");
         match &edge.purpose {
             Some(Caption::Talks { what, port, told }) => (what.clone(), port.clone(), *told),
@@ -81,19 +81,19 @@ fn every_line_tells_its_purpose_and_port() {
         }
     };
     let pod = |name: &str| PartId::Pod(porthole::model::object_ref::ObjectRef::pod(Some("kube-system"), name));
-    assert_eq!(told(&PartId::Kubectl, &PartId::Endpoint), (EdgePurpose::Command, "8443".to_owned(), true));
-    assert_eq!(told(&PartId::Endpoint, &pod("kube-apiserver-cp-1")), (EdgePurpose::Request, "6443".to_owned(), false));
-    assert_eq!(told(&pod("kube-apiserver-cp-1"), &pod("etcd-cp-1")), (EdgePurpose::Store, "2379".to_owned(), true));
+    assert_eq!(purpose(&PartId::Kubectl, &PartId::Endpoint), (EdgePurpose::Command, "8443".to_owned(), true));
+    assert_eq!(purpose(&PartId::Endpoint, &pod("kube-apiserver-cp-1")), (EdgePurpose::Request, "6443".to_owned(), false));
+    assert_eq!(purpose(&pod("kube-apiserver-cp-1"), &pod("etcd-cp-1")), (EdgePurpose::Store, "2379".to_owned(), true));
     assert_eq!(
-        told(&pod("kube-apiserver-cp-2"), &pod("etcd-cp-2")),
+        purpose(&pod("kube-apiserver-cp-2"), &pod("etcd-cp-2")),
         (EdgePurpose::Store, "2379".to_owned(), false),
         "another server's flags say nothing of it"
     );
-    assert_eq!(told(&pod("etcd-cp-1"), &PartId::Quorum), (EdgePurpose::Agree, "2380".to_owned(), false));
+    assert_eq!(purpose(&pod("etcd-cp-1"), &PartId::Quorum), (EdgePurpose::Agree, "2380".to_owned(), false));
 }
 
 #[test]
-fn nodes_stand_in_the_order_of_their_numbers() {
+fn nodes_are_sorted_naturally() {
     let mut report = Report::default();
     for name in ["cp-10", "cp-2", "cp-1"] {
         report.cluster.nodes.insert(name.to_owned(), porthole::model::node::Node::new(name));
@@ -104,7 +104,7 @@ fn nodes_stand_in_the_order_of_their_numbers() {
 }
 
 #[test]
-fn nothing_gives_nothing() {
+fn an_empty_report_gives_an_empty_scene() {
     assert_eq!(layout(&Report::default()), Scene::default());
 }
 
@@ -140,7 +140,7 @@ fn on(product: &str, node: &str) -> PartId {
 }
 
 #[test]
-fn the_ghost_and_its_refused_line() {
+fn the_missing_etcd_has_a_refused_edge() {
     let scene = layout(&lesson());
     check(&scene);
     let ghost = part(&scene, &on("etcd", "cp-3"));
@@ -164,7 +164,7 @@ fn a_missing_etcd_whose_api_server_runs_is_not_refused() {
 }
 
 #[test]
-fn counting_places_only_what_it_can() {
+fn pods_are_placed_by_count_only_if_the_list_is_complete_and_matches() {
     let scene = layout(&lesson());
     for node in ["cp-1", "cp-2", "cp-3"] {
         let proxy = part(&scene, &on("kube-proxy", node));
@@ -215,7 +215,7 @@ fn the_seed_in_full() {
 }
 
 #[test]
-fn any_part_of_the_seed_keeps_the_rules() {
+fn every_subset_of_the_lesson_keeps_the_invariants() {
     for some in 0..16_usize {
         let names: Vec<&str> = SEED.iter().enumerate().filter(|(i, _)| some >> i & 1 == 1).map(|(_, name)| *name).collect();
         let scene = seed(&names);

@@ -97,7 +97,7 @@ fn nodes(scene: &Scene) -> Vec<&str> {
 }
 
 #[test]
-fn every_size_and_grouping_keeps_the_rules() {
+fn every_size_and_grouping_keeps_the_invariants() {
     for size in SIZES {
         // The largest cluster has fewer pods to keep the test fast. `bench` has the full size.
         let report = many(size, if size > 1_000 { 6 } else { 30 });
@@ -116,7 +116,7 @@ fn every_size_and_grouping_keeps_the_rules() {
 }
 
 #[test]
-fn squares_stand_in_the_tile_of_their_node() {
+fn squares_are_in_the_tile_of_their_node() {
     let report = many(6, 30);
     let scene = draw(&report, Grouping::Role);
     for part in &scene.parts {
@@ -137,7 +137,7 @@ fn a_picture_is_about_as_wide_as_a_screen() {
 }
 
 #[test]
-fn a_new_node_leaves_the_order_of_the_others() {
+fn a_new_node_does_not_reorder_the_others() {
     for size in [3, 100, 500] {
         let before = many(size, 10);
         let mut after = many(size, 10);
@@ -175,7 +175,7 @@ fn groups_fold_and_open() {
 }
 
 #[test]
-fn what_waits_and_what_has_no_known_node_stands_apart() {
+fn pending_and_unplaced_pods_have_their_own_areas() {
     let mut report = many(3, 5);
     let ids: Vec<ObjectRef> = report.cluster.pods.keys().take(3).cloned().collect();
     for (i, id) in ids.iter().enumerate() {
@@ -199,7 +199,7 @@ fn what_waits_and_what_has_no_known_node_stands_apart() {
 }
 
 #[test]
-fn nothing_and_pods_alone() {
+fn an_empty_report_and_pods_without_nodes() {
     assert_eq!(draw(&Report::default(), Grouping::Role), Scene::default());
     let mut report = many(6, 30);
     report.cluster.nodes.clear();
@@ -210,7 +210,7 @@ fn nothing_and_pods_alone() {
 }
 
 #[test]
-fn long_names_keep_what_tells_them_apart() {
+fn shortened_names_stay_distinct() {
     let mut report = Report::default();
     for i in 0..200 {
         let name = format!("gke-production-europe-default-pool-7b2f9c1d-{i:04}.c.project.internal");

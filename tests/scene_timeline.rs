@@ -93,7 +93,7 @@ fn event(id: &ObjectRef, reason: &str, last: i64, first: Option<i64>, kind: &str
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn whatever_happened_it_is_drawn_in_order(
+    fn arbitrary_events_are_drawn_in_order(
         events in prop::collection::vec((0usize..9, prop_oneof![0i64..600, 0i64..90_000, 0i64..40_000_000], prop::option::of(0i64..100_000), 0usize..4), 1..120),
         now in prop::option::of(1_700_000_000i64..1_800_000_000),
     ) {
@@ -108,14 +108,14 @@ proptest! {
         check(&scene);
         prop_assert_eq!(&drawn(&report), &scene);
         for mark in of_shape(&scene, Shape::Mark) {
-            let told = explain(&report, &mark.id);
-            prop_assert!(!told.state.is_empty() && told.subtitle.en != "not in this text", "{:?}", mark.id);
+            let explanation = explain(&report, &mark.id);
+            prop_assert!(!explanation.state.is_empty() && explanation.subtitle.en != "not in this text", "{:?}", mark.id);
         }
     }
 }
 
 #[test]
-fn nothing_dated_gives_nothing() {
+fn input_without_times_gives_an_empty_scene() {
     assert_eq!(drawn(&Report::default()), Scene::default());
     assert_eq!(drawn(&read("NAME    STATUS   ROLES    AGE   VERSION\ncp-1    Ready    <none>   9d    v1.33.1\n")), Scene::default());
 }
@@ -134,7 +134,7 @@ web-2   1/1     Running            0             34d
 ";
 
 #[test]
-fn a_small_one_in_full() {
+fn a_small_timeline_in_full() {
     let report = read(EVENTS);
     let scene = drawn(&report);
     check(&scene);
@@ -142,7 +142,7 @@ fn a_small_one_in_full() {
 }
 
 #[test]
-fn ranks_follow_what_happened_and_what_is_still_has_no_lane() {
+fn marks_show_health_and_quiet_objects_have_no_lane() {
     let scene = drawn(&read(EVENTS));
     let lanes: Vec<&PartId> = of_shape(&scene, Shape::Lane).into_iter().map(|it| &it.id).collect();
     let web = PartId::Pod(ObjectRef::pod(Some("shop"), "web-1"));
@@ -154,7 +154,7 @@ fn ranks_follow_what_happened_and_what_is_still_has_no_lane() {
 }
 
 #[test]
-fn a_list_and_a_description_tell_of_one_event_once() {
+fn an_event_in_both_a_list_and_a_description_appears_once() {
     let id = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
     let mut report = Report::default();
     let one = event(&id, "FailedCreate", 300, None, "Warning");
@@ -165,7 +165,7 @@ fn a_list_and_a_description_tell_of_one_event_once() {
 }
 
 #[test]
-fn many_lanes_are_counted_of_a_large_cluster() {
+fn lanes_beyond_the_limit_are_counted() {
     let mut report = Report::default();
     for i in 0..150_000 {
         let id = ObjectRef::pod(Some("load"), format!("web-{i:06}"));

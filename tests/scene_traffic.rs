@@ -41,7 +41,7 @@ fn behind<'a>(scene: &'a Scene, service: &str) -> (&'a Edge, &'a Part) {
 }
 
 #[test]
-fn every_size_keeps_the_rules() {
+fn every_size_keeps_the_invariants() {
     for (namespaces, deployments, pods) in [(1, 1, 0), (1, 1, 1), (2, 3, 4), (5, 12, 3), (9, 30, 2), (40, 20, 2), (3, 2, 240), (400, 2, 1)]
     {
         let report = read(cluster(namespaces, deployments, pods));
@@ -90,7 +90,7 @@ Events:             <none>
 ";
 
 #[test]
-fn lines_have_the_health_of_what_they_reach() {
+fn edges_have_the_health_of_their_target() {
     let scene = draw(&read(format!("{SERVICES}{PODS}")));
     assert_eq!(behind(&scene, "web").0.health, Health::Ok);
     let (line, cart) = behind(&scene, "cart");
@@ -141,7 +141,7 @@ cart-6679c96677-92nj4   1/1     Running   0          5d    10.244.1.3   node-1  
 }
 
 #[test]
-fn an_ingress_leads_to_its_services_and_to_a_ghost() {
+fn an_ingress_leads_to_existing_and_missing_services() {
     let scene = draw(&read(format!("{INGRESS}{SERVICES}{PODS}")));
     let shop = of(Kind::Ingress, "shop");
     assert_eq!(part(&scene, &shop).captions[0], Caption::Name("shop.example.com".to_owned()));
@@ -188,7 +188,7 @@ fn pods_alone_say_what_to_paste() {
 }
 
 #[test]
-fn nothing_gives_nothing() {
+fn an_empty_report_gives_an_empty_scene() {
     assert_eq!(draw(&Report::default()), Scene::default());
 }
 
@@ -210,7 +210,7 @@ web-6d65484798-x7k2p    1/1     Running   0          5d    10.244.2.4   w-2    a
 ";
 
 #[test]
-fn pods_on_a_lost_node_do_not_answer() {
+fn pods_on_a_lost_node_are_unreachable() {
     let report = read(format!("{SERVICES}{ON_A_LOST_NODE}"));
     let scene = draw(&report);
     assert_eq!(behind(&scene, "cart").0.health, Health::Broken);

@@ -37,7 +37,7 @@ fn squares(scene: &Scene) -> Vec<&ObjectRef> {
 }
 
 #[test]
-fn every_size_keeps_the_rules() {
+fn every_size_keeps_the_invariants() {
     for (namespaces, deployments, pods) in [(1, 1, 0), (1, 1, 1), (2, 3, 4), (5, 12, 3), (9, 30, 2), (40, 20, 2), (3, 2, 900), (400, 2, 1)]
     {
         let report = read(cluster(namespaces, deployments, pods));
@@ -59,7 +59,7 @@ fn every_size_keeps_the_rules() {
 }
 
 #[test]
-fn what_has_faults_is_open_and_a_toggle_turns_each() {
+fn namespaces_with_faults_start_open_and_each_can_be_toggled() {
     let report = read(cluster(9, 30, 2));
     let scene = draw(&report, &[]);
     let fold = |scene: &Scene, name: &str| part(scene, &namespace(name)).captions.last().cloned();
@@ -117,7 +117,7 @@ fn a_rollout_shows_both_replica_sets() {
 }
 
 #[test]
-fn what_scales_and_guards_leads_to_its_workload() {
+fn autoscalers_and_budgets_lead_to_their_workload() {
     let scene = draw(&read(ROLLOUT), &[]);
     let cart = of(Kind::Deployment, "shop", "cart");
     let to_cart: Vec<&PartId> = scene.edges.iter().filter(|it| it.to == cart).map(|it| &it.from).collect();
@@ -129,7 +129,7 @@ fn what_scales_and_guards_leads_to_its_workload() {
 }
 
 #[test]
-fn names_tell_what_no_list_shows_and_are_said_to() {
+fn owners_are_inferred_from_pod_names_and_labelled_as_inferred() {
     let scene = draw(&read(ROLLOUT), &[]);
     for (kind, name) in [(Kind::StatefulSet, "db"), (Kind::CronJob, "backup"), (Kind::Job, "backup-28812340")] {
         assert_eq!(part(&scene, &of(kind, "shop", name)).presence, Drawn::Inferred, "{name}");
@@ -147,7 +147,7 @@ fn a_target_that_no_list_could_show_is_not_missing() {
 }
 
 #[test]
-fn nothing_gives_nothing() {
+fn an_empty_report_gives_an_empty_scene() {
     assert_eq!(draw(&Report::default(), &[]), Scene::default());
 }
 

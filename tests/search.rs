@@ -20,7 +20,7 @@ const TEXT: &str = "$ kubectl get nodes\n\
     cart   0/1     1            0           40m\n";
 
 #[test]
-fn every_word_narrows_and_every_field_can_be_asked_alone() {
+fn every_word_narrows_the_search_and_fields_can_be_selected() {
     let mut session = Session::default();
     session.add("paste", TEXT.as_bytes().to_vec());
     let report = session.analyze();
@@ -49,7 +49,7 @@ fn every_word_narrows_and_every_field_can_be_asked_alone() {
 }
 
 #[test]
-fn what_is_missing_is_found() {
+fn a_missing_object_is_found() {
     let mut session = Session::default();
     for name in ["get-nodes-wide.txt", "get-pods-kube-system.txt"] {
         session.add(name, std::fs::read(format!("tests/corpus/seed/{name}")).expect(name));
@@ -59,7 +59,7 @@ fn what_is_missing_is_found() {
 }
 
 #[test]
-fn words_of_the_documentation_are_explained() {
+fn kubernetes_terms_are_explained() {
     for (word, expected) in [
         ("静态 Pod", "静态 Pod"),
         ("集群 DNS", "集群 DNS"),

@@ -57,12 +57,12 @@ fn calls(command: &str) -> Vec<String> {
 
 /// An invocation without its names and values, so that similar ones are tried only once.
 fn shape(call: &str) -> String {
-    let told = |word: &&str| word.starts_with('-') || word.chars().all(|c| c.is_ascii_lowercase() || c == ',');
-    call.split_whitespace().filter(told).map(|word| word.split('=').next().unwrap_or(word)).collect::<Vec<_>>().join(" ")
+    let is_keyword = |word: &&str| word.starts_with('-') || word.chars().all(|c| c.is_ascii_lowercase() || c == ',');
+    call.split_whitespace().filter(is_keyword).map(|word| word.split('=').next().unwrap_or(word)).collect::<Vec<_>>().join(" ")
 }
 
 #[test]
-fn kubectl_takes_every_suggested_command() {
+fn kubectl_accepts_every_suggested_command() {
     let mut tried: BTreeMap<String, (String, String)> = BTreeMap::new();
     for folder in std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().path()) {
         for path in std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
@@ -85,8 +85,8 @@ fn kubectl_takes_every_suggested_command() {
         // Run it through a shell, which removes the quoting as it would for a user. No server listens on that port.
         let line = format!("{call} --server=http://127.0.0.1:9 --request-timeout=1s");
         let ran = Command::new("sh").args(["-c", &line]).env("KUBECONFIG", "/dev/null").stdin(Stdio::null()).output().unwrap();
-        let said = String::from_utf8_lossy(&ran.stderr);
-        if let Some(line) = said.lines().find(|line| REFUSES.iter().any(|it| line.contains(it))) {
+        let stderr = String::from_utf8_lossy(&ran.stderr);
+        if let Some(line) = stderr.lines().find(|line| REFUSES.iter().any(|it| line.contains(it))) {
             wrong += &format!("{place}\n  {call}\n  {line}\n");
         }
     }

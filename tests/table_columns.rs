@@ -97,12 +97,12 @@ fn every_kind_and_column() {
         kinds += 1;
         let names = |key: &str| kind[key].as_array().unwrap().iter().map(|it| it.as_str().unwrap()).collect::<Vec<_>>();
         let (always, wide) = (names("columns"), names("wide"));
-        let told = identify(&always);
+        let candidates = identify(&always);
         let alike = ALIKE.contains(&name);
-        assert_eq!(told.len() == 1, !alike, "{name}: {told:?}");
+        assert_eq!(candidates.len() == 1, !alike, "{name}: {candidates:?}");
         let prefix =
             if name == "nodeResourceSlice" { "resourceslice".to_owned() } else { name.to_ascii_lowercase().chars().take(4).collect() };
-        let resource = told.iter().find(|it| it.starts_with(&prefix)).unwrap_or_else(|| panic!("{name}: {told:?}"));
+        let resource = candidates.iter().find(|it| it.starts_with(&prefix)).unwrap_or_else(|| panic!("{name}: {candidates:?}"));
         for columns in [
             always.clone(),
             [&["NAMESPACE"][..], &always].concat(),
@@ -145,7 +145,7 @@ proptest! {
 
     /// A generated table gives the same cells after indenting, quoting, squeezing or conversion to Markdown.
     #[test]
-    fn a_table_gives_its_cells_back(cells in pods(), margin in 0usize..9) {
+    fn a_table_is_read_back(cells in pods(), margin in 0usize..9) {
         let text = print(&PODS, &cells);
         prop_assert_eq!(found(&text), cells.clone());
         let indent = " ".repeat(margin);
@@ -159,7 +159,7 @@ proptest! {
 
     /// Wrapped by a terminal of any width.
     #[test]
-    fn a_wrapped_table_gives_its_cells_back(cells in pods(), width in 60usize..130) {
+    fn a_wrapped_table_is_read_back(cells in pods(), width in 60usize..130) {
         let text = print(&PODS, &cells);
         let wrapped: String = text
             .lines()
@@ -177,7 +177,7 @@ proptest! {
 
     /// Wherever a table is truncated, all complete rows before that point are read.
     #[test]
-    fn what_stands_before_a_cut_is_read(cells in pods(), share in 0.0f64..1.0) {
+    fn rows_before_a_truncation_are_read(cells in pods(), share in 0.0f64..1.0) {
         let text = print(&PODS, &cells);
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a share of a short text")]
         let cut = (text.len() as f64 * share) as usize;

@@ -31,7 +31,7 @@ fn place(rows: &Rows, title: &str) -> u32 {
 }
 
 #[test]
-fn the_seed_by_state_by_restarts_and_by_words() {
+fn the_lesson_is_sorted_by_state_and_restarts_and_filtered() {
     let report = report(&SEED);
     let rows = page(&report, &RowsRequest { descending: true, ..all() });
     assert_eq!(rows.kinds, [(Kind::Pod, u32::try_from(report.cluster.pods.len()).unwrap()), (Kind::Node, 3)]);
@@ -74,16 +74,16 @@ shop        db     1/1     1            1           30d
     let by_age = page(&report, &RowsRequest { kind: Some(Kind::Deployment), sort: place(&others, "AGE"), ..all() });
     assert_eq!(column(&by_age, "NAME"), ["web", "db"]);
     for row in nodes.rows.iter().chain(&others.rows) {
-        let told = explain(&report, &row.part);
-        assert_ne!(told.subtitle.en, "not in this text", "{:?}", row.part);
-        assert!(!told.evidence.is_empty(), "{:?}", row.part);
+        let explanation = explain(&report, &row.part);
+        assert_ne!(explanation.subtitle.en, "not in this text", "{:?}", row.part);
+        assert!(!explanation.evidence.is_empty(), "{:?}", row.part);
     }
     assert_eq!(page(&report, &RowsRequest { kind: Some(Kind::Secret), ..all() }).kind, Some(Kind::Node), "a kind that is not there");
     assert_eq!(page(&Report::default(), &all()), Rows::default());
 }
 
 #[test]
-fn a_hundred_thousand_rows_and_more_by_ranges() {
+fn a_large_table_is_paged() {
     let mut report = Report::default();
     for i in 0..150_000_u32 {
         let id = ObjectRef::pod(Some("load"), format!("web-{i:06}"));
@@ -94,16 +94,16 @@ fn a_hundred_thousand_rows_and_more_by_ranges() {
         pod.labels.insert("app".to_owned(), if i % 3 == 0 { "red" } else { "blue" }.to_owned());
         report.cluster.pods.insert(id, pod);
     }
-    let mut book = TableData::default();
-    let worst = book.page(&report, &RowsRequest { descending: true, to: 10, ..RowsRequest::default() });
+    let mut table = TableData::default();
+    let worst = table.page(&report, &RowsRequest { descending: true, to: 10, ..RowsRequest::default() });
     assert_eq!((worst.total, worst.rows[0].cells[1].as_str()), (150_000, "web-077777"));
     let request = RowsRequest { sort: place(&worst, "RESTARTS"), from: 100_000, to: 100_050, ..RowsRequest::default() };
-    let first = book.page(&report, &request);
-    let next = book.page(&report, &RowsRequest { from: 100_025, to: 100_075, ..request.clone() });
+    let first = table.page(&report, &request);
+    let next = table.page(&report, &RowsRequest { from: 100_025, to: 100_075, ..request.clone() });
     assert_eq!((first.from, first.rows.len()), (100_000, 50));
     assert_eq!(first.rows[25..], next.rows[..25], "ranges of one order");
-    let red = book.page(&report, &RowsRequest { filter: "app=red".to_owned(), ..request.clone() });
+    let red = table.page(&report, &RowsRequest { filter: "app=red".to_owned(), ..request.clone() });
     assert_eq!((red.total, red.rows.len()), (50_000, 0), "beyond the end there is nothing");
-    assert!(book.page(&report, &RowsRequest { from: 0, to: u32::MAX, ..request }).rows.len() <= 400);
+    assert!(table.page(&report, &RowsRequest { from: 0, to: u32::MAX, ..request }).rows.len() <= 400);
     assert_eq!(worst.rows[0].part, PartId::Pod(ObjectRef::pod(Some("load"), "web-077777")));
 }

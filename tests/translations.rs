@@ -91,7 +91,7 @@ fn placeholders(text: &str) -> BTreeSet<String> {
 }
 
 #[test]
-fn the_catalogue_is_read() {
+fn the_texts_are_found() {
     assert!(all_pairs().len() > 50, "only {} texts were found in src/", all_pairs().len());
 }
 
@@ -101,12 +101,12 @@ fn no_language_is_empty() {
 }
 
 #[test]
-fn chinese_is_chinese() {
+fn the_second_text_is_chinese() {
     check("the second text is Chinese, unless it is names only", |it| it.zh.contains(is_han) || only_names(&it.zh));
 }
 
 #[test]
-fn english_is_english() {
+fn the_first_text_is_not_chinese() {
     check("the first text is not Chinese", |it| {
         !it.en.contains(|c: char| is_han(c) || ('\u{3000}'..='\u{303F}').contains(&c) || ('\u{FF00}'..='\u{FF5E}').contains(&c))
             || it.en == it.zh
@@ -114,7 +114,7 @@ fn english_is_english() {
 }
 
 #[test]
-fn chinese_has_its_own_punctuation() {
+fn chinese_uses_full_width_punctuation() {
     check("no half-width mark after a Chinese character where Chinese goes on or ends", |it| {
         let chars: Vec<char> = it.zh.chars().collect();
         !(1..chars.len())
@@ -123,7 +123,7 @@ fn chinese_has_its_own_punctuation() {
 }
 
 #[test]
-fn a_space_parts_chinese_from_latin() {
+fn a_space_separates_chinese_from_latin() {
     check("a space stands between Chinese and Latin letters or digits", |it| {
         let chars: Vec<char> = it.zh.chars().collect();
         !chars
@@ -133,12 +133,12 @@ fn a_space_parts_chinese_from_latin() {
 }
 
 #[test]
-fn both_languages_hold_the_same_values() {
+fn both_languages_have_the_same_placeholders() {
     check("both languages fill in the same values", |it| placeholders(&it.en) == placeholders(&it.zh));
 }
 
 #[test]
-fn the_checks_can_tell() {
+fn the_helpers_recognise_names_and_placeholders() {
     assert!(only_names("etcd") && only_names("CoreDNS {n}") && only_names("`kubectl get pods`") && only_names("Kubernetes v1.25"));
     assert!(!only_names("the ledger") && !only_names("API server") && !only_names("{n} pods"));
     let expected: BTreeSet<String> = ["{a}".to_owned(), "{b}".to_owned()].into();

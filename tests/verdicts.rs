@@ -16,7 +16,7 @@ fn first(diagnosis: &Diagnosis) -> String {
 }
 
 #[test]
-fn the_first_line_names_the_trouble() {
+fn the_first_line_names_the_fault() {
     let mut wrong = String::new();
     for case in Cases::read("tests/verdicts.txt").cases {
         let mut session = Session::default();

@@ -46,7 +46,7 @@ fn differences(cluster: &Cluster, course: &Course, wanted: &[&str]) -> Vec<Strin
             "outcome" => course.outcome.en.contains(rest),
             "says" => course.moments.iter().any(|it| it.what.en.contains(rest) || it.act.en.contains(rest)),
             "runs" => course.moments.iter().flat_map(|it| &it.run).any(|it| it.command == rest),
-            "never" => !told(course).contains(rest),
+            "never" => !transcript(course).contains(rest),
             "partial" => true,
             when => moments.next().is_some_and(|it| is_moment(it, when, rest)),
         };
@@ -109,20 +109,20 @@ fn ranked(cluster: &Cluster) -> Vec<String> {
     single_points(cluster).0.iter().map(words).collect()
 }
 
-fn told(course: &Course) -> String {
+fn transcript(course: &Course) -> String {
     let moments = course.moments.iter().map(|it| format!("  {}-{} {} > {}\n", it.from, it.to, it.what.en, it.act.en));
-    let said =
+    let labelled =
         |word: &'static str, of: &[porthole::base::i18n::Phrase]| of.iter().map(|it| format!("  {word} {}\n", it.en)).collect::<String>();
     let asks = course.ask.iter().map(|it| format!("  asks {}\n", it.command));
     format!("  outcome {}\n", course.outcome.en)
         + &moments.collect::<String>()
-        + &said("works", &course.works)
-        + &said("assumes", &course.assumptions)
+        + &labelled("works", &course.works)
+        + &labelled("assumes", &course.assumptions)
         + &asks.collect::<String>()
 }
 
 #[test]
-fn what_follows_is_as_worked_out_by_hand() {
+fn simulations_match_the_cases_worked_out_by_hand() {
     let (mut cases, mut wrong) = (0, String::new());
     let mut files: Vec<_> = std::fs::read_dir(Path::new("tests/whatif")).unwrap().map(|it| it.unwrap().path()).collect();
     files.sort();
@@ -151,7 +151,7 @@ fn what_follows_is_as_worked_out_by_hand() {
             let course = course(&cluster, &read(&cluster, failures).unwrap_or_else(|why| panic!("{}: {}", path.display(), why.en)));
             let found = differences(&cluster, &course, &wanted);
             if !found.is_empty() {
-                wrong += &format!("{}: {failures}\n  {}\n said:\n{}", path.display(), found.join("\n  "), told(&course));
+                wrong += &format!("{}: {failures}\n  {}\n said:\n{}", path.display(), found.join("\n  "), transcript(&course));
             }
         }
     }

@@ -8,8 +8,8 @@ use porthole::layout::scene::{Scene, Shape};
 use porthole::model::part::PartId;
 
 /// Checks that parts are inside their parents, siblings do not overlap, edges end on borders, and ids are unique.
-pub fn check(scene: &Scene, most: usize) {
-    assert!(scene.parts.len() <= most, "{} parts", scene.parts.len());
+pub fn check(scene: &Scene, max_parts: usize) {
+    assert!(scene.parts.len() <= max_parts, "{} parts", scene.parts.len());
     let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
     let mut ids: Vec<&PartId> = scene.parts.iter().map(|it| &it.id).collect();
     ids.sort();

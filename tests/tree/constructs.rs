@@ -34,7 +34,7 @@ fn keys() {
 }
 
 #[test]
-fn plain_texts_and_words() {
+fn plain_scalars() {
     check(&[
         ("- null\n- ~\n- Null\n-\n- NULL", "[~, ~, ~, ~, ~]"),
         (
@@ -53,7 +53,7 @@ fn plain_texts_and_words() {
 }
 
 #[test]
-fn quoted_texts() {
+fn quoted_scalars() {
     check(&[
         ("- 'it''s'\n- ''\n- '# : \\n'\n- 'a\n  b\n\n  c '", r##"["it's", "", "# : \\n", "a b\nc "]"##),
         (r#"- "\0\a\b\t\n\v\f\r\e\ \"\/\\\x41\u00e9\U0001F600\ud83d\ude00""#, r#"["\0\u{7}\u{8}\t\n\u{b}\u{c}\r\u{1b} \"/\\Aé😀😀"]"#),
@@ -65,7 +65,7 @@ fn quoted_texts() {
 }
 
 #[test]
-fn literal_and_folded_texts() {
+fn block_scalars() {
     check(&[
         ("a: |\n  x\n   y\n\n  # z\n# over\nb: 1", r#"{a="x\n y\n\n# z\n", b=1}"#),
         ("a: |-\n  x\n\nb: |+\n  x\n\nc: |\n\n  x\n", r#"{a="x", b="x\n\n", c="\nx\n"}"#),
@@ -76,7 +76,7 @@ fn literal_and_folded_texts() {
 }
 
 #[test]
-fn brackets() {
+fn flow_collections() {
     check(&[
         ("a: {}\nb: []\nc: {x: 1, y: [z, \"w\"], \"v\":2, u}", r#"{a={}, b=[], c={x=1, y=["z", "w"], v=2, u=~}}"#),
         ("a: [\n  one two, # c\n  three\n  four,\n]\nb: {\n  c: 'd\n    e'\n}", r#"{a=["one two", "three four"], b={c="d e"}}"#),
@@ -97,7 +97,7 @@ fn anchors_tags_and_documents() {
 }
 
 #[test]
-fn lines_that_fit_nowhere() {
+fn invalid_lines() {
     check(&[
         ("a: 1\nSome words.\nb:\n  c: 2\nand more\n  d: 3", "{a=1, b={c=2, d=3}} ?1 ?4"),
         ("x: 0\na:\n  b: 1\n    c: 2\n   - d\n  e: 3\nf: 4", "{x=0, a={b=1, e=3}, f=4} ?3 ?4"),
@@ -135,7 +135,7 @@ fn only_the_first_unread_lines_are_kept() {
 }
 
 #[test]
-fn what_is_too_deep_is_passed_over() {
+fn excessive_nesting_is_skipped() {
     for (open, close) in [("[", "]"), ("- ", ""), ("{a: ", "}")] {
         let text = open.repeat(70) + "x" + &close.repeat(70);
         let out = printed(&text);

@@ -4,16 +4,16 @@ use porthole::base::tree::json::documents::{Documents, Step};
 use porthole::base::tree::json::{Filter, read, skip};
 use porthole::base::tree::{Sort, Tree, Value};
 use proptest::prelude::*;
-use serde_json::{Map, Value as Judge, json};
+use serde_json::{Map, Value as Json, json};
 
 /// Converts a tree to a `serde_json` value.
-fn judged(value: Value<'_>) -> Judge {
+fn to_json(value: Value<'_>) -> Json {
     match value.sort() {
-        Sort::Map => Judge::Object(value.children().map(|child| (child.key().to_owned(), judged(child))).collect()),
-        Sort::List => Judge::Array(value.children().map(judged).collect()),
-        Sort::Text => Judge::String(value.str().unwrap().to_owned()),
+        Sort::Map => Json::Object(value.children().map(|child| (child.key().to_owned(), to_json(child))).collect()),
+        Sort::List => Json::Array(value.children().map(to_json).collect()),
+        Sort::Text => Json::String(value.str().unwrap().to_owned()),
         Sort::Plain => serde_json::from_str(value.str().unwrap()).unwrap(),
-        Sort::Null | Sort::Skipped => Judge::Null,
+        Sort::Null | Sort::Skipped => Json::Null,
     }
 }
 
@@ -23,29 +23,29 @@ fn tree_of(text: &str) -> (Tree, usize) {
     (tree, end)
 }
 
-fn any_json() -> impl Strategy<Value = Judge> {
+fn any_json() -> impl Strategy<Value = Json> {
     let leaf = prop_oneof![
-        Just(Judge::Null),
-        any::<bool>().prop_map(Judge::from),
-        any::<i64>().prop_map(Judge::from),
-        "\\PC{0,12}".prop_map(Judge::from),
-        "[ \\\\\"\n\t{}\\[\\]:,é节\u{1F600}]{0,8}".prop_map(Judge::from),
+        Just(Json::Null),
+        any::<bool>().prop_map(Json::from),
+        any::<i64>().prop_map(Json::from),
+        "\\PC{0,12}".prop_map(Json::from),
+        "[ \\\\\"\n\t{}\\[\\]:,é节\u{1F600}]{0,8}".prop_map(Json::from),
     ];
     leaf.prop_recursive(5, 40, 6, |inner| {
         prop_oneof![
-            proptest::collection::vec(inner.clone(), 0..6).prop_map(Judge::from),
+            proptest::collection::vec(inner.clone(), 0..6).prop_map(Json::from),
             proptest::collection::vec(("[a-z\\PC]{1,8}", inner), 0..6)
-                .prop_map(|entries| Judge::Object(entries.into_iter().collect::<Map<_, _>>())),
+                .prop_map(|entries| Json::Object(entries.into_iter().collect::<Map<_, _>>())),
         ]
     })
 }
 
-fn printed(value: &Judge, pretty: bool) -> String {
+fn printed(value: &Json, pretty: bool) -> String {
     if pretty { serde_json::to_string_pretty(value).unwrap() } else { value.to_string() }
 }
 
 /// Parses a text in chunks that end at `cuts`, and returns each object with its line.
-fn objects(text: &str, cuts: &[usize]) -> Vec<(Judge, usize)> {
+fn objects(text: &str, cuts: &[usize]) -> Vec<(Json, usize)> {
     let mut documents = Documents::new(0, 0);
     let (mut have, mut from, mut gone_lines) = (String::new(), 0, 0);
     let mut found = Vec::new();
@@ -57,7 +57,7 @@ fn objects(text: &str, cuts: &[usize]) -> Vec<(Judge, usize)> {
             match documents.next(&have, Filter::default(), &mut tree) {
                 Step::Object { line, broken, .. } => {
                     assert_eq!(broken, None);
-                    found.push((judged(tree.root(&have).unwrap()), gone_lines + line));
+                    found.push((to_json(tree.root(&have).unwrap()), gone_lines + line));
                 }
                 Step::ListEnd => {}
                 Step::More | Step::Done => break,
@@ -76,16 +76,16 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn values_are_those_of_the_judge(value in any_json(), pretty in any::<bool>()) {
+    fn values_agree_with_serde_json(value in any_json(), pretty in any::<bool>()) {
         let text = printed(&json!({ "value": value }), pretty);
         let (tree, end) = tree_of(&text);
-        prop_assert_eq!(judged(tree.root(&text).unwrap()), json!({ "value": value }));
+        prop_assert_eq!(to_json(tree.root(&text).unwrap()), json!({ "value": value }));
         prop_assert_eq!(end, text.len());
         prop_assert_eq!(skip::skip(text.as_bytes(), 0).unwrap(), (text.len(), text.matches('\n').count()));
     }
 
     #[test]
-    fn places_show_their_values(value in any_json()) {
+    fn every_value_has_the_right_span_and_line(value in any_json()) {
         let text = printed(&json!({ "value": value }), true);
         let (tree, _) = tree_of(&text);
         let mut open = vec![tree.root(&text).unwrap()];
@@ -102,13 +102,13 @@ proptest! {
 
     /// A stream of documents or a list gives the same objects on the same lines, however it is chunked.
     #[test]
-    fn pieces_give_the_objects_of_the_whole(
+    fn chunking_does_not_change_the_objects(
         items in proptest::collection::vec(any_json(), 0..5),
         pretty in any::<bool>(),
         list in any::<bool>(),
         cuts in proptest::collection::vec(0.0f64..1.0, 0..6),
     ) {
-        let items: Vec<Judge> = items.into_iter().enumerate().map(|(at, value)| json!({ "at": at, "value": value })).collect();
+        let items: Vec<Json> = items.into_iter().enumerate().map(|(at, value)| json!({ "at": at, "value": value })).collect();
         let text = if list {
             printed(&json!({ "apiVersion": "v1", "items": items, "kind": "List", "metadata": {} }), pretty)
         } else {
@@ -123,7 +123,7 @@ proptest! {
     }
 
     #[test]
-    fn a_cut_value_keeps_what_came_before(value in any_json(), share in 0.0f64..1.0) {
+    fn a_truncated_value_keeps_its_earlier_fields(value in any_json(), share in 0.0f64..1.0) {
         let text = printed(&json!({ "a": "first", "value": value, "z": "last" }), true);
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a share of a short text")]
         let at = (share * text.len() as f64) as usize;
@@ -137,7 +137,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_ends(text in "\\PC{0,60}|[{}\\[\\]\",:\\\\ \n0-9a-z]{0,80}") {
+    fn parsing_arbitrary_text_terminates(text in "\\PC{0,60}|[{}\\[\\]\",:\\\\ \n0-9a-z]{0,80}") {
         let mut tree = Tree::default();
         let _ = read(&text, 0, 0, Filter::default(), &mut tree);
         let mut documents = Documents::new(0, 0);
@@ -150,13 +150,13 @@ proptest! {
 }
 
 #[test]
-fn what_is_typed_by_hand_is_forgiven() {
+fn trailing_commas_and_stray_braces_are_tolerated() {
     let text = "{\n  {\n  \"kind\": \"NodeList\",\n  \"items\": [\n    {\"a\": 1,},\n  ],\n  }";
     assert_eq!(objects(text, &[]).iter().map(|it| it.0.clone()).collect::<Vec<_>>(), [json!({"a": 1})]);
 }
 
 #[test]
-fn nothing_deep_exhausts_the_stack() {
+fn deep_nesting_does_not_overflow_the_stack() {
     for (open, close) in [("[", "]"), ("{\"a\":", "}")] {
         let text = format!("{}1{}", open.repeat(200_000), close.repeat(200_000));
         let mut tree = Tree::default();
@@ -166,7 +166,7 @@ fn nothing_deep_exhausts_the_stack() {
 }
 
 #[test]
-fn filtered_keys_are_passed_over() {
+fn filtered_keys_are_skipped() {
     let text = r#"{"metadata": {"managedFields": [{"f:a": {}}], "name": "x"}, "spec": {"a": [1, {"managedFields": "y"}]}}"#;
     let mut tree = Tree::default();
     read(text, 0, 0, Filter { skip: &["managedFields"] }, &mut tree).unwrap();

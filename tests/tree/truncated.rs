@@ -17,7 +17,7 @@ fn leaves<'t>(value: Value<'t>, path: &str, out: &mut Vec<(String, Value<'t>)>) 
 }
 
 #[test]
-fn nothing_before_a_cut_is_lost() {
+fn nothing_before_a_truncation_is_lost() {
     let (whole, outcome) = tree_of(SAMPLE);
     assert_eq!(outcome, Outcome::default());
     let mut all = Vec::new();
@@ -40,7 +40,7 @@ fn nothing_before_a_cut_is_lost() {
 }
 
 #[test]
-fn a_line_of_words_costs_no_other_line() {
+fn a_line_of_prose_does_not_affect_other_lines() {
     let (whole, _) = tree_of(SAMPLE);
     let mut all = Vec::new();
     leaves(whole.root(SAMPLE).expect("a root"), "", &mut all);
@@ -58,7 +58,7 @@ fn a_line_of_words_costs_no_other_line() {
 }
 
 #[test]
-fn long_inputs_take_no_more_than_their_length() {
+fn long_repetitive_inputs_are_parsed() {
     const LONG: usize = 2_000_000;
     let staircase: String = (0..2000).map(|depth| " ".repeat(depth) + "a: 'x\n").collect();
     for line in [

@@ -102,13 +102,13 @@ fn documents() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn what_a_printer_wrote_is_read_the_same(json in values()) {
+    fn serialised_values_are_read_back(json in values()) {
         let text = serde_yaml_ng::to_string(&json).expect("YAML");
         agree(&text, &json)?;
     }
 
     #[test]
-    fn documents_are_read_as_the_judge_reads_them(text in documents(), returns in any::<bool>()) {
+    fn documents_agree_with_serde_yaml(text in documents(), returns in any::<bool>()) {
         let json = serde_yaml_ng::from_str(&text).expect("YAML");
         agree(&if returns { text.replace('\n', "\r\n") } else { text }, &json)?;
     }

@@ -44,7 +44,7 @@ fn story(report: &Report) -> Vec<String> {
 }
 
 #[test]
-fn a_dump_is_the_same_in_every_wrapping() {
+fn a_dump_is_the_same_in_every_archive_format() {
     let root = Path::new("tests/corpus/real/14-k3s-single");
     let mut dump = Vec::new();
     files(root, &root.join("dump"), &mut dump);

@@ -31,7 +31,7 @@ fn found(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     files.into_iter().map(|it| (it.path["x/".len()..].to_owned(), it.bytes)).collect()
 }
 
-fn judged_tar(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
+fn reference_tar(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     let mut archive = tar::Archive::new(bytes);
     let read = |entry: io::Result<tar::Entry<'_, &[u8]>>| {
         let (mut entry, mut bytes) = (entry.unwrap(), Vec::new());
@@ -41,7 +41,7 @@ fn judged_tar(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     archive.entries().unwrap().map(read).collect()
 }
 
-fn judged_zip(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
+fn reference_zip(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
     let mut files = Vec::new();
     for index in 0..archive.len() {
@@ -56,24 +56,24 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 96, ..ProptestConfig::default() })]
 
     #[test]
-    fn ours_lists_what_the_judges_list(files in some_files().prop_filter("an empty tar has no first byte", |it| !it.is_empty())) {
+    fn files_agree_with_the_tar_and_zip_crates(files in some_files().prop_filter("an empty tar has no first byte", |it| !it.is_empty())) {
         let tar = tar_of(&borrowed(&files));
-        prop_assert_eq!(found(&tar), judged_tar(&tar));
+        prop_assert_eq!(found(&tar), reference_tar(&tar));
         prop_assert_eq!(found(&gz(&tar)), &files[..]);
         for zip in [zip_of(&borrowed(&files), options(Stored)), zip_of(&borrowed(&files), options(Deflated)), streamed_zip(&borrowed(&files))] {
-            prop_assert_eq!(found(&zip), judged_zip(&zip));
+            prop_assert_eq!(found(&zip), reference_zip(&zip));
             prop_assert_eq!(found(&zip), &files[..]);
         }
     }
 
     #[test]
-    fn no_bytes_end_in_a_panic(bytes in proptest::collection::vec(any::<u8>(), 0..3000), sign in 0_usize..4) {
+    fn arbitrary_bytes_do_not_panic(bytes in proptest::collection::vec(any::<u8>(), 0..3000), sign in 0_usize..4) {
         let begin = [&b""[..], b"PK\x03\x04", b"PK\x05\x06", b"\x1F\x8B\x08\0\0\0\0\0\0\0"][sign];
         look("x", &[begin, &bytes].concat(), Limits::default());
     }
 
     #[test]
-    fn no_damage_ends_in_a_panic(files in some_files(), hits in proptest::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..12), kind in 0_usize..6) {
+    fn damaged_archives_do_not_panic(files in some_files(), hits in proptest::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..12), kind in 0_usize..6) {
         let files = borrowed(&files);
         let mut bytes = match kind {
             0 => tar_of(&files),

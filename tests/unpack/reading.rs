@@ -10,7 +10,7 @@ use porthole::ingest::origin::Origin;
 use porthole::ingest::unpack::{Damage, Limits, Refusal, unpack};
 
 #[test]
-fn a_plain_file_is_shown_as_it_is() {
+fn a_plain_file_is_passed_through() {
     assert_eq!(listed("pods.txt", b"NAME READY"), ["pods.txt: NAME READY"]);
     assert_eq!(listed("empty", b""), ["empty: "]);
     // Neither a name nor a word in the text makes an archive.
@@ -24,7 +24,7 @@ fn a_plain_file_is_shown_as_it_is() {
 }
 
 #[test]
-fn a_gzip_is_its_text() {
+fn a_gzip_file_is_decompressed() {
     let members = [gz(b"one\n"), gz(b""), gz(b"two\n")].concat();
     assert_eq!(listed("a.log.GZ", &members), ["a.log: one\ntwo\n"]);
     assert_eq!(listed("a.log", &gz(b"x")), ["a.log: x"]);
@@ -41,7 +41,7 @@ fn a_gzip_is_its_text() {
 }
 
 #[test]
-fn tars_of_every_age_are_read() {
+fn every_tar_variant_is_read() {
     let long = format!("{}/{}.log", "namespace/".repeat(15), "p".repeat(120));
     let files: &Files<'_> = &[("./a.txt", b"a"), (&long, b"long"), ("b/日志.txt", "日志".as_bytes()), ("empty", b"")];
     let normal = long.replace("//", "/");
@@ -79,7 +79,7 @@ fn tars_of_every_age_are_read() {
 }
 
 #[test]
-fn what_is_no_file_of_a_tar_is_passed_over() {
+fn special_tar_entries_are_skipped() {
     let mut builder = tar::Builder::new(Vec::new());
     builder.append(&raw_header(b"folder/", tar::EntryType::Directory, 0), &[][..]).unwrap();
     for (name, target) in [("current.log", "/var/log/a.log"), ("bin/sh", "dash")] {
@@ -159,7 +159,7 @@ impl Origin for Gap {
 }
 
 #[test]
-fn places_beyond_four_gigabytes_are_found() {
+fn offsets_beyond_four_gigabytes_work() {
     let far = 5 << 30;
     let zip = zip_of(&[("near", b"1"), ("far", b"2")], options(Stored));
     let directory = zip.windows(4).position(|it| it == b"PK\x01\x02").unwrap();

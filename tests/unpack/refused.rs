@@ -11,7 +11,7 @@ use porthole::ingest::origin::Origin;
 use porthole::ingest::unpack::{Damage, Limits, Refusal, unpack};
 
 #[test]
-fn whatever_is_cut_off_what_came_before_is_shown() {
+fn files_before_a_truncation_are_read() {
     let files: &Files<'_> = &[("a.txt", b"first"), ("b/c.json", &[b'{'; 700]), ("b/d.log", b"the last of them")];
     let archives = [
         ("tar", tar_of(files)),
@@ -43,7 +43,7 @@ fn whatever_is_cut_off_what_came_before_is_shown() {
 }
 
 #[test]
-fn a_download_that_broke_off_shows_most_of_a_zip() {
+fn a_zip_without_its_directory_is_still_read() {
     for bytes in [zip_of(TWO, options(Deflated)), zip_of(TWO, options(Stored)), streamed_zip(TWO)] {
         let directory = bytes.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
         let (files, refused) = look("z", &bytes[..directory + 20].to_vec(), Limits::default());
@@ -53,7 +53,7 @@ fn a_download_that_broke_off_shows_most_of_a_zip() {
 }
 
 #[test]
-fn the_end_of_an_inner_zip_is_not_taken_for_that_of_the_outer() {
+fn the_end_of_an_inner_zip_is_not_mistaken_for_that_of_the_outer() {
     let inner = zip_of(TWO, options(Stored));
     let outer = zip_of(&[("a.txt", b"a"), ("in.zip", &inner), ("b.txt", b"b")], options(Stored));
     let until = outer.windows(4).position(|it| it == b"PK\x05\x06").unwrap() + 22;
@@ -63,7 +63,7 @@ fn the_end_of_an_inner_zip_is_not_taken_for_that_of_the_outer() {
 }
 
 #[test]
-fn bombs_are_left_alone() {
+fn compression_bombs_are_refused() {
     let bomb = Refusal::Bomb(500);
     // Two gigabytes of zeros in two megabytes.
     let some = gz(&vec![0; 4 << 20]);
@@ -107,7 +107,7 @@ fn bombs_are_left_alone() {
 }
 
 #[test]
-fn crowds_are_cut_short() {
+fn entries_and_refusals_are_limited() {
     let names: Vec<String> = (0..50).map(|n| format!("{n}.txt")).collect();
     let files: Vec<(&str, &[u8])> = names.iter().map(|it| (it.as_str(), &b"x"[..])).collect();
     let limits = Limits { entries: 20, ..Limits::default() };
@@ -124,7 +124,7 @@ fn crowds_are_cut_short() {
 }
 
 #[test]
-fn names_that_lead_astray_are_refused() {
+fn unsafe_paths_are_refused() {
     for name in ["../up.txt", "a/../../up.txt", "/etc/passwd", "C:\\a.txt", "d:/a.txt", "..\\up.txt"] {
         let mut builder = tar::Builder::new(Vec::new());
         builder.append(&raw_header(name.as_bytes(), tar::EntryType::Regular, 1), &b"x"[..]).unwrap();
@@ -146,7 +146,7 @@ fn names_that_lead_astray_are_refused() {
 }
 
 #[test]
-fn what_a_zip_keeps_to_itself_is_named() {
+fn unreadable_zip_entries_are_reported() {
     let zip = zip_of(&[("a.txt", b"secret"), ("b.txt", b"open")], options(Stored));
     let record = zip.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
     let changed = |at: usize, byte: u8| {
@@ -198,12 +198,12 @@ fn a_visitor_may_stop_and_need_not_read() {
 }
 
 /// An input that returns one byte at a time, and fails from offset `until` on.
-struct Poor {
+struct Flaky {
     bytes: Vec<u8>,
     until: Cell<u64>,
 }
 
-impl Origin for Poor {
+impl Origin for Flaky {
     fn size(&self) -> u64 {
         self.bytes.len() as u64
     }
@@ -214,13 +214,13 @@ impl Origin for Poor {
 }
 
 #[test]
-fn an_input_that_fails_is_named_once() {
+fn a_read_error_is_reported_once() {
     for bytes in [tar_of(TWO), gz(&tar_of(TWO)), zip_of(TWO, options(Deflated)), gz(&tar_of(&[("z", &streamed_zip(TWO))]))] {
-        let poor = Poor { until: Cell::new(u64::MAX), bytes: bytes.clone() };
-        assert_eq!(look("x", &poor, Limits::default()), look("x", &bytes, Limits::default()), "however little comes at a time");
+        let flaky = Flaky { until: Cell::new(u64::MAX), bytes: bytes.clone() };
+        assert_eq!(look("x", &flaky, Limits::default()), look("x", &bytes, Limits::default()), "however little comes at a time");
         for until in 0..bytes.len() as u64 {
-            poor.until.set(until);
-            assert_eq!(look("x", &poor, Limits::default()).1, because("x", Refusal::Unreadable), "from {until} on");
+            flaky.until.set(until);
+            assert_eq!(look("x", &flaky, Limits::default()).1, because("x", Refusal::Unreadable), "from {until} on");
         }
     }
 }
