@@ -205,7 +205,7 @@ fn an_empty_report_and_pods_without_nodes() {
     report.cluster.nodes.clear();
     let scene = draw(&report, Grouping::Role);
     check(&scene);
-    assert_eq!(nodes(&scene).len(), 6, "pods tell of nodes that no list shows");
+    assert_eq!(nodes(&scene).len(), 6, "unlisted nodes are inferred from their pods");
     assert!(scene.parts.iter().filter(|it| it.shape == Shape::Tile).all(|it| it.presence == Drawn::Inferred));
 }
 

@@ -53,7 +53,7 @@ fn check(scene: &Scene) {
         let lane = &scene.parts[mark.parent.expect("a lane")];
         assert!(lane.shape == Shape::Lane && lane.rect.contains(mark.rect), "{:?} leaves its lane", mark.id);
         for other in marks[i + 1..].iter().filter(|it| it.parent == mark.parent) {
-            assert!(!mark.rect.overlaps(other.rect), "{:?} {:?} lies on {:?} {:?}", mark.id, mark.rect, other.id, other.rect);
+            assert!(!mark.rect.overlaps(other.rect), "{:?} {:?} overlaps {:?} {:?}", mark.id, mark.rect, other.id, other.rect);
             let (PartId::Moment { from, to, lasting, .. }, PartId::Moment { from: next, to: last, lasting: lasts, .. }) =
                 (&mark.id, &other.id)
             else {

@@ -36,7 +36,7 @@ struct Import<'a> {
     /// The offset of the path in the file.
     at: usize,
     name: &'a str,
-    /// Tells the macro `text` from the released module of that name.
+    /// Distinguishes the macro `text` from the released module of that name.
     is_macro: bool,
 }
 

@@ -28,7 +28,7 @@ async function assertAccessible(page) {
 }
 
 // The list of pods as kubectl prints it once etcd is back on the third node.
-const mended = texts['get-pods-kube-system.txt']
+const repaired = texts['get-pods-kube-system.txt']
   .replace(/^(kube-apiserver-xos-hnbk692u +)0\/1 +CrashLoopBackOff +65301 \(118s ago\)/m, '$11/1     Running            65302 (9m ago)   ')
   .replace(/^(?=kube-apiserver-xos-00002)/m, 'etcd-xos-hnbk692u                                1/1     Running            0                  10m\n');
 
@@ -38,7 +38,7 @@ test('a later output is compared with the first: changes, evidence, both sides, 
   await findings(page).getByRole('button', { name: 'Compare with earlier or later output…' }).click();
   await page.getByRole('dialog').waitFor();
   await assertAccessible(page);
-  await paste(page, mended);
+  await paste(page, repaired);
   await card(page).getByText('Better: etcd-xos-hnbk692u is back, kube-apiserver-xos-hnbk692u has recovered').waitFor();
   assert.match(await page.locator('.verdict h3').textContent(), /^[1-9] fixed, 0 new, \d unchanged/);
   assert.ok(await card(page).locator('.compared-changes li').first().isVisible(), 'the list of changes is open');
@@ -93,7 +93,7 @@ test('the example before and after its repair is compared at once', async (t) =>
   const { page } = await openPage(t, { lang: 'zh-CN', colorScheme: 'dark', viewport: { width: 1440, height: 900 } });
   await page.locator('[data-example=mended]').click();
   await card(page).getByText('好转：etcd-lab-q4tz81wd 回来了，kube-apiserver-lab-q4tz81wd 恢复了').waitFor();
-  assert.equal(await side(page, '交换').count(), 0, 'the ages tell the order');
+  assert.equal(await side(page, '交换').count(), 0, 'the ages determine the order');
   await linesCome(page);
   await assertAccessible(page);
 });

@@ -1,4 +1,4 @@
-// The page in a stock Firefox, from a server and from the disk: it starts, reads, draws, explains, and asks nobody for anything.
+// The page in a stock Firefox, from a server and from disk: it starts, reads, draws and explains without network requests.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { address, foreign } from './browser.mjs';
@@ -6,10 +6,10 @@ import { watchedTab } from './firefox.mjs';
 import { together } from './lesson.mjs';
 import { serve } from '../../scripts/serve.mjs';
 
-// Firefox reports the page's icon, a data: address, as a request, and no document that comes from the disk.
+// Firefox reports the page's icon, a data: URL, as a request, but does not report a document loaded from disk.
 const others = (requests, url) => foreign(requests, url).filter((it) => !it.startsWith('data:'));
 
-test('what a page and its worker ask for is seen, and what goes wrong in them', async (t) => {
+test('requests and errors of a page and its worker are recorded', async (t) => {
   const { url, close } = await serve(0, (_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end('<!doctype html>'));
   t.after(close);
   const tab = await watchedTab(t);
@@ -61,7 +61,7 @@ for (const scheme of ['http', 'file']) {
 
     assert.deepEqual(tab.problems, []);
 
-    // It would answer, so only the policy can make the request fail.
+    // This server would answer, so only the policy can make the request fail.
     const other = await serve(0, (_, response) => response.writeHead(200, { 'access-control-allow-origin': '*' }).end());
     t.after(other.close);
     const outcome = await tab.evaluate(

@@ -1,4 +1,4 @@
-// The watch itself: a check that nothing left the page is worth something only if it would have been seen.
+// Tests of the harness itself: the check for network requests is only useful if it would notice one.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { foreign, openPage, paste, watchedPage } from './browser.mjs';
@@ -57,7 +57,7 @@ test('console errors and uncaught errors of page and worker are seen', async (t)
 });
 
 test('the policy refuses a connection, and the refusal is seen', async (t) => {
-  // It would answer, so only the policy can make the request fail.
+  // This server would answer, so only the policy can make the request fail.
   const other = await serve(0, (_, response) => response.writeHead(200, { 'access-control-allow-origin': '*' }).end());
   t.after(other.close);
   for (const scheme of ['http', 'file']) {
@@ -81,7 +81,7 @@ test('the policy refuses a connection, and the refusal is seen', async (t) => {
   }
 });
 
-test('paste goes through the clipboard into what has the focus', async (t) => {
+test('paste goes through the clipboard into the focused element', async (t) => {
   const { page } = await openPlain(t);
   await page.evaluate(() => {
     document.body.append(document.createElement('textarea'));

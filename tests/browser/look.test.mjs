@@ -73,7 +73,7 @@ function measureCaptions() {
       for (const b of captions.slice(i + 1)) {
         const [across, down] = [Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)];
         // Lines may touch, because a text box is taller than its letters.
-        if (across > 0.5 && down > 4) faults.push(`"${a.text}" lies on "${b.text}" in "${name}"`);
+        if (across > 0.5 && down > 4) faults.push(`"${a.text}" overlaps "${b.text}" in "${name}"`);
       }
     }
   }

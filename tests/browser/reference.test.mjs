@@ -36,7 +36,7 @@ test('the reference opens without a paste, its links work, and Back returns', as
   await title(page, 'etcd').waitFor();
   await tab(page, 'etcd · Porthole');
   assert.match(fragment(page), /ref=etcd/);
-  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'etcd', 'whoever follows a link reads on there');
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'etcd', 'the focus follows the link');
 
   const order = await page.locator('.reference h2').allInnerTexts();
   assert.ok(order.includes('Why it matters') && order.indexOf('Why it matters') < order.indexOf('How to check'), order.join());

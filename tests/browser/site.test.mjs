@@ -1,4 +1,4 @@
-// The installable page (dist/site): a browser takes it for an app, it opens without a network, and a new version replaces the old one.
+// The installable page (dist/site): browsers accept it as an app, it opens offline, and a new version replaces the old one.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -17,7 +17,7 @@ const hash = (text) => createHash('sha256').update(text).digest('base64');
 const newer = { ...built, 'index.html': built['index.html'].replace('<title>', '<meta name="newer">$&') };
 newer['service-worker.js'] = built['service-worker.js'].replace(hash(built['index.html']), hash(newer['index.html']));
 
-// Serves a version below a path, as GitHub Pages does, to be kept for ten minutes by whoever asks.
+// Serves a version below a path with a cache lifetime of ten minutes, as GitHub Pages does.
 async function host(t) {
   const site = { files: built };
   const { url, close } = await serve(0, (path, response) => {
@@ -29,7 +29,7 @@ async function host(t) {
   return Object.assign(site, { close, url: `${url}team/porthole/` });
 }
 
-// Opens it in a new profile; it may ask for the three files of its folder only.
+// Opens the site in a new profile. It may request only the three files in its folder.
 async function open(t, site) {
   const opened = await watchedPage(t, { lang: 'en-US' });
   t.after(() => {
@@ -75,14 +75,14 @@ test('a browser can install it, and it works without a network', async (t) => {
   assert.ok(problems.splice(0).some((it) => it.includes('Content Security Policy')));
 });
 
-test('a new version comes by itself and is said to be there; one that is not whole is refused', async (t) => {
+test('a new version is fetched and announced, and an incomplete one is refused', async (t) => {
   const site = await host(t);
   const { page, problems } = await open(t, site);
   const newerIsShown = () => page.evaluate(() => Boolean(document.querySelector('meta[name=newer]')));
   const copies = () => page.evaluate(() => caches.keys());
   const [first] = await copies();
 
-  // A server in the middle of a change: the new list, the old page.
+  // A server in the middle of a deployment: the new file list with the old page.
   site.files = { ...newer, 'index.html': built['index.html'] };
   await page.evaluate(() => navigator.serviceWorker.ready.then((it) => it.update()).catch(() => {}));
   await eventually(page, () => navigator.serviceWorker.ready.then((it) => !it.installing));

@@ -7,7 +7,8 @@
 //! #= critical pods/web-1, line 2
 //! ```
 //!
-//! A file is one case ([`Case::read`]), or several that each start with `### name` ([`Cases`]). Each test defines what its expectations mean.
+//! A file is one case ([`Case::read`]), or several that each start with `### name` ([`Cases`]).
+//! Each test defines what its expectations mean.
 
 use std::path::Path;
 
