@@ -3,6 +3,8 @@
 pub(crate) mod architecture;
 pub(crate) mod catalogue;
 pub(crate) mod commands;
+#[cfg(feature = "web")]
+pub(crate) mod components;
 pub(crate) mod f09e732;
 pub mod fields;
 pub(crate) mod order;

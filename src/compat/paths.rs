@@ -105,18 +105,17 @@ pub mod diagnose {
 pub mod ui {
     #[cfg(feature = "web")]
     pub mod components {
+        pub use crate::compat::components::board;
         pub use crate::ui::compare::view as compared;
         pub use crate::ui::drill::answer as drill_answer;
         pub use crate::ui::drill::make as drill_make;
         pub use crate::ui::drill::view as drill;
-        pub use crate::ui::incidents::card as incident;
         pub use crate::ui::incidents::dismissal;
         pub use crate::ui::incidents::finding_note;
         pub use crate::ui::incidents::gaps;
         pub use crate::ui::incidents::overview;
         pub use crate::ui::incidents::stages as fault;
         pub use crate::ui::incidents::trail;
-        pub use crate::ui::incidents::verdict;
         pub use crate::ui::incidents::view as findings;
         pub use crate::ui::inspector::view as details;
         pub use crate::ui::lesson::class;
@@ -127,7 +126,6 @@ pub mod ui {
         pub use crate::ui::reference::search;
         pub use crate::ui::reference::view as reference;
         pub use crate::ui::saved::view as saved_overlay;
-        pub use crate::ui::share::export_menu;
         pub use crate::ui::share::notice as shared_notice;
         pub use crate::ui::share::view as share_overlay;
         pub use crate::ui::shell::about_overlay;
@@ -137,7 +135,7 @@ pub mod ui {
         pub use crate::ui::shell::handout;
         pub use crate::ui::shell::keys_overlay;
         pub use crate::ui::shell::page;
-        pub use crate::ui::shell::privacy;
+        pub use crate::ui::start::privacy;
         pub use crate::ui::shell::result;
         pub use crate::ui::shell::top_bar;
         pub use crate::ui::shell::undo;
@@ -148,20 +146,50 @@ pub mod ui {
         pub use crate::ui::sources::source_card;
         pub use crate::ui::sources::text_viewer;
         pub use crate::ui::start::add_overlay;
-        pub use crate::ui::start::gallery;
+        pub use crate::ui::drill::gallery;
         pub use crate::ui::start::input_area;
         pub use crate::ui::start::refusal;
         pub use crate::ui::start::unusable;
         pub use crate::ui::start::view as start;
         pub use crate::ui::table::view as table;
-        pub use crate::ui::whatif::view as whatif;
-        pub use crate::ui::widgets::command;
         pub use crate::ui::widgets::evidence;
         pub use crate::ui::widgets::flags;
         pub use crate::ui::widgets::link_field;
         pub use crate::ui::widgets::modal;
         pub use crate::ui::widgets::prose;
         pub use crate::ui::widgets::severity;
+
+        pub mod command {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::reply;
+            pub use crate::ui::widgets::command::*;
+        }
+
+        pub mod export_menu {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::export_menu;
+            pub use crate::ui::share::export_menu::*;
+        }
+
+        pub mod incident {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::{Telling, incident_card};
+            pub use crate::ui::ids::incident_heading as heading_id;
+            pub use crate::ui::incidents::card::*;
+        }
+
+        pub mod verdict {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::{SHOWN, fix_at_once, unexplained};
+            pub use crate::ui::incidents::verdict::*;
+        }
+
+        pub mod whatif {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::choices;
+            pub use crate::ui::ids::WHATIF_NOW as NOW;
+            pub use crate::ui::whatif::view::*;
+        }
     }
 
     #[cfg(feature = "web")]
@@ -171,16 +199,15 @@ pub mod ui {
         pub use crate::ui::lesson::pointer;
         pub use crate::ui::lesson::second_window;
         pub use crate::ui::saved::effects as keep;
-        pub use crate::ui::saved::storage;
+        pub use crate::ui::context::storage;
         pub use crate::ui::share::export;
-        pub use crate::ui::share::open as shared;
-        pub use crate::ui::shell::document;
+        pub use crate::ui::start::shared;
         pub use crate::ui::shell::fragment;
         pub use crate::ui::shell::keys;
         pub use crate::ui::shell::print;
-        pub use crate::ui::sources::fetch_lines;
+        pub use crate::ui::context::fetch_lines;
         pub use crate::ui::start::drop;
-        pub use crate::ui::start::input_store;
+        pub use crate::ui::context::input_store;
         pub use crate::ui::start::paste;
         pub use crate::ui::whatif::effects as whatif;
         pub use crate::ui::widgets::clipboard;
@@ -188,6 +215,13 @@ pub mod ui {
         pub use crate::ui::widgets::scroll;
         pub use crate::ui::worker::analyse;
         pub use crate::ui::worker::fetch_details;
+
+        pub mod document {
+            #[expect(deprecated, reason = "the released path of a deprecated item")]
+            pub use crate::compat::components::is_narrow;
+            pub use crate::ui::shell::document::*;
+            pub use crate::ui::widgets::dom::element;
+        }
     }
 
     pub mod strings {
@@ -210,7 +244,7 @@ pub mod ui {
         pub use crate::ui::sources::correction_strings as correction;
         pub use crate::ui::sources::secret_strings as secrets;
         pub use crate::ui::sources::strings as sources;
-        pub use crate::ui::start::gallery_strings as gallery;
+        pub use crate::ui::drill::gallery_strings as gallery;
         pub use crate::ui::start::strings as start;
         pub use crate::ui::whatif::strings as whatif;
 
