@@ -67,6 +67,9 @@ pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
 // The stages see the list of rules, never a single rule.
 use self::rules::{DEPTHS, RULES};
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::diagnose::*;
+
 /// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();

@@ -29,6 +29,9 @@ use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::Scene;
 use crate::report::Report;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::layout::*;
+
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {

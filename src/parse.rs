@@ -27,3 +27,6 @@ pub mod table;
 pub(crate) mod unit;
 pub(crate) mod unit_report;
 pub mod unrecognised;
+
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::parse::*;

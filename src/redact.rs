@@ -39,6 +39,9 @@ use std::borrow::Cow;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::redact::*;
+
 /// The replacement for a secret.
 pub const MASK: &str = "<redacted>";
 

@@ -188,6 +188,7 @@ impl From<Text> for Phrase {
 ///
 /// The format strings are checked by the compiler but filled in at run time by one shared function: a `format!` for each
 /// language and text would make up a good part of the WebAssembly.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! phrase {
     ($en:literal, $zh:literal $(,)?) => {
@@ -211,6 +212,7 @@ macro_rules! both {
 }
 
 /// A [`Text`] from two literals.
+#[doc(hidden)]
 #[macro_export]
 macro_rules! text {
     ($en:literal, $zh:literal $(,)?) => {

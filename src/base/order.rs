@@ -10,6 +10,10 @@ pub use crate::base::order::set::Set;
 mod map;
 mod set;
 
+#[expect(deprecated, reason = "the released path")]
+#[doc(hidden)]
+pub use crate::compat::order::{sort, sort_by_key};
+
 /// A stable sort that accepts a comparison which is not a total order. `slice::sort_by` may panic on one.
 pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
     if items.len() < 2 {

@@ -106,10 +106,27 @@ pub mod ui {
     #[cfg(feature = "web")]
     pub mod components {
         pub use crate::compat::components::board;
-        pub use crate::ui::compare::view as compared;
-        pub use crate::ui::drill::answer as drill_answer;
+
+pub mod compared {
+pub use crate::ui::compare::view::*;
+pub use crate::ui::widgets::severity::trend_class;
+}
+
+
+pub mod drill_answer {
+pub use crate::ui::drill::answer::*;
+pub use crate::ui::ids::DRILL_CHOICES as CHOICES;
+pub use crate::ui::ids::DRILL_SOLUTION as SOLUTION;
+}
+
         pub use crate::ui::drill::make as drill_make;
-        pub use crate::ui::drill::view as drill;
+
+pub mod drill {
+pub use crate::ui::drill::view::*;
+pub use crate::ui::ids::DRILL_LOG as LOG;
+pub use crate::ui::ids::DRILL_PROMPT as PROMPT;
+}
+
         pub use crate::ui::incidents::dismissal;
         pub use crate::ui::incidents::finding_note;
         pub use crate::ui::incidents::gaps;
@@ -117,17 +134,55 @@ pub mod ui {
         pub use crate::ui::incidents::stages as fault;
         pub use crate::ui::incidents::trail;
         pub use crate::ui::incidents::view as findings;
-        pub use crate::ui::inspector::view as details;
-        pub use crate::ui::lesson::class;
+
+pub mod details {
+pub use crate::ui::inspector::view::*;
+pub use crate::ui::ids::INSPECTOR as ID;
+pub use crate::ui::widgets::buttons::close_button as close;
+}
+
+
+pub mod class {
+pub use crate::ui::lesson::class::*;
+pub use crate::ui::ids::CLASS as ID;
+pub use crate::ui::lesson::bilingual::say;
+pub use crate::ui::lesson::class_notes::remarks;
+}
+
         pub use crate::ui::lesson::class_notes;
-        pub use crate::ui::lesson::class_rows;
+
+pub mod class_rows {
+pub use crate::ui::lesson::class_rows::*;
+pub use crate::ui::widgets::evidence::cells;
+}
+
         pub use crate::ui::lesson::sheet as lesson_sheet;
-        pub use crate::ui::lesson::view as lesson;
-        pub use crate::ui::reference::search;
-        pub use crate::ui::reference::view as reference;
+
+pub mod lesson {
+pub use crate::ui::lesson::view::*;
+pub use crate::ui::lesson::homework::LETTERS;
+}
+
+
+pub mod search {
+pub use crate::ui::reference::search::*;
+pub use crate::ui::ids::SEARCH_FIELD as FIELD;
+}
+
+
+pub mod reference {
+pub use crate::ui::reference::view::*;
+pub use crate::ui::ids::REFERENCE_HEADING as HEADING;
+}
+
         pub use crate::ui::saved::view as saved_overlay;
         pub use crate::ui::share::notice as shared_notice;
-        pub use crate::ui::share::view as share_overlay;
+
+pub mod share_overlay {
+pub use crate::ui::share::view::*;
+pub use crate::ui::share::address::summary_link as line;
+}
+
         pub use crate::ui::shell::about_overlay;
         pub use crate::ui::shell::busy;
         pub use crate::ui::shell::clusters;
@@ -202,8 +257,18 @@ pub mod ui {
         pub use crate::ui::context::storage;
         pub use crate::ui::share::export;
         pub use crate::ui::start::shared;
-        pub use crate::ui::shell::fragment;
-        pub use crate::ui::shell::keys;
+
+pub mod fragment {
+pub use crate::ui::shell::fragment::*;
+pub use crate::ui::widgets::dom::current_route as current;
+}
+
+
+pub mod keys {
+pub use crate::ui::shell::keys::*;
+pub use crate::ui::widgets::dom::in_text_field;
+}
+
         pub use crate::ui::shell::print;
         pub use crate::ui::context::fetch_lines;
         pub use crate::ui::start::drop;

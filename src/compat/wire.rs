@@ -216,6 +216,7 @@ impl<T: Wire + Clone> Wire for Cow<'_, [T]> {
 ///
 /// assert_eq!(decode(&encode(&Shape::Ring { wide: 300 })), Some(Shape::Ring { wide: 300 }));
 /// ```
+#[doc(hidden)]
 #[macro_export]
 macro_rules! wire {
     (struct $name:ident $(<$life:lifetime>)? { $($field:ident),* $(,)? }) => {

@@ -13,6 +13,9 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::text;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::explain_glossary::*;
+
 const TABLE: &str = include_str!("glossary.txt");
 
 /// The category of a glossary word.

@@ -8,6 +8,9 @@ use crate::model::moment::MomentKind;
 use crate::model::part::Section;
 use crate::{phrase, text};
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::explain_words::*;
+
 /// A component's role in the cluster.
 pub const fn role(role: Role) -> Text {
     match role {

@@ -1,7 +1,9 @@
 //! Recognises shell prompts, after which a typed command begins.
 
 use crate::ingest::bare_command::find_bare_command;
-use crate::ingest::command::{find_tool, is_tool_command};
+
+#[doc(hidden)]
+pub use crate::ingest::command::{find_tool, is_tool_command};
 
 /// A line with a prompt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

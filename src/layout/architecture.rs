@@ -13,3 +13,5 @@ pub mod workload;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::architecture::{bands, columns, grid, pools, routes, tile_width};
+#[doc(hidden)]
+pub use crate::layout::diagram::layout;

@@ -18,6 +18,9 @@ use crate::model::topology::Presence;
 use crate::phrase;
 use crate::report::Report;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_health::*;
+
 /// A report with its findings indexed by object, because pictures look up every pod.
 #[derive(Debug)]
 pub struct Ranked<'a> {

@@ -8,6 +8,9 @@ use crate::layout::scene::{Caption, Fineness};
 use crate::model::moment::MomentKind;
 use crate::model::products;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_measure::*;
+
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;
 /// Maximum characters of an incident's headline in the timeline.

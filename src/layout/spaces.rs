@@ -13,6 +13,9 @@ use crate::layout::scene::{Caption, Health, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_spaces::*;
+
 /// Space inside a namespace's border.
 pub const PAD: f32 = 14.0;
 /// Height of a heading with two lines.

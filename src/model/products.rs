@@ -6,6 +6,9 @@ use crate::base::order::{self, Map, Set};
 use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::model_products::*;
+
 const TABLE: &str = include_str!("products.txt");
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
 

@@ -14,6 +14,9 @@ use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
 use crate::parse::unit_report::UnitReport;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::parse_format::*;
+
 /// What is known before a block is read.
 #[derive(Clone, Debug, Default)]
 pub struct Context {

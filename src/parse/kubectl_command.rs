@@ -34,7 +34,7 @@ pub struct KubectlCommand {
     pub values: bool,
     /// The context, kubeconfig or server in the command.
     pub context: Option<String>,
-    /// The flags that select cluster and user, with their values as typed: see [`ACCESS`].
+    /// The flags that select cluster and user, with their values as typed: see `ACCESS`.
     pub access: Vec<(String, String)>,
     /// The program, if it is known to print something other than kubectl output.
     pub foreign: Option<String>,

@@ -4,6 +4,9 @@ use crate::base::i18n::Phrase;
 use crate::parse::record::MessageClass;
 use crate::phrase;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::parse_message::*;
+
 /// Beginnings of error messages.
 const ERRORS: &[&str] = &[
     "Error from server",

@@ -9,6 +9,9 @@ use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 use crate::text;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::redact_aliases::*;
+
 /// What to hide in addition to secrets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "four switches of the user")]

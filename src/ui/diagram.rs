@@ -48,6 +48,9 @@ pub mod toolbar;
 #[cfg(feature = "web")]
 pub mod view;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::ui_diagram::*;
+
 #[cfg(test)]
 mod tests;
 

@@ -11,6 +11,9 @@ pub mod on_demand;
 pub mod view;
 mod walk;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::ui_state::*;
+
 #[cfg(test)]
 mod tests;
 

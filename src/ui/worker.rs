@@ -29,3 +29,6 @@ mod masked;
 pub mod panic_hook;
 #[cfg(feature = "web")]
 mod progress;
+
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::ui_worker::*;

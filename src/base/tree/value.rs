@@ -1,7 +1,10 @@
 //! Read access to a parsed tree.
 
-use crate::base::tree::node::{Node, Slice, Sort, Tree};
+use crate::base::tree::node::{Node, Slice, Tree};
 use crate::base::tree::place::Place;
+
+#[doc(hidden)]
+pub use crate::base::tree::node::Sort;
 
 /// A value of a tree, with the text it was read from.
 #[derive(Clone, Copy, Debug)]

@@ -10,6 +10,9 @@ use crate::model::part::PartId;
 use crate::model::pod::{Pod, Restarts};
 use crate::text;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_architecture_cards::*;
+
 /// What the card of a healthy pod shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Detail {

@@ -7,6 +7,9 @@ use crate::layout::nodes::level::{BETWEEN, Level, PAD};
 use crate::layout::nodes::tile::{Tile, count_pods};
 use crate::layout::scene::Caption;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_nodes_place::*;
+
 /// Aspect ratio of a screen without the page's own bars.
 const ASPECT: f32 = 1.6;
 /// Width of the bar of a folded group.

@@ -10,6 +10,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_nodes_tile::*;
+
 /// A tile before layout.
 #[derive(Clone, Debug)]
 pub struct Tile {

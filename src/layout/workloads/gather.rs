@@ -10,6 +10,9 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_workloads_gather::*;
+
 /// A workload before layout.
 #[derive(Debug)]
 pub struct Draft<'a> {

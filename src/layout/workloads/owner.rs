@@ -9,6 +9,9 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::replica_set;
 use crate::report::Report;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_workloads_owner::*;
+
 /// What identifies pods of the same set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Set<'a> {

@@ -4,6 +4,9 @@ use crate::layout::card::Card;
 use crate::layout::scene::{Drawn, Health};
 use crate::layout::squares::Filled;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::layout_workloads_tree::*;
+
 /// One workload.
 #[derive(Clone, Debug)]
 pub struct Tree<'a> {

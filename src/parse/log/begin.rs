@@ -11,6 +11,9 @@ use crate::parse::log::shapes::{klog, line};
 use crate::parse::message::{classify, is_notice};
 use crate::parse::record::{Level, MessageClass};
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::parse_log_begin::*;
+
 /// Why lines are taken for a log. This also decides where the log ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogEvidence {

@@ -4,6 +4,9 @@ use crate::layout::geometry::{Point, Rect, Size};
 use crate::ui::diagram::decimal::hundredths;
 use crate::ui::route::Look;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::ui_diagram_camera::*;
+
 const MAX_SCALE: f32 = 3.0;
 /// The largest initial scale, so that a small cluster is not blown up to fill the screen.
 const MAX_START_SCALE: f32 = 1.3;

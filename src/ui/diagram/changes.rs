@@ -7,7 +7,8 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::fates::Fates;
-use crate::ui::diagram::mark::Mark;
+#[doc(hidden)]
+pub use crate::ui::diagram::mark::Mark;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

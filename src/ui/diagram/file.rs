@@ -44,7 +44,7 @@ pub fn scene_elements(scene: &Scene, view: &str, lang: Lang) -> Html {
             { ground(view) }
             <g class="dg-canvas dg-words">
                 { for parts(true) }
-                { for scene.edges.iter().map(|edge| paint::edge::edge(scene, edge, "", lang)) }
+                { for scene.edges.iter().map(|edge| paint::edge::edge_in(scene, edge, "", lang)) }
                 { for parts(false) }
             </g>
         </>

@@ -4,7 +4,8 @@ use crate::base::i18n::{Lang, Text};
 use crate::base::strings::truncate;
 use crate::base::visible::reveal_for_page;
 use crate::export::captions::{caption_text, quorum};
-use crate::export::edge_purposes::node_of;
+#[doc(hidden)]
+pub use crate::export::edge_purposes::node_of;
 use crate::layout::measure::SHOWN_CHARS;
 use crate::layout::nodes::tile::is_line;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};

@@ -6,6 +6,9 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::ui_diagram_raster::*;
+
 /// RGBA.
 pub type Color = [u8; 4];
 

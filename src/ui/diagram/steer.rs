@@ -3,6 +3,9 @@
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Part, Scene, Shape};
 
+#[doc(hidden)]
+pub use crate::compat::f09e732::ui_diagram_steer::*;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
     Left,

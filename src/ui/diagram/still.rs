@@ -41,7 +41,7 @@ pub(crate) fn still_with(
         <svg class="dg-still dg-words" viewBox={view} role="img" aria-label={text!("Cluster diagram", "集群图").get(lang)}>
             { hatch() }
             { for shown.iter().filter(|(it, _)| is_ground(it.shape)).map(draw) }
-            { for edges.map(|it| paint::edge::edge(scene, it, "", lang)) }
+            { for edges.map(|it| paint::edge::edge_in(scene, it, "", lang)) }
             { for shown.iter().filter(|(it, _)| !is_ground(it.shape)).map(draw) }
             { for shown.iter().filter_map(|(part, _)| Some(paint::change::mark(part, &marks.mark_of(part)?, lang))) }
         </svg>

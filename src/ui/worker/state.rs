@@ -45,6 +45,9 @@ use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
 
+#[doc(hidden)]
+pub use crate::ui::worker::protocol::AnalysisOptions;
+
 /// Longer lines are truncated for display, because a whole JSON file can be one line.
 const MAX_LINE_CHARS: usize = 4_000;
 

@@ -11,10 +11,14 @@ use crate::model::part::PartId;
 use crate::ui::diagram::paint::health_class;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::components::edge;
+
 const CORNER: f32 = 10.0;
 
 /// Paints an edge. `emphasis` is an extra CSS class for a highlighted or dimmed one.
-pub fn edge(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
+pub(crate) fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
     let joins_ring = edge.to == PartId::Quorum;
     let end = edge.points.last().copied().unwrap_or_default();
     html! {
