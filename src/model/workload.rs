@@ -86,9 +86,7 @@ impl Other {
             return Some(Outcome::Failed("", status.span));
         }
         // No pod is running and there were more failures than allowed, so it has given up.
-        // Older releases do not print the limit. Exactly seven failures are what the default of six leads to.
-        let limit = self.field_number(&["Backoff Limit"]).or((failed == Some(7)).then_some(6))?;
-        let over = failed? > limit && active == Some(0);
+        let over = failed? > self.field_number(&["Backoff Limit"])? && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))
     }
 }
