@@ -83,10 +83,8 @@ impl Other {
         if let Some(status) = status.filter(|it| it.value == "Failed") {
             return Some(Outcome::Failed("", status.span));
         }
-        // No pod is running and there were more failures than allowed, so the Job has failed. Older releases do not print the limit, but
-        // exactly seven failures match the default of six.
-        let limit = self.field_number(&["Backoff Limit"]).or((failed == Some(7)).then_some(6))?;
-        let over = failed? > limit && active == Some(0);
+        // No pod is running and there were more failures than allowed, so it has given up.
+        let over = failed? > self.field_number(&["Backoff Limit"])? && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))
     }
 }
