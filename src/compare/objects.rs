@@ -44,7 +44,8 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
         let key = |it: &Difference| (it.trend, weight(it));
         key(a).cmp(&key(b)).then_with(|| a.objects.cmp(&b.objects))
     });
-    let unseen = unseen.iter().map(|((in_newer, kind), (count, namespace))| words::only_in_one(*in_newer, kind, *count, *namespace)).collect();
+    let unseen =
+        unseen.iter().map(|((in_newer, kind), (count, namespace))| words::only_in_one(*in_newer, kind, *count, *namespace)).collect();
     (found, unseen)
 }
 
@@ -140,7 +141,8 @@ fn trend(older: &Side<'_>, newer: &Side<'_>, fate: ObjectChange, rest: &Unmatche
         let grave = |id: &ObjectRef| side.diagnosis.findings_about(id).any(|(_, it)| it.severity >= Severity::Warning && it.subject == *id);
         objects.iter().any(|it| grave(it.id()))
     };
-    let count_unhealthy = |objects: &[AnyObject<'_>]| objects.iter().filter(|it| it.is_well() == Some(false) && !words::is_finished_pod(**it)).count();
+    let count_unhealthy =
+        |objects: &[AnyObject<'_>]| objects.iter().filter(|it| it.is_well() == Some(false) && !words::is_finished_pod(**it)).count();
     match fate {
         ObjectChange::Appeared if count_unhealthy(&rest.new) > 0 => Trend::Worse,
         ObjectChange::Appeared if missed(older, &rest.new) => Trend::Better,

@@ -80,7 +80,8 @@ pub(super) struct Side<'a> {
 
 impl<'a> Side<'a> {
     pub fn new((cluster, diagnosis): Judged<'a>, sources: &'a [SourceReport], first: u32) -> Self {
-        let mut side = Self { cluster, diagnosis, sources, first, homes: BTreeMap::new(), by_name: BTreeMap::new(), by_family: BTreeMap::new() };
+        let mut side =
+            Self { cluster, diagnosis, sources, first, homes: BTreeMap::new(), by_name: BTreeMap::new(), by_family: BTreeMap::new() };
         side.index();
         side
     }

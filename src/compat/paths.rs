@@ -107,25 +107,24 @@ pub mod ui {
     pub mod components {
         pub use crate::compat::components::board;
 
-pub mod compared {
-pub use crate::ui::compare::view::*;
-pub use crate::ui::widgets::severity::trend_class;
-}
+        pub mod compared {
+            pub use crate::ui::compare::view::*;
+            pub use crate::ui::widgets::severity::trend_class;
+        }
 
-
-pub mod drill_answer {
-pub use crate::ui::drill::answer::*;
-pub use crate::ui::ids::DRILL_CHOICES as CHOICES;
-pub use crate::ui::ids::DRILL_SOLUTION as SOLUTION;
-}
+        pub mod drill_answer {
+            pub use crate::ui::drill::answer::*;
+            pub use crate::ui::ids::DRILL_CHOICES as CHOICES;
+            pub use crate::ui::ids::DRILL_SOLUTION as SOLUTION;
+        }
 
         pub use crate::ui::drill::make as drill_make;
 
-pub mod drill {
-pub use crate::ui::drill::view::*;
-pub use crate::ui::ids::DRILL_LOG as LOG;
-pub use crate::ui::ids::DRILL_PROMPT as PROMPT;
-}
+        pub mod drill {
+            pub use crate::ui::drill::view::*;
+            pub use crate::ui::ids::DRILL_LOG as LOG;
+            pub use crate::ui::ids::DRILL_PROMPT as PROMPT;
+        }
 
         pub use crate::ui::incidents::dismissal;
         pub use crate::ui::incidents::finding_note;
@@ -135,54 +134,52 @@ pub use crate::ui::ids::DRILL_PROMPT as PROMPT;
         pub use crate::ui::incidents::trail;
         pub use crate::ui::incidents::view as findings;
 
-pub mod details {
-pub use crate::ui::inspector::view::*;
-pub use crate::ui::ids::INSPECTOR as ID;
-pub use crate::ui::widgets::buttons::close_button as close;
-}
+        pub mod details {
+            pub use crate::ui::ids::INSPECTOR as ID;
+            pub use crate::ui::inspector::view::*;
+            pub use crate::ui::widgets::buttons::close_button as close;
+        }
 
-
-pub mod class {
-pub use crate::ui::lesson::class::*;
-pub use crate::ui::ids::CLASS as ID;
-pub use crate::ui::lesson::bilingual::say;
-pub use crate::ui::lesson::class_notes::remarks;
-}
+        pub mod class {
+            pub use crate::ui::ids::CLASS as ID;
+            pub use crate::ui::lesson::bilingual::say;
+            pub use crate::ui::lesson::class::*;
+            pub use crate::ui::lesson::class_notes::remarks;
+        }
 
         pub use crate::ui::lesson::class_notes;
 
-pub mod class_rows {
-pub use crate::ui::lesson::class_rows::*;
-pub use crate::ui::widgets::evidence::cells;
-}
+        pub mod class_rows {
+            pub use crate::ui::lesson::class_rows::*;
+            pub use crate::ui::widgets::evidence::cells;
+        }
 
         pub use crate::ui::lesson::sheet as lesson_sheet;
 
-pub mod lesson {
-pub use crate::ui::lesson::view::*;
-pub use crate::ui::lesson::homework::LETTERS;
-}
+        pub mod lesson {
+            pub use crate::ui::lesson::homework::LETTERS;
+            pub use crate::ui::lesson::view::*;
+        }
 
+        pub mod search {
+            pub use crate::ui::ids::SEARCH_FIELD as FIELD;
+            pub use crate::ui::reference::search::*;
+        }
 
-pub mod search {
-pub use crate::ui::reference::search::*;
-pub use crate::ui::ids::SEARCH_FIELD as FIELD;
-}
-
-
-pub mod reference {
-pub use crate::ui::reference::view::*;
-pub use crate::ui::ids::REFERENCE_HEADING as HEADING;
-}
+        pub mod reference {
+            pub use crate::ui::ids::REFERENCE_HEADING as HEADING;
+            pub use crate::ui::reference::view::*;
+        }
 
         pub use crate::ui::saved::view as saved_overlay;
         pub use crate::ui::share::notice as shared_notice;
 
-pub mod share_overlay {
-pub use crate::ui::share::view::*;
-pub use crate::ui::share::address::summary_link as line;
-}
+        pub mod share_overlay {
+            pub use crate::ui::share::address::summary_link as line;
+            pub use crate::ui::share::view::*;
+        }
 
+        pub use crate::ui::drill::gallery;
         pub use crate::ui::shell::about_overlay;
         pub use crate::ui::shell::busy;
         pub use crate::ui::shell::clusters;
@@ -190,7 +187,6 @@ pub use crate::ui::share::address::summary_link as line;
         pub use crate::ui::shell::handout;
         pub use crate::ui::shell::keys_overlay;
         pub use crate::ui::shell::page;
-        pub use crate::ui::start::privacy;
         pub use crate::ui::shell::result;
         pub use crate::ui::shell::top_bar;
         pub use crate::ui::shell::undo;
@@ -201,8 +197,8 @@ pub use crate::ui::share::address::summary_link as line;
         pub use crate::ui::sources::source_card;
         pub use crate::ui::sources::text_viewer;
         pub use crate::ui::start::add_overlay;
-        pub use crate::ui::drill::gallery;
         pub use crate::ui::start::input_area;
+        pub use crate::ui::start::privacy;
         pub use crate::ui::start::refusal;
         pub use crate::ui::start::unusable;
         pub use crate::ui::start::view as start;
@@ -249,30 +245,29 @@ pub use crate::ui::share::address::summary_link as line;
 
     #[cfg(feature = "web")]
     pub mod effects {
+        pub use crate::ui::context::storage;
         pub use crate::ui::drill::effects as drill;
         pub use crate::ui::lesson::effects as class;
         pub use crate::ui::lesson::pointer;
         pub use crate::ui::lesson::second_window;
         pub use crate::ui::saved::effects as keep;
-        pub use crate::ui::context::storage;
         pub use crate::ui::share::export;
         pub use crate::ui::start::shared;
 
-pub mod fragment {
-pub use crate::ui::shell::fragment::*;
-pub use crate::ui::widgets::dom::current_route as current;
-}
+        pub mod fragment {
+            pub use crate::ui::shell::fragment::*;
+            pub use crate::ui::widgets::dom::current_route as current;
+        }
 
+        pub mod keys {
+            pub use crate::ui::shell::keys::*;
+            pub use crate::ui::widgets::dom::in_text_field;
+        }
 
-pub mod keys {
-pub use crate::ui::shell::keys::*;
-pub use crate::ui::widgets::dom::in_text_field;
-}
-
-        pub use crate::ui::shell::print;
         pub use crate::ui::context::fetch_lines;
-        pub use crate::ui::start::drop;
         pub use crate::ui::context::input_store;
+        pub use crate::ui::shell::print;
+        pub use crate::ui::start::drop;
         pub use crate::ui::start::paste;
         pub use crate::ui::whatif::effects as whatif;
         pub use crate::ui::widgets::clipboard;
@@ -292,6 +287,7 @@ pub use crate::ui::widgets::dom::in_text_field;
     pub mod strings {
         pub use crate::export::about;
         pub use crate::ui::compare::strings as compared;
+        pub use crate::ui::drill::gallery_strings as gallery;
         pub use crate::ui::drill::strings as drill;
         pub use crate::ui::incidents::dismissal_strings as dismissal;
         pub use crate::ui::incidents::headline_strings as headline;
@@ -309,7 +305,6 @@ pub use crate::ui::widgets::dom::in_text_field;
         pub use crate::ui::sources::correction_strings as correction;
         pub use crate::ui::sources::secret_strings as secrets;
         pub use crate::ui::sources::strings as sources;
-        pub use crate::ui::drill::gallery_strings as gallery;
         pub use crate::ui::start::strings as start;
         pub use crate::ui::whatif::strings as whatif;
 

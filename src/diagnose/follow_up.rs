@@ -72,7 +72,13 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
 }
 
 /// Turns the user's yes or no about a suggested command into an answer. A no proposes the alternative cause at index `number`.
-pub fn answered_by_hand(before: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, yes: bool, line: Evidence, number: usize) -> Option<Answer> {
+pub fn answered_by_hand(
+    before: &Diagnosis,
+    is_suggested: &dyn Fn(&str) -> bool,
+    yes: bool,
+    line: Evidence,
+    number: usize,
+) -> Option<Answer> {
     let own = |it: &Incident| {
         let effects = it.findings().filter_map(|at| before.findings.get(at)).flat_map(|finding| &finding.next);
         it.settle.iter().chain(effects).find(|step| is_suggested(&step.command)).map(|step| step.purpose.clone())
@@ -143,7 +149,11 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     // The new list of nodes disproves the suspected shared node, whatever the state of the pods.
     let node = || cluster.nodes.values().flat_map(|it| &it.sightings).find(|span| new(span));
     if let Some(span) = node().filter(|_| was.rule == "pods-hang-together" && was.confidence < Confidence::Certain) {
-        return make_answer(Outcome::Refuted, None, Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") });
+        return make_answer(
+            Outcome::Refuted,
+            None,
+            Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") },
+        );
     }
     // A finding that disappears while its objects are still harmed has not recovered.
     let is_still_critical = |it: &Finding| it.severity == Severity::Critical && it.subject == was.subject;

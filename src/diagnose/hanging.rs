@@ -124,7 +124,8 @@ pub fn of_stateful_set(pod: &Pod) -> bool {
 /// A sentence about the `StatefulSet` pods on lost nodes, which Kubernetes does not replace. Pods without a known node count if they got
 /// stuck together.
 pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
-    let nodes: BTreeSet<_> = members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
+    let nodes: BTreeSet<_> =
+        members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
     let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));
     let together = members.iter().filter(|it| it.rule == "pods-hang-together").flat_map(|it| it.objects());
     let together = together.filter_map(|id| cluster.pods.get(id)).filter(|pod| pod.node.is_none());

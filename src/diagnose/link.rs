@@ -144,7 +144,9 @@ fn waits_for_both(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge
         let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at)).map(|message| &message.statement);
         it.is_alarm()
             && it.finding.subject.kind == Kind::Pod
-            && quoted.any(|own| own.object.as_ref() == Some(&it.finding.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason)))
+            && quoted.any(|own| {
+                own.object.as_ref() == Some(&it.finding.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason))
+            })
     };
     let mut first_of: BTreeMap<&ObjectRef, usize> = BTreeMap::new();
     let mut edges = Vec::new();

@@ -31,7 +31,9 @@ pub fn find(report: &Report, query: &str) -> Vec<ObjectRef> {
         .collect();
     let fits = |id: &ObjectRef, has: &dyn Fn(&Word) -> bool| {
         let general = |word: &Word| {
-            word.matches_field("name", &id.name) || word.matches_field("kind", id.kind.name()) || id.namespace.as_ref().is_some_and(|it| word.matches_field("ns", it))
+            word.matches_field("name", &id.name)
+                || word.matches_field("kind", id.kind.name())
+                || id.namespace.as_ref().is_some_and(|it| word.matches_field("ns", it))
         };
         words.iter().zip(&by_rule).all(|(word, ruled)| general(word) || has(word) || ruled.contains(&id))
     };

@@ -96,7 +96,8 @@ pub fn term_meaning(category: TermKind, word: &str) -> Option<Phrase> {
 /// Explains an exit code above 128 that has no entry of its own by its signal.
 fn by_signal(code: &str) -> Option<Phrase> {
     let number = code.parse::<u32>().ok()?.checked_sub(128)?.to_string();
-    let (_, words, means) = entries().find(|(category, words, _)| *category == TermKind::Signal && words.split(", ").next() == Some(&number))?;
+    let (_, words, means) =
+        entries().find(|(category, words, _)| *category == TermKind::Signal && words.split(", ").next() == Some(&number))?;
     let name = words.rsplit(", ").next().unwrap_or_default();
     Some(Phrase { en: format!("Killed by {name}: {}", means.en), zh: format!("被 {name} 终止：{}", means.zh) })
 }

@@ -15,7 +15,7 @@ use crate::diagnose::verdict::Verdict;
 use crate::diagnose::{chain_steps, glance};
 use crate::export::clean::printable;
 use crate::export::compose::background::files;
-use crate::export::composer::{Composer, MAX_QUOTED_CHARS, MAX_PROSE_CHARS};
+use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
 use crate::export::counts::{NodeCounts, pods_by_status};
 use crate::export::document::{Block, Command};
 use crate::export::line::Quote;

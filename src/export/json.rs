@@ -152,7 +152,12 @@ fn finding<'a>(at: usize, cluster: Option<usize>, finding: &'a Finding, lang: La
 
 fn evidence<'a>(it: &'a Evidence, lang: Lang, quote: Quote<'_>) -> EvidenceJson<'a> {
     let line = quote(it.span);
-    EvidenceJson { source: line.source, line: line.number, text: line.text.chars().take(MAX_QUOTED_CHARS).collect(), note: it.note.get(lang) }
+    EvidenceJson {
+        source: line.source,
+        line: line.number,
+        text: line.text.chars().take(MAX_QUOTED_CHARS).collect(),
+        note: it.note.get(lang),
+    }
 }
 
 /// Incidents of one cluster; `before` counts the findings of earlier clusters.

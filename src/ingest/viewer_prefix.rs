@@ -53,7 +53,15 @@ impl ViewerPrefix {
         let separated = lines.iter().find_map(|line| separated(line));
         let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
         let prefix = Self { numbered, quoted, margin, indent: 0, stops, rows, separated };
-        Self { indent: lines.iter().take(SAMPLE).map(|line| prefix.strip(line).bytes().take_while(|byte| *byte == b' ').count()).min().unwrap_or(0), ..prefix }
+        Self {
+            indent: lines
+                .iter()
+                .take(SAMPLE)
+                .map(|line| prefix.strip(line).bytes().take_while(|byte| *byte == b' ').count())
+                .min()
+                .unwrap_or(0),
+            ..prefix
+        }
     }
 
     /// A row of cells separated by commas or tags, converted to Markdown; `None` if the line is not one.

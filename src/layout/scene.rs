@@ -136,9 +136,7 @@ pub enum Shape {
     /// A box for a node among many: a name, and squares for its pods.
     Tile,
     /// A bar with its fill level in thousandths; above 1000 means overcommitted.
-    Meter {
-        permille: u32,
-    },
+    Meter { permille: u32 },
     /// A row of the timeline, with a name at its left end.
     Lane,
     /// A point or a time span in a lane.

@@ -59,7 +59,8 @@ fn alone(report: &Ranked<'_>, guard: &crate::model::cluster::Other, target: Opti
     let listed = report.cluster.scope.covering(&target.kind, target.namespace.as_deref()).is_some();
     let (presence, health, absence) =
         if listed { (Drawn::Absent, Health::Broken, Some(Caption::ExpectedAbsent)) } else { (Drawn::NotShown, Health::Unknown, None) };
-    let captions = [Caption::Name(target.name.clone()), Caption::Verbatim(target.kind.name().to_owned())].into_iter().chain(absence).collect();
+    let captions =
+        [Caption::Name(target.name.clone()), Caption::Verbatim(target.kind.name().to_owned())].into_iter().chain(absence).collect();
     let ghost = Card { presence, health, objects: vec![target.clone()], ..Card::new(PartId::Pod(target), captions) };
     Tree { guards: vec![card], ..Tree::single_card(Filled::without_squares(ghost)) }
 }

@@ -352,7 +352,13 @@ impl Sink for Builder {
                         let resource = part.context.resource().map(str::to_owned);
                         let namespace = part.context.namespace().map(str::to_owned);
                         let text = message.text.to_owned();
-                        Observation::Message(Box::new(KubectlMessage { class: message.class, resource, namespace, text, span: message.span }))
+                        Observation::Message(Box::new(KubectlMessage {
+                            class: message.class,
+                            resource,
+                            namespace,
+                            text,
+                            span: message.span,
+                        }))
                     }
                 };
                 self.see(what);

@@ -5,7 +5,6 @@ use std::cmp::Ordering;
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::SourceId;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;

@@ -83,7 +83,7 @@ impl Other {
         if let Some(status) = status.filter(|it| it.value == "Failed") {
             return Some(Outcome::Failed("", status.span));
         }
-        // No pod is running and there were more failures than allowed, so it has given up.
+        // No pod is running and there were more failures than allowed, so the Job has failed.
         let over = failed? > self.field_number(&["Backoff Limit"])? && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))
     }

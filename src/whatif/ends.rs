@@ -34,7 +34,8 @@ pub fn description(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: 
     let holders: Vec<&str> =
         pods.iter().filter_map(|it| it.pod.node.as_ref()).map(|it| it.value.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
     let on = list_names(holders.iter().copied());
-    let plain = |what, fate| Description { what, rule: Phrase::default(), source: sources::TAINTS, act: Phrase::default(), run: Vec::new(), fate };
+    let plain =
+        |what, fate| Description { what, rule: Phrase::default(), source: sources::TAINTS, act: Phrase::default(), run: Vec::new(), fate };
     match end {
         End::Moves(_) => {
             let to: BTreeSet<_> = pods.iter().filter_map(|it| if let End::Moves(node) = it.end { Some(node) } else { None }).collect();

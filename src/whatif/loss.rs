@@ -16,11 +16,11 @@ use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};
 use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::failure::What;
-use crate::whatif::left::{End, Left, left, abbreviated};
+use crate::whatif::left::{End, Left, abbreviated, left};
 use crate::whatif::pod;
 use crate::whatif::room::{Gaps, Room};
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Impact, Tier, Workload, ready_siblings, impact};
+use crate::whatif::users::{Impact, Tier, Workload, impact, ready_siblings};
 use crate::whatif::{Course, Loss};
 
 /// The pods on lost nodes, and the workloads that they belong to.
@@ -143,7 +143,12 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
         ));
     }
     if let Some(names) = named(true, false) {
-        sentences.push(phrase!("Add-ons down for about {long}: {names}.", "约 {long}内不可用的附加组件：{names}。", long = long, names = names));
+        sentences.push(phrase!(
+            "Add-ons down for about {long}: {names}.",
+            "约 {long}内不可用的附加组件：{names}。",
+            long = long,
+            names = names
+        ));
     }
     if sentences.is_empty() && !s.lost().is_empty() {
         let whole = s.known.cluster.scope.covers_all(&Kind::Pod);

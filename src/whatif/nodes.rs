@@ -122,7 +122,12 @@ fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: 
         );
     }
     let rest = s.known.nodes.len().saturating_sub(s.lost().len());
-    if off && s.control.writes() && rest > 0 && !lost.left.is_empty() && matches!(lost.eviction_limit, EvictionLimit::None | EvictionLimit::Slow) {
+    if off
+        && s.control.writes()
+        && rest > 0
+        && !lost.left.is_empty()
+        && matches!(lost.eviction_limit, EvictionLimit::None | EvictionLimit::Slow)
+    {
         let (from, _) = s.known.times.deleted(s.known.times.toleration, s.control.leader_lost == Some(true));
         course.works.push(phrase!(
             "If power is back within {long}, no pods are rescheduled: the kubelet restarts the containers in place.",

@@ -12,8 +12,8 @@ use crate::whatif::failure::{Failure, What, zone_names};
 use crate::whatif::known::Known;
 use crate::whatif::loss::{Lost, loss, lost, outcome};
 use crate::whatif::pod::alone;
-use crate::whatif::situation::control_plane::endpoint_node;
 use crate::whatif::situation::Situation;
+use crate::whatif::situation::control_plane::endpoint_node;
 use crate::whatif::users::Tier;
 
 /// A single failure that takes something down.

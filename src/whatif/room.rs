@@ -140,7 +140,8 @@ impl<'a> Room<'a> {
         if let Some(spot) = best {
             return Fit { node: Ok(spot.name), is_certain: is_decidable && spot.is_shown() };
         }
-        let may_preempt = why == Why::Full && pod.fields.get("priority").is_some_and(|priority| priority.value.parse::<i64>().is_ok_and(|it| it > 0));
+        let may_preempt =
+            why == Why::Full && pod.fields.get("priority").is_some_and(|priority| priority.value.parse::<i64>().is_ok_and(|it| it > 0));
         Fit { node: Err(why), is_certain: known.lists_nodes && (why == Why::NoNode || is_decidable && !may_preempt) }
     }
 

@@ -100,7 +100,11 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     if !entries.is_empty() {
         let has_other = cluster.pods_of(Role::Ingress).any(|pod| Tier::of(pod) == Tier::Entry && serves(pod));
         if has_other || !cluster.scope.covers_all(&Kind::Pod) {
-            sentences.push(phrase!("Every site behind {names} is down.", "经由 {names} 的所有站点都无法访问。", names = abbreviated(&entries)));
+            sentences.push(phrase!(
+                "Every site behind {names} is down.",
+                "经由 {names} 的所有站点都无法访问。",
+                names = abbreviated(&entries)
+            ));
         } else {
             sentences
                 .push(phrase!("Every site is down: no ingress controller is left.", "所有站点都无法访问：没有可用的 Ingress 控制器。"));

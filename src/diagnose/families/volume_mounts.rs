@@ -80,7 +80,8 @@ pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_
     for (id, (event, _)) in by_pod.iter().filter(|(_, (_, of))| *of == wanted) {
         let pod = cluster.pods.get(id);
         let workload = pod.map_or_else(|| workload_of(&Pod::new(id.clone())), workload_of);
-        let trouble = by_workload.entry((id.namespace.clone(), workload)).or_insert_with(|| Trouble { id: id.clone(), pod, also: Vec::new(), event });
+        let trouble =
+            by_workload.entry((id.namespace.clone(), workload)).or_insert_with(|| Trouble { id: id.clone(), pod, also: Vec::new(), event });
         let shown = |pod: Option<&Pod>| pod.is_some_and(|it| it.status.is_some());
         if trouble.id != *id {
             // Prefer a pod whose state the text shows.

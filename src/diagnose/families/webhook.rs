@@ -85,8 +85,13 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
         if webhook_failure(rest) != Some(wanted) {
             continue;
         }
-        let slot =
-            res.entry(name).or_insert_with(|| Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
+        let slot = res.entry(name).or_insert_with(|| Failing {
+            name,
+            service: None,
+            spans: Vec::new(),
+            ignored,
+            unreachable: rest.contains("no route to host"),
+        });
         slot.service = slot.service.take().or_else(|| called_service(&call));
         slot.ignored &= ignored;
         if slot.spans.len() < MAX_LINES {

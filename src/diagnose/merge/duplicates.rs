@@ -34,8 +34,7 @@ pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Can
     let mut places: BTreeMap<_, (usize, Objects)> = BTreeMap::new();
     let (detailed, summaries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(has_values);
     for candidate in detailed.into_iter().chain(summaries) {
-        let Some(title) = candidate.reading.as_ref().and_then(|it| Some(title_of(messages, messages.get(it.message)?, &it.chain)))
-        else {
+        let Some(title) = candidate.reading.as_ref().and_then(|it| Some(title_of(messages, messages.get(it.message)?, &it.chain))) else {
             continue;
         };
         let key = (candidate.finding.rule.clone(), title);

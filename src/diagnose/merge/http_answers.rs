@@ -14,7 +14,8 @@ const MAX_ANSWER_LINES: u32 = 40;
 
 /// Merges each status line into the specific cause in the same response, which is then at least as severe.
 pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
-    let is_specific = |it: &Candidate| it.depth == Depth::Cause && !it.is_vague() && it.chain().is_some_and(|chain| chain.harm() != Harm::None);
+    let is_specific =
+        |it: &Candidate| it.depth == Depth::Cause && !it.is_vague() && it.chain().is_some_and(|chain| chain.harm() != Harm::None);
     let by_message = |specific: bool| -> BTreeMap<usize, usize> {
         let chosen = candidates.iter().enumerate().filter(|(_, it)| is_specific(it) == specific);
         chosen.filter_map(|(at, it)| Some((it.reading.as_ref()?.message, at))).collect()

@@ -58,7 +58,10 @@ fn whole_reason(message: &str) -> Option<&str> {
         // A number or date belongs to the part before it: `Limit: 10. Please …`. The scheduler counts nodes.
         let link = link.trim_start();
         let value = link.starts_with(|c: char| c.is_ascii_digit()) && !link.starts_with("0/");
-        value || link.len() < MIN_REASON_LEN || link.starts_with(['[', '(', '-', '/', '{']) || UNINFORMATIVE.iter().any(|it| link.starts_with(it))
+        value
+            || link.len() < MIN_REASON_LEN
+            || link.starts_with(['[', '(', '-', '/', '{'])
+            || UNINFORMATIVE.iter().any(|it| link.starts_with(it))
     };
     let links = inner.rmatch_indices(": ").map(|(at, _)| at + 2);
     let from = links.into_iter().find(|at| !inner.get(*at..).is_none_or(empty)).unwrap_or(0);

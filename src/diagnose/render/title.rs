@@ -45,8 +45,9 @@ pub(super) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain
 
 fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Phrase {
     // Only the last link of a chain of errors fits a title.
-    let value =
-        |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it });
+    let value = |name: &str| {
+        slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
+    };
     let title = meaning.entry.phrase(|text| text.title, &value);
     let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
     let text = &meaning.entry.en;

@@ -6,7 +6,9 @@ use crate::diagnose::families::container_start::{explain_start_error, start_erro
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, fix_for_log, join_sentences, out_of_memory, share_object, shorten_message};
+use crate::diagnose::families::termination::{
+    RECENT_SECS, exit_code_meaning, fix_for_log, join_sentences, out_of_memory, share_object, shorten_message,
+};
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;

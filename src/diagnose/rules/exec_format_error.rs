@@ -44,7 +44,10 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
     let name = pod.id.name.as_str();
     let node = pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value));
     let arch = node.and_then(|it| {
-        it.labels.get("kubernetes.io/arch").cloned().or_else(|| it.fields.get("status.nodeInfo.architecture").map(|field| field.value.clone()))
+        it.labels
+            .get("kubernetes.io/arch")
+            .cloned()
+            .or_else(|| it.fields.get("status.nodeInfo.architecture").map(|field| field.value.clone()))
     });
     let mut why = phrase!(
         "The image was built for a different architecture (for example, built on an arm64 laptop and run on amd64 nodes), or \

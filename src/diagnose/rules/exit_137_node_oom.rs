@@ -48,10 +48,11 @@ fn killed<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let nodes: BTreeSet<_> = cluster
-            .noteworthy_pods()
-            .filter(|pod| killed(cluster, pod).is_some())
-            .filter_map(|pod| pod.node.as_ref())
-            .map(|it| it.value.as_str()).collect();
+        .noteworthy_pods()
+        .filter(|pod| killed(cluster, pod).is_some())
+        .filter_map(|pod| pod.node.as_ref())
+        .map(|it| it.value.as_str())
+        .collect();
     nodes.iter().filter_map(|node| finding(cluster, node, out(cluster, node)?)).collect()
 }
 

@@ -52,8 +52,9 @@ fn twin<'a>(cluster: &'a Cluster, pod: &Pod, on: &str) -> Option<&'a Pod> {
     let wanted = image_to_pull(pod);
     let age = |pod: &Pod| pod.age_secs.as_ref().map(|it| it.value);
     let same = |it: &Pod| {
-        let by_image =
-            wanted.as_ref().is_some_and(|wanted| it.containers.iter().any(|container| container.image.as_ref().is_some_and(|image| image.value == *wanted)));
+        let by_image = wanted.as_ref().is_some_and(|wanted| {
+            it.containers.iter().any(|container| container.image.as_ref().is_some_and(|image| image.value == *wanted))
+        });
         // The pods of a ReplicaSet have one template.
         by_image || it.id.namespace == pod.id.namespace && replica_set(it).is_some() && replica_set(it) == replica_set(pod)
     };

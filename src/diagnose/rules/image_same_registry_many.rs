@@ -90,7 +90,11 @@ fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Fi
         return None;
     }
     let another = || {
-        if shows_error { phrase!("another image with the same error", "另一个，报错相同") } else { phrase!("another image", "另一个") }
+        if shows_error {
+            phrase!("another image with the same error", "另一个，报错相同")
+        } else {
+            phrase!("another image", "另一个")
+        }
     };
     let evidence =
         rest.iter().fold(Proof::new(*span, phrase!("one image", "一个镜像")), |proof, (_, _, span)| proof.and(*span, another()));

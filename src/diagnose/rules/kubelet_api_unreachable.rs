@@ -34,7 +34,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let connection_error = facts.iter().find_map(|it| Some((*it, Failure::read(&it.message).filter(|how| NO_WAY.contains(how))?.words())));
     // The end of a log may have nothing else.
     let alone = || facts.iter().find(|it| it.signature == NODE_MISSING && !refused(cluster, it)).map(|it| (*it, ""));
-    let Some((fact, how)) = connection_error.or_else(alone).filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
+    let Some((fact, how)) = connection_error.or_else(alone).filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else {
+        return Vec::new();
+    };
     // A starting control-plane node logs a hundred such lines before its API server runs.
     if facts.iter().any(|it| is_up(cluster, it)) {
         return Vec::new();

@@ -37,7 +37,8 @@ const ROUTE: Because = |cluster, cause, effect| {
     // Both are checked through their public route only.
     let public =
         matches!(it.id.name.as_str(), "authentication" | "console") && state(router, "Available").is_some_and(|it| it.0 == "False");
-    let routes = ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
+    let routes =
+        ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
     if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
         return Some(phrase!("the operator is waiting for this pool", "operator 在等待这个配置池"));
     }

@@ -189,7 +189,8 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     let state = pod_status(pod);
     // `Init:0/1` is waiting; anything else after the colon is the state of a container.
     let bare = state.strip_prefix("Init:").unwrap_or(state);
-    let is_covered = COVERED_STATES.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
+    let is_covered =
+        COVERED_STATES.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
     let last = meaning(pod).is_some_and(|it| it.last);
     let old = is_row_without_age(pod) || pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
     // Other rules cover the control plane and DNS, if their containers were created at all.

@@ -63,7 +63,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let alone = |ago: i64, node: Option<&str>| {
         let near = |at: i64| (-MOMENT_SECS..=AFTER_SECS).contains(&(at - ago));
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b);
-        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len() < MIN_WORKLOADS
+        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len()
+            < MIN_WORKLOADS
     };
     let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
     let by_rate = groups_by(cluster.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
@@ -106,7 +107,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 fn asked_about(cluster: &Cluster) -> Option<Finding> {
     let pod = cluster.pods.values().next().filter(|it| cluster.pods.len() == 1 && ended_ago(cluster, it).is_none())?;
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let runs = |it: &&Container| it.state.as_ref().is_some_and(|state| state.value == "Running") && it.ready.as_ref().is_none_or(|ready| ready.value);
+    let runs = |it: &&Container| {
+        it.state.as_ref().is_some_and(|state| state.value == "Running") && it.ready.as_ref().is_none_or(|ready| ready.value)
+    };
     let container = pod.containers.iter().filter(runs).find(|it| !it.init && !own && !out_of_memory(it) && it.last_reason.is_some())?;
     let code = container.exit_code.as_ref().filter(|it| it.value != 0)?;
     let (meaning, name) = (exit_code_meaning(code.value), pod.id.name.as_str());

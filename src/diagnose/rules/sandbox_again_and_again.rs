@@ -60,7 +60,9 @@ const MIN_WORKLOADS: usize = 3;
 fn recreation_event(pod: &Pod) -> Option<&Event> {
     let failed = pod.events.iter().any(|it| it.reason == "FailedCreatePodSandBox");
     let often = |it: &&Event| {
-        it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS) && it.age_secs.is_none_or(|age| age < RECENT_SECS)
+        it.reason == "SandboxChanged"
+            && it.count.is_some_and(|count| count >= MIN_EVENTS)
+            && it.age_secs.is_none_or(|age| age < RECENT_SECS)
     };
     pod.events.iter().find(often).filter(|_| !failed)
 }

@@ -26,7 +26,12 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut namespaces: BTreeMap<Option<&str>, Neighbours<'_>> = BTreeMap::new();
     let shown = cluster.others_of(&Kind::Service).filter_map(|service| {
         let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
-        finding(cluster, service, span, namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(cluster, service)))
+        finding(
+            cluster,
+            service,
+            span,
+            namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(cluster, service)),
+        )
     });
     shown.chain(from_ingress_logs(cluster)).chain(without_service(cluster)).collect()
 }
@@ -155,7 +160,10 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
     } else {
         (Confidence::Likely, nothing_behind())
     };
-    Some(Finding { also: named.iter().map(|pod| pod.id.clone()).collect(), ..no_endpoints_finding(service.id.clone(), confidence, why, evidence) })
+    Some(Finding {
+        also: named.iter().map(|pod| pod.id.clone()).collect(),
+        ..no_endpoints_finding(service.id.clone(), confidence, why, evidence)
+    })
 }
 
 fn no_endpoints_finding(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> Finding {

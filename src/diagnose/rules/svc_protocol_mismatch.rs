@@ -31,7 +31,8 @@ fn finding(cluster: &Cluster, service: &Spec, port: ServicePort<'_>) -> Option<F
     let is_offered =
         |protocol: &str| service.service_ports().iter().any(|it| it.protocol == protocol && it.number.text() == port.number.text());
     let other = declared.first().filter(|_| declared.iter().all(|it| !is_offered(it.protocol)))?;
-    let workload = workloads.first().filter(|it| !it.is_partial && [port.protocol, other.protocol].iter().all(|protocol| is_protocol(protocol)))?;
+    let workload =
+        workloads.first().filter(|it| !it.is_partial && [port.protocol, other.protocol].iter().all(|protocol| is_protocol(protocol)))?;
     let title = phrase!(
         "Service {name} exposes port {number} as {own}, but {workload} declares it as {other}",
         "Service {name} 以 {own} 提供端口 {number}，但 {workload} 声明的协议是 {other}",

@@ -29,7 +29,8 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
     let is_selected = |it: &Other| selects_workload(&pairs, it);
-    let zero = stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && is_selected(it).unwrap_or_else(|| named(it)))?;
+    let zero =
+        stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && is_selected(it).unwrap_or_else(|| named(it)))?;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);

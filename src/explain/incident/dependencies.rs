@@ -43,7 +43,9 @@ fn named(pod: &Pod) -> Vec<(Kind, String, When)> {
         });
         let of_api =
             || REFERENCES.iter().find(|(end, ..)| path.ends_with(end)).map(|(_, kind, stage)| (kind.clone(), seen.value.clone(), *stage));
-        let Some((kind, name, when)) = described.or_else(of_api).filter(|(_, name, _)| name != ROOT_CA && !name.is_empty()) else { continue };
+        let Some((kind, name, when)) = described.or_else(of_api).filter(|(_, name, _)| name != ROOT_CA && !name.is_empty()) else {
+            continue;
+        };
         match found.iter_mut().find(|it| it.0 == kind && it.1 == name) {
             Some(it) => it.2 = it.2.min(when),
             None => found.push((kind, name, when)),

@@ -118,7 +118,8 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
 
 /// A group for pods that are stuck together on an unknown node; `None` if there are fewer than three.
 pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
-    let pods: Vec<&Pod> = finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| is_stuck(pod) && pod.node.is_none()).collect();
+    let pods: Vec<&Pod> =
+        finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| is_stuck(pod) && pod.node.is_none()).collect();
     if pods.len() < 3 {
         return None;
     }

@@ -249,7 +249,8 @@ fn states(pod: Option<&Pod>, statements: &[Statement<'_>]) -> Vec<(Stage, Text, 
     let serves = pod.is_some_and(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(true));
     let restarted_recently = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS);
     let ended = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some()));
-    let has_init = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || progress.as_ref().is_some_and(|it| it.to == Stage::Init);
+    let has_init =
+        pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || progress.as_ref().is_some_and(|it| it.to == Stage::Init);
     let state = |stage: Stage| {
         let reported_failure = statements.iter().filter_map(stage_of).find(|(of, _)| *of == stage).map(|(_, fails)| fails);
         match &progress {

@@ -39,7 +39,8 @@ pub fn control_plane(draft: &mut Draft<'_>) {
 /// The add-ons that serve the whole cluster.
 pub fn services(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
-    let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| !it.role.is_control_plane())).collect();
+    let pods: Vec<&Pod> =
+        cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| !it.role.is_control_plane())).collect();
     draft.title(text!("Cluster services", "集群服务"), count(cluster, &pods));
     draft.article("add-on");
     add_pods(draft, &pods);

@@ -245,7 +245,10 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
             name = name
         ));
     } else {
-        draft.title(on(name, node), sentences::join_with_dots([inferred, phrase!("in a namespace that was not pasted", "所在命名空间未粘贴")]));
+        draft.title(
+            on(name, node),
+            sentences::join_with_dots([inferred, phrase!("in a namespace that was not pasted", "所在命名空间未粘贴")]),
+        );
         draft.add_sentence(phrase!(
             "The plugin is not necessarily missing: its Pods are probably in a namespace that was not pasted.",
             "这不代表它缺失：它的 Pod 很可能在未粘贴的命名空间里。"

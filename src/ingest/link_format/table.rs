@@ -29,7 +29,8 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
         let Some(cells) = cut(line, &starts) else { break };
         rows.push(cells);
     }
-    let actual_widths = starts.windows(2).map(|pair| pair.iter().rev().copied().reduce(|next, from| next - from).unwrap_or_default()).collect();
+    let actual_widths =
+        starts.windows(2).map(|pair| pair.iter().rev().copied().reduce(|next, from| next - from).unwrap_or_default()).collect();
     let indent = starts.first().copied().unwrap_or_default();
     let gap = [GET_GAP, DESCRIBE_GAP].into_iter().find(|gap| widths(&rows, *gap) == actual_widths).unwrap_or_default();
     if rows.len() < if indent == 0 { MIN_ROWS } else { MIN_INDENTED_ROWS } {

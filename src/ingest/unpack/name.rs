@@ -27,7 +27,11 @@ pub fn name(name: &str) -> Name {
     }
     let drive = matches!(name.as_bytes(), [letter, b':', ..] if letter.is_ascii_alphabetic());
     // A backslash is allowed in a name, but counts as a separator in these checks.
-    if name.len() > MAX_NAME_LEN || name.contains('\0') || name.starts_with(['/', '\\']) || drive || name.split(['/', '\\']).any(|it| it == "..")
+    if name.len() > MAX_NAME_LEN
+        || name.contains('\0')
+        || name.starts_with(['/', '\\'])
+        || drive
+        || name.split(['/', '\\']).any(|it| it == "..")
     {
         return Name::Trick;
     }

@@ -27,7 +27,11 @@ pub fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
             }
             (from, to) => {
                 let configured = port(cluster, objects(from), &["etcd-servers"]);
-                (EdgePurpose::Store, configured.or_else(|| port(cluster, objects(to), &["listen-client-urls", "advertise-client-urls"])), "2379")
+                (
+                    EdgePurpose::Store,
+                    configured.or_else(|| port(cluster, objects(to), &["listen-client-urls", "advertise-client-urls"])),
+                    "2379",
+                )
             }
         };
         edge.purpose = Some(Caption::Talks { what, told: told.is_some(), port: told.unwrap_or_else(|| default.to_owned()) });

@@ -80,7 +80,8 @@ pub fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column
         Column { title, width: u32::try_from(width).unwrap_or(0) }
     };
     // Hide columns that are empty in every sampled row.
-    let has_values = |it: &Column| it.title == "NAME" || items.iter().take(SAMPLE_SIZE).any(|item| !item.cell(cluster, &it.title).is_empty());
+    let has_values =
+        |it: &Column| it.title == "NAME" || items.iter().take(SAMPLE_SIZE).any(|item| !item.cell(cluster, &it.title).is_empty());
     titles.into_iter().map(column).filter(has_values).collect()
 }
 
@@ -172,7 +173,9 @@ impl Item<'_> {
             }
             Self::Node(it) => {
                 let texts = [&it.status, &it.version, &it.internal_ip, &it.os_image, &it.runtime].into_iter().flatten();
-                texts.into_iter().any(|it| is_match(&it.value)) || it.roles.iter().any(|it| is_match(it)) || labelled(&it.labels, &mut is_match)
+                texts.into_iter().any(|it| is_match(&it.value))
+                    || it.roles.iter().any(|it| is_match(it))
+                    || labelled(&it.labels, &mut is_match)
             }
             Self::Other(it) => it.fields.values().any(|it| is_match(&it.value)),
         }

@@ -39,7 +39,11 @@ impl Lane {
         let detail = id.namespace.as_ref().map_or_else(|| kind.to_owned(), |namespace| format!("{kind} · {namespace}"));
         let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
         let health = self.moments.iter().map(|it| marks::health(it.grade)).max().unwrap_or_default();
-        Card { health, objects: vec![id.clone()], ..Card::new(part, vec![Caption::Name(shorten_name(&id.name)), Caption::Verbatim(detail)]) }
+        Card {
+            health,
+            objects: vec![id.clone()],
+            ..Card::new(part, vec![Caption::Name(shorten_name(&id.name)), Caption::Verbatim(detail)])
+        }
     }
 }
 

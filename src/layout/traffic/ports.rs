@@ -22,8 +22,10 @@ pub fn ports(it: &Other) -> Option<String> {
 /// The ports that it opens on every node.
 pub fn node_ports(it: &Other) -> String {
     let of_cell = it.field(&["PORT(S)"]).map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
-    let of_line =
-        || it.field(&["NodePort"]).map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect());
+    let of_line = || {
+        it.field(&["NodePort"])
+            .map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect())
+    };
     of_cell.or_else(of_line).unwrap_or_else(|| numbered(it, "nodePort")).join(", ")
 }
 

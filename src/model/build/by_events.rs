@@ -62,7 +62,9 @@ fn status(events: &[&Event], has_status: bool) -> Option<Seen<String>> {
     let (event, state) = recent.filter_map(|it| Some((*it, state(it)?))).min_by_key(|(it, state)| (*state == "Running", it.age_secs))?;
     // Restarting the container does not end a crash loop.
     let ends = |it: &Event| {
-        it.reason == "Killing" || has_status && it.reason == "Started" || state.contains("Image") && it.message.starts_with("Successfully pulled")
+        it.reason == "Killing"
+            || has_status && it.reason == "Started"
+            || state.contains("Image") && it.message.starts_with("Successfully pulled")
     };
     let over = events.iter().any(|it| ends(it) && it.age_secs < event.age_secs);
     (!over && (!has_status || state == "CrashLoopBackOff")).then(|| Seen::new(state.to_owned(), event.span))

@@ -22,7 +22,8 @@ pub(super) fn has_state_column(row: Row<'_>) -> bool {
     let has_detail = ["MESSAGE", "REASON", "STATUS", "AGE"].iter().any(|it| row.has(it));
     let has_version = row.has("VERSION") && row.has("STATUS");
     has_version
-        || has_detail && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
+        || has_detail
+            && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
 }
 
 /// A row of a table.

@@ -22,7 +22,9 @@ pub(super) fn partition(parts: &mut Parts) -> Vec<Option<String>> {
     let mut clusters: Vec<Evidence> = Vec::new();
     let mut assigned: Vec<(usize, Option<usize>)> = in_order
         .iter()
-        .map(|(_, at)| (*at, parts.all.get(*at).filter(|part| corrected_cluster(part).is_none()).and_then(|part| place(part, &mut clusters))))
+        .map(|(_, at)| {
+            (*at, parts.all.get(*at).filter(|part| corrected_cluster(part).is_none()).and_then(|part| place(part, &mut clusters)))
+        })
         .collect();
     // A correction may name a cluster that only appears later.
     for (at, cluster) in &mut assigned {

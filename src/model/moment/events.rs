@@ -50,8 +50,10 @@ fn grade(event: &Event) -> Grade {
 
 /// Adds an entry unless it is a duplicate: a list and a description may show the same event.
 pub(super) fn add_moment(moments: &mut Vec<Moment>, moment: Moment) {
-    let near =
-        |it: &Moment| (it.to.0 - moment.to.0).abs() <= MAX_SKEW_SECS && (it.from.0 - moment.from.0).abs() <= MAX_SKEW_SECS.max(moment.to.0 - moment.from.0);
+    let near = |it: &Moment| {
+        (it.to.0 - moment.to.0).abs() <= MAX_SKEW_SECS
+            && (it.from.0 - moment.from.0).abs() <= MAX_SKEW_SECS.max(moment.to.0 - moment.from.0)
+    };
     let same = |it: &Moment| it.what == moment.what && it.message == moment.message && near(it);
     match moments.iter_mut().rev().take(MAX_LOOKBACK).find(|it| same(it)) {
         Some(have) => {

@@ -148,7 +148,8 @@ impl DescribeReading {
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
         let corrected = self.context.told.as_ref().and_then(|it| it.resource.clone());
-        let resource = corrected.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
+        let resource =
+            corrected.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
         let misplaced = || if resource == "pods" && !fragment { misplaced_failure(&fields) } else { None };
         // The nesting of a custom resource cannot be restored from known keys.
         let is_guessed = was_flat && find(&fields, "API Version").is_some();
@@ -157,7 +158,8 @@ impl DescribeReading {
         let value = |key: &str| find(&fields, key).and_then(Field::known).map(str::to_owned);
         // A node's lease is held in its name.
         let holder = || find(&fields, "Lease").and_then(|lease| lease.child("HolderIdentity")).and_then(Field::known).map(str::to_owned);
-        let name = value("Name").filter(|_| !fragment).or_else(|| holder().filter(|_| resource == "nodes")).or_else(|| self.name_from_command());
+        let name =
+            value("Name").filter(|_| !fragment).or_else(|| holder().filter(|_| resource == "nodes")).or_else(|| self.name_from_command());
         let namespace = value("Namespace").filter(|it| is_name(it)).or_else(|| self.context.namespace().map(str::to_owned));
         let span = spans.first().zip(spans.last()).map(|(first, last)| first.to(*last)).unwrap_or_default();
         let described = Described { resource, namespace, name: name.unwrap_or_default(), fields, span };

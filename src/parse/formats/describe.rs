@@ -65,7 +65,8 @@ fn is_state(look: Lookahead<'_>) -> bool {
 fn is_condition(look: Lookahead<'_>) -> bool {
     let line = |at: usize| split_key(look.text(at).trim_start()).unwrap_or_default();
     let begins = matches!(line(0).0, "Conditions" | "Last Transition Time" | "Last Update Time" | "Message" | "Reason" | "Status");
-    begins && (1..look.len().min(LOOKAHEAD)).any(|at| line(at).0 == "Type" && matches!(line(at - 1), ("Status", "True" | "False" | "Unknown")))
+    begins
+        && (1..look.len().min(LOOKAHEAD)).any(|at| line(at).0 == "Type" && matches!(line(at - 1), ("Status", "True" | "False" | "Unknown")))
 }
 
 /// Whether the lines ahead come from the middle of a description.

@@ -217,8 +217,11 @@ fn console(text: &str) -> Option<[&str; 5]> {
     let message = cells().filter(|it| it.contains(' ') && ago(it).is_none()).max_by_key(|it| it.len())?;
     let event_type = cells().find(|it| CellKind::EventType.proves(it));
     // Some consoles show the type only as a colour.
-    let kind =
-        event_type.unwrap_or(if ["Fail", "BackOff", "Unhealthy", "Evicted"].iter().any(|it| reason.contains(it)) { "Warning" } else { "Normal" });
+    let kind = event_type.unwrap_or(if ["Fail", "BackOff", "Unhealthy", "Evicted"].iter().any(|it| reason.contains(it)) {
+        "Warning"
+    } else {
+        "Normal"
+    });
     (event_type.is_some() || age.is_some()).then_some([kind, reason, age.unwrap_or_default(), "", message])
 }
 

@@ -45,8 +45,8 @@ fn is_end(piece: &str) -> bool {
 /// The one-word answer of a request without `?verbose`.
 fn is_ok(line: &str, context: &Context) -> bool {
     let command = &context.asked;
-    let raw =
-        command.verb == "get" && (command.resources.is_empty() || command.names.iter().any(|name| ENDS.iter().any(|end| name.starts_with(end))));
+    let raw = command.verb == "get"
+        && (command.resources.is_empty() || command.names.iter().any(|name| ENDS.iter().any(|end| name.starts_with(end))));
     line.trim() == "ok" && raw
 }
 

@@ -67,7 +67,8 @@ fn recognise(look: Lookahead<'_>) -> Option<Found> {
     if is_setting(first) {
         return None;
     }
-    let text = if is_by_person && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
+    let text =
+        if is_by_person && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
     (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, is_by_person: false })
 }
 

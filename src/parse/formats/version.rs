@@ -52,7 +52,8 @@ fn version(line: &str) -> Option<(Component, &str)> {
     // OpenShift 4 reports its own version as the server's: 4.12.1.
     let own = value.starts_with(|c: char| c.is_ascii_digit());
     let number = value.strip_prefix('v').unwrap_or(value);
-    (number.starts_with(|c: char| c.is_ascii_digit()) && number.contains('.')).then_some((if own { Component::Other } else { component }, value))
+    (number.starts_with(|c: char| c.is_ascii_digit()) && number.contains('.'))
+        .then_some((if own { Component::Other } else { component }, value))
 }
 
 /// The first line ahead joined with its wrapped continuation, and the number of lines.
@@ -96,7 +97,9 @@ impl Reading for Lines {
         if line.is_empty() {
             return usize::from(look.text(1).trim().starts_with("Server https://"));
         }
-        let legacy = || line.strip_prefix("kubernetes ").map(|version| (if self.of_server { Component::Server } else { Component::Kubectl }, version));
+        let legacy = || {
+            line.strip_prefix("kubernetes ").map(|version| (if self.of_server { Component::Server } else { Component::Kubectl }, version))
+        };
         let Some((component, version)) = version(line).or_else(legacy) else {
             self.of_server |= line.starts_with("Server ") || line.starts_with("openshift ");
             let known =
@@ -117,7 +120,11 @@ impl Reading for Lines {
         }
         *slot = Some(version.to_owned());
         self.rows += 1;
-        sink.record(Record::Version(Version { server: component == Component::Server, version, span: look.span(0).to(look.span(lines - 1)) }));
+        sink.record(Record::Version(Version {
+            server: component == Component::Server,
+            version,
+            span: look.span(0).to(look.span(lines - 1)),
+        }));
         lines
     }
 

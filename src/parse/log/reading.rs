@@ -19,7 +19,7 @@ use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
-use crate::parse::log::wrapped::{Edge, CONTINUATIONS, unwrapped, with_output};
+use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::UnitReader;
 

@@ -97,8 +97,10 @@ impl Objects {
         let kind = kind.or(of_list).or(corrected).or_else(|| kind_by_shape(value, &context.path));
         // The command identifies a fragment of an object.
         let command = &context.asked;
-        let from_command =
-            command.names.first().filter(|_| !command.values && command.verb == "get" && command.names.len() == 1 && value.get("status").is_some());
+        let from_command = command
+            .names
+            .first()
+            .filter(|_| !command.values && command.verb == "get" && command.names.len() == 1 && value.get("status").is_some());
         let from_command = from_command.and_then(|name| Some((command.resource()?, name.as_str())));
         match (kind.or(from_command.map(|it| it.0)), name_field(metadata).and_then(Value::str).or(from_command.map(|it| it.1))) {
             (Some(kind), Some(name)) => {

@@ -165,5 +165,7 @@ fn may_be_row(line: &str, context: &Context) -> bool {
     let has_age = || words.clone().any(|word| CellKind::Age.proves(word));
     // An age alone proves nothing: `timeout server  5m` has one, too.
     let shows_kind = || line.trim_start().contains("  ") && has_age() && (kind_prefix(line).is_some() || signed_resource(line).is_some());
-    line.len() < 4_000 && words.clone().nth(1).is_some() && (words.clone().any(is_distinctive) || if is_requested { has_age() } else { shows_kind() })
+    line.len() < 4_000
+        && words.clone().nth(1).is_some()
+        && (words.clone().any(is_distinctive) || if is_requested { has_age() } else { shows_kind() })
 }

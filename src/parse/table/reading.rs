@@ -353,7 +353,8 @@ impl Reading for TableReading {
         if !self.resource.usage {
             // Without a header, rows may be missing above, unless `grep` removed the header.
             let command = &self.context.asked;
-            let whole = self.whole && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
+            let whole =
+                self.whole && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
             sink.record(Record::Listed(Listed {
                 resource: &resource,
                 has_namespaces,

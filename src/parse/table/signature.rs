@@ -30,7 +30,9 @@ pub(crate) fn signed_resource(line: &str) -> Option<&'static str> {
         [_, _, .., "80" | "80, 443"] if has(&|cell| cell == "*" || cell.contains('.')) => "ingresses",
         [_, addresses] | [_, _, addresses] if is_endpoint(addresses) => "endpoints",
         [.., name, wanted, now, ready] if [wanted, now, ready].iter().all(|it| is_number(it)) && has_hash(name) => "replicasets",
-        [_, rest @ .., selector] if rest.last_chunk::<5>().is_some_and(|last| last.iter().all(|it| is_number(it))) && !is_number(selector) => {
+        [_, rest @ .., selector]
+            if rest.last_chunk::<5>().is_some_and(|last| last.iter().all(|it| is_number(it))) && !is_number(selector) =>
+        {
             "daemonsets"
         }
         _ => return None,

@@ -220,8 +220,7 @@ impl Exercise {
         let message = |(text, line): &(u32, u32)| self.kubectl.line(*text, *line).split("  ").map(str::trim).max_by_key(|it| it.len());
         let messages: Vec<&str> = keys.iter().filter_map(message).filter(|it| it.len() >= MIN_MESSAGE_LEN).collect();
         let found = answer.lines.iter().any(|it| {
-            it.at.is_some_and(|at| keys.iter().any(|(text, line)| at.has(*text, *line)))
-                || messages.iter().any(|key| it.text.contains(key))
+            it.at.is_some_and(|at| keys.iter().any(|(text, line)| at.has(*text, *line))) || messages.iter().any(|key| it.text.contains(key))
         });
         Reply { text: answer.text(), failed: answer.outcome == Outcome::Failed, note: answer.note, found }
     }

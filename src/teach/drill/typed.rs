@@ -175,7 +175,8 @@ impl Typed {
 
     /// The flags that affect the output, sorted.
     pub fn output_flags(&self) -> Vec<String> {
-        let matters = |(name, value): &&(&str, String)| !IGNORED_FLAGS.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
+        let matters =
+            |(name, value): &&(&str, String)| !IGNORED_FLAGS.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();
         flags.sort();
         flags

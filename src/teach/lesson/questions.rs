@@ -119,7 +119,9 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
     let mut kinds: Vec<(bool, u32, usize)> = KINDS
         .iter()
         .enumerate()
-        .map(|(at, (id, _))| if seed == 0 && at < COURSE_KINDS { (false, 0, at) } else { (true, seeded_hash(seed.wrapping_add(1), id), at) })
+        .map(
+            |(at, (id, _))| if seed == 0 && at < COURSE_KINDS { (false, 0, at) } else { (true, seeded_hash(seed.wrapping_add(1), id), at) },
+        )
         .collect();
     kinds.sort();
     let mut all: Vec<(bool, &str, Question)> = Vec::new();

@@ -65,7 +65,8 @@ pub fn use_drill(app: &App) {
     use_effect_with(drill.filter(|it| it.sheet.is_none() && it.flaw.is_none()).map(|it| it.payload.clone()), move |payload| {
         if let Some(payload) = payload.clone() {
             spawn_local(async move {
-                let opened = reading.services.client.drill(&payload).await.unwrap_or_else(|_fault| Opened::flawed(strings::UNREAD.phrase()));
+                let opened =
+                    reading.services.client.drill(&payload).await.unwrap_or_else(|_fault| Opened::flawed(strings::UNREAD.phrase()));
                 reading.send(of(DrillMsg::Read(payload, Box::new(opened))));
             });
         }

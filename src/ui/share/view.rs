@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::link::excerpt::Detail;
 use crate::link::Handover;
+use crate::link::excerpt::Detail;
 use crate::redact::aliases::{AliasKind, HideOptions, Replacement};
 use crate::ui::context::App;
 use crate::ui::drill::strings as drill;

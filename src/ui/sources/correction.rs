@@ -65,7 +65,8 @@ const PRINTED: Field = (
     |fields, text| fields.at = Stamp::parse(&format!("{text}:00Z")),
     |fields| fields.at.map(|it| it.utc().replace(' ', "T").chars().take(16).collect()),
 );
-const CLUSTER: Field = (|fields, text| fields.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |fields| fields.cluster.clone());
+const CLUSTER: Field =
+    (|fields, text| fields.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |fields| fields.cluster.clone());
 
 /// The form. Its fields use `defaultValue`, because Yew would reset `value` on every render and discard what is being typed.
 pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {

@@ -45,7 +45,8 @@ impl AppState {
     /// The incident that the architecture unfolds and numbers. There is none in a lesson, which must not give it away, in
     /// what-if, or in a comparison until the user chooses one.
     pub fn drawn_incident(&self) -> Option<usize> {
-        let compares = self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|comparison| !comparison.differences.is_empty()));
+        let compares =
+            self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|comparison| !comparison.differences.is_empty()));
         let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
         (!is_hidden).then(|| self.shown_incident().map_or(0, |(at, _)| at))
     }

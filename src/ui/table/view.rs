@@ -78,8 +78,9 @@ pub fn Table(props: &TableProps) -> Html {
     let on_key = {
         let (app, rows, page) = (app.clone(), rows.clone(), node.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let page =
-                page.cast::<HtmlElement>().map_or(1, |it| u32::try_from(it.client_height() / ROW_HEIGHT).unwrap_or(1).saturating_sub(2).max(1));
+            let page = page
+                .cast::<HtmlElement>()
+                .map_or(1, |it| u32::try_from(it.client_height() / ROW_HEIGHT).unwrap_or(1).saturating_sub(2).max(1));
             key(&app, &rows, page, total, &event);
         })
     };

@@ -150,7 +150,8 @@ impl AppState {
             WhatIfMsg::To(tick) => (it.at, it.runs) = (tick.min(last), false),
             WhatIfMsg::Step(onwards) => {
                 let at = it.at / TICKS_PER_MOMENT * TICKS_PER_MOMENT;
-                it.at = if onwards { (at + TICKS_PER_MOMENT).min(last) } else { it.at.saturating_sub(1) / TICKS_PER_MOMENT * TICKS_PER_MOMENT };
+                it.at =
+                    if onwards { (at + TICKS_PER_MOMENT).min(last) } else { it.at.saturating_sub(1) / TICKS_PER_MOMENT * TICKS_PER_MOMENT };
                 it.runs = false;
             }
             // Playing from the end restarts the clock.
@@ -217,7 +218,9 @@ mod tests {
         let course = course();
         assert_eq!(last_tick(&course), 3 * TICKS_PER_MOMENT);
         let readings: Vec<(u32, usize)> =
-            [0, TICKS_PER_MOMENT / 2, TICKS_PER_MOMENT, 2 * TICKS_PER_MOMENT, 3 * TICKS_PER_MOMENT, 9 * TICKS_PER_MOMENT].map(|tick| (seconds(&course, tick), begun(&course, tick))).into();
+            [0, TICKS_PER_MOMENT / 2, TICKS_PER_MOMENT, 2 * TICKS_PER_MOMENT, 3 * TICKS_PER_MOMENT, 9 * TICKS_PER_MOMENT]
+                .map(|tick| (seconds(&course, tick), begun(&course, tick)))
+                .into();
         assert_eq!(readings, [(0, 2), (20, 2), (40, 3), (340, 4), (3_940, 4), (3_940, 4)]);
         for moment in &course.moments {
             assert_eq!(seconds(&course, tick_of(&course, moment)), moment.from);

@@ -168,7 +168,8 @@ fn FailureList(props: &FailureListProps) -> Html {
     };
     let parts = app.state.analysis.iter().flat_map(|it| &it.scene.parts);
     let names = parts.filter_map(|part| if let PartId::Node(name) = &part.id { Some(name) } else { None });
-    let nodes: Vec<Html> = names.take(MAX_NODES).map(|name| toggle(app, chosen, Failure::new(current, name), name.clone().into())).collect();
+    let nodes: Vec<Html> =
+        names.take(MAX_NODES).map(|name| toggle(app, chosen, Failure::new(current, name), name.clone().into())).collect();
     let has_nodes = !nodes.is_empty();
     let components = [What::Balancer, What::Dns, What::Scheduler, What::Controllers]
         .map(|what| toggle(app, chosen, Failure::new(what, ""), app.t(strings::part(what)).into()));

@@ -33,7 +33,9 @@ pub enum Request {
     /// Removes all inputs.
     Reset,
     /// Adds the input that is attached to the message.
-    Add { name: String },
+    Add {
+        name: String,
+    },
     /// Starts a comparison: later inputs form the second side.
     StartComparison,
     Analyze(AnalysisOptions),
@@ -42,20 +44,41 @@ pub enum Request {
     PrepareScene(LayoutRequest),
     Diagram(DiagramRequest),
     /// Analyses a text on its own, without changing the worker's inputs.
-    Sample { text: String, request: DiagramRequest },
-    Reach { from: String, to: String },
-    Find { query: String },
+    Sample {
+        text: String,
+        request: DiagramRequest,
+    },
+    Reach {
+        from: String,
+        to: String,
+    },
+    Find {
+        query: String,
+    },
     Rows(RowsRequest),
     /// `part` is written as in the page's URL.
-    Explain { part: String },
-    Fault { incident: usize },
+    Explain {
+        part: String,
+    },
+    Fault {
+        incident: usize,
+    },
     Course(Vec<Failure>),
     Steps,
-    Lesson { set: u32 },
+    Lesson {
+        set: u32,
+    },
     Secrets,
-    Lines { source: u32, from: u32, to: u32 },
+    Lines {
+        source: u32,
+        from: u32,
+        to: u32,
+    },
     /// The text is attached to the response, unless it is too large to store.
-    Storable { input: usize, beside: bool },
+    Storable {
+        input: usize,
+        beside: bool,
+    },
     SetMasks(Vec<String>),
     MaskCounts,
     Report {
@@ -70,14 +93,30 @@ pub enum Request {
         hide: HideOptions,
         link: String,
     },
-    Share { whole: bool, hide: HideOptions },
+    Share {
+        whole: bool,
+        hide: HideOptions,
+    },
     FileText(HideOptions),
-    Disguise { text: String, hide: HideOptions },
-    MakeDrill { question: String },
+    Disguise {
+        text: String,
+        hide: HideOptions,
+    },
+    MakeDrill {
+        question: String,
+    },
     /// Every drill request carries the drill's payload, so that a restarted worker can continue it.
-    OpenDrill { payload: String },
-    RunDrillCommand { payload: String, command: String },
-    CompleteDrillCommand { payload: String, command: String },
+    OpenDrill {
+        payload: String,
+    },
+    RunDrillCommand {
+        payload: String,
+        command: String,
+    },
+    CompleteDrillCommand {
+        payload: String,
+        command: String,
+    },
 }
 
 /// The worker's answer to one [`Request`]. It borrows from the report when it is encoded, and owns its data when it is decoded.

@@ -88,8 +88,7 @@ fn export_name(cluster: &Cluster) -> String {
 }
 
 fn namespaces(cluster: &Cluster) -> Vec<String> {
-    let all: BTreeSet<&String> =
-        cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
+    let all: BTreeSet<&String> = cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
     all.into_iter().cloned().collect()
 }
 

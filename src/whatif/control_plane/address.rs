@@ -16,7 +16,8 @@ use crate::whatif::{Course, Fate, Moment, sources};
 /// Whether the node controller evicts the pods of the nodes that can no longer report.
 fn evicts(s: &Situation<'_>) -> bool {
     let silent: BTreeSet<&str> = s.control.stranded.iter().chain(&s.off).chain(&s.cut).copied().collect();
-    !s.control.stranded.is_empty() && !matches!(s.known.zones.eviction_limit(s.known.cluster, &silent), EvictionLimit::All | EvictionLimit::Zone { .. })
+    !s.control.stranded.is_empty()
+        && !matches!(s.known.zones.eviction_limit(s.known.cluster, &silent), EvictionLimit::All | EvictionLimit::Zone { .. })
 }
 
 /// The outcome of losing the endpoint.

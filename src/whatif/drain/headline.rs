@@ -12,7 +12,7 @@ use crate::whatif::drain::plan::{Obstacle, Plan};
 use crate::whatif::drain::simulation::Eviction;
 use crate::whatif::left::abbreviated;
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Workload, ready_siblings, impact};
+use crate::whatif::users::{Workload, impact, ready_siblings};
 
 /// Adds the loss and the verdict to the outcome.
 pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
@@ -40,11 +40,18 @@ pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     if !stuck.is_empty() {
         append(
             course,
-            &phrase!("Down with no replacement running: {names}.", "不可用，且没有可运行的替代 Pod：{names}。", names = abbreviated(&stuck)),
+            &phrase!(
+                "Down with no replacement running: {names}.",
+                "不可用，且没有可运行的替代 Pod：{names}。",
+                names = abbreviated(&stuck)
+            ),
         );
     }
     if !temporary.is_empty() {
-        append(course, &phrase!("Down until their new pods are ready: {names}.", "新 Pod 就绪之前不可用：{names}。", names = abbreviated(&temporary)));
+        append(
+            course,
+            &phrase!("Down until their new pods are ready: {names}.", "新 Pod 就绪之前不可用：{names}。", names = abbreviated(&temporary)),
+        );
     }
     if course.outcome.en.is_empty() && plan.obstacle.is_none() && plan.pod_doubt(s).is_none() && plan.verdict() != DrainVerdict::Completes {
         append(course, &no_loss(plan));

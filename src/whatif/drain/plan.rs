@@ -13,7 +13,7 @@ use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::budgets::{Budget, budgets};
 use crate::whatif::drain::pods::{Evictee, finalizer, ignores_budgets};
 use crate::whatif::drain::simulation::{Case, Run, simulate};
-use crate::whatif::left::{names, abbreviated};
+use crate::whatif::left::{abbreviated, names};
 use crate::whatif::listed::is_listed;
 use crate::whatif::situation::Situation;
 

@@ -53,7 +53,8 @@ pub fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'
     let mut allowed: Vec<usize> = budgets.iter().map(|it| it.allowed.unwrap_or(usize::from(is_best))).collect();
     let mut waiting: Vec<&Evictee<'a>> = pods.iter().filter(|it| it.budgets.len() < 2 && !it.pod.is_over()).collect();
     // In the best case, pods under a budget get the free capacity first, and those that fit are evicted first.
-    let hopeless: BTreeSet<_> = waiting.iter().filter(|it| it.likely.is_some() && room.find(it.pod).node.is_err()).map(|it| &it.pod.id).collect();
+    let hopeless: BTreeSet<_> =
+        waiting.iter().filter(|it| it.likely.is_some() && room.find(it.pod).node.is_err()).map(|it| &it.pod.id).collect();
     waiting.sort_by_key(|it| (it.likely.is_some() != is_best, hopeless.contains(&&it.pod.id) == is_best));
     let mut evicted: Vec<Eviction<'a>> = Vec::new();
     let mut failing: Vec<(&'a Pod, usize)> = Vec::new();

@@ -72,8 +72,13 @@ fn refusals(plan: &Plan<'_>, course: &mut Course) {
     }
     let shared: Vec<&Pod> = plan.pods.iter().filter(|it| it.budgets.len() > 1).map(|it| it.pod).collect();
     if !shared.is_empty() {
-        let budgets =
-            plan.pods.iter().filter(|it| it.budgets.len() > 1).flat_map(|it| &it.budgets).map(|at| plan.budget_name(*at)).collect::<BTreeSet<_>>();
+        let budgets = plan
+            .pods
+            .iter()
+            .filter(|it| it.budgets.len() > 1)
+            .flat_map(|it| &it.budgets)
+            .map(|at| plan.budget_name(*at))
+            .collect::<BTreeSet<_>>();
         let what = phrase!(
             "{all}: eviction fails because the budgets {budgets} overlap.",
             "{all}：驱逐失败，因为预算 {budgets} 互相重叠。",
@@ -184,7 +189,8 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
         );
         let rule = phrase!("A `hostPath` volume is a different directory on each node.", "`hostPath` 卷在每个节点上都是不同的目录。");
         course.moments.push(
-            Moment::new((0, TERMINATION_GRACE), what, rule, sources::VOLUMES).act(phrase!("Copy the data before the drain.", "在 drain 之前复制数据。")),
+            Moment::new((0, TERMINATION_GRACE), what, rule, sources::VOLUMES)
+                .act(phrase!("Copy the data before the drain.", "在 drain 之前复制数据。")),
         );
     }
     for (why, pods) in &pending {

@@ -1,8 +1,8 @@
 //! Flow-style maps and lists (`{…}`, `[…]`), on one line or several.
 
 use crate::base::tree::node::{Slice, Sort};
-use crate::base::tree::yaml::plain;
 use crate::base::tree::yaml::parser::{Name, Parser};
+use crate::base::tree::yaml::plain;
 
 /// Why a flow-style value could not be parsed completely.
 pub(super) enum FlowError {
@@ -187,7 +187,9 @@ impl Parser<'_> {
         while at < self.end {
             match self.bytes.get(at) {
                 Some(b',' | b'[' | b']' | b'{' | b'}') => break,
-                Some(b':') if self.is_separator(at + 1) || matches!(self.bytes.get(at + 1), Some(b',' | b'[' | b']' | b'{' | b'}')) => break,
+                Some(b':') if self.is_separator(at + 1) || matches!(self.bytes.get(at + 1), Some(b',' | b'[' | b']' | b'{' | b'}')) => {
+                    break;
+                }
                 Some(b'#') if to < at => break,
                 Some(b' ' | b'\t') => {}
                 _ => to = at + 1,

@@ -5,8 +5,7 @@ use crate::base::kind::Kind;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{
-    conditions, containers, labels, link, link_with_kind, namespace_link, node_link, pod_list, readiness, records, relations,
-    seen,
+    conditions, containers, labels, link, link_with_kind, namespace_link, node_link, pod_list, readiness, records, relations, seen,
 };
 use crate::explain::panel::tone::pod_tone;
 use crate::explain::words::span_of;

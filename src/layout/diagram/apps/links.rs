@@ -122,7 +122,8 @@ pub(super) fn callout(report: &Report, focus: &Focus<'_>, row: &Row) -> Option<C
     let mut cards: Vec<&Card> = row.cards().collect();
     cards.sort_by_key(|it| focus.rank(it).unwrap_or(usize::MAX));
     cards.into_iter().filter(|it| focus.rank(it).is_some()).find_map(|card| {
-        let [(wanted_label, wanted), (found_label, found)] = links_of(cluster, &card.objects).iter().find_map(|link| both_ends(cluster, focus, link))?;
+        let [(wanted_label, wanted), (found_label, found)] =
+            links_of(cluster, &card.objects).iter().find_map(|link| both_ends(cluster, focus, link))?;
         let captions = vec![words(wanted_label.phrase()), Caption::Verbatim(wanted), words(found_label.phrase()), Caption::Verbatim(found)];
         let objects = card.objects.iter().take(1).cloned().collect();
         Some(Card { health: Health::Broken, objects, ..Card::new(group("callout", ""), captions) })

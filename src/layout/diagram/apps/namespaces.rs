@@ -114,8 +114,9 @@ fn add_services<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>, drafts: &mut Draf
             let line = row.behind.as_ref().map_or(Health::Unknown, |it| it.2);
             // A table shows no selector. A workload of the same name is then the likely target, and the line is dotted.
             let is_namesake = |it: &Card| it.captions.first() == Some(&Caption::Name(id.name.clone()));
-            let namesake =
-                || draft.rows.iter().take(MAX_ROWS).position(|it| it.lanes.get(WORKLOAD).is_some_and(|cards| cards.iter().any(is_namesake)));
+            let namesake = || {
+                draft.rows.iter().take(MAX_ROWS).position(|it| it.lanes.get(WORKLOAD).is_some_and(|cards| cards.iter().any(is_namesake)))
+            };
             let known = draft.row_of_any(pods.iter().chain(selected));
             let at = known.or_else(|| namesake().filter(|_| pods.is_empty()));
             let is_own = id.name == "kubernetes" || pods.iter().any(|it| elsewhere.contains(it)) || is_of_add_ons;

@@ -79,7 +79,11 @@ fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
             Some(ago) => format!("{} ({} ago)", it.value.count, human_duration(ago)),
             None => it.value.count.to_string(),
         }),
-        "AGE" => pod.age_secs.as_ref().map(|it| human_duration(it.value)).or_else(|| Some(human_duration(now?.0 - pod.created.as_ref()?.value.0))),
+        "AGE" => pod
+            .age_secs
+            .as_ref()
+            .map(|it| human_duration(it.value))
+            .or_else(|| Some(human_duration(now?.0 - pod.created.as_ref()?.value.0))),
         "IP" => Some(pod.ip.as_ref().map_or_else(none, value_of)),
         "NODE" => Some(pod.node.as_ref().map_or_else(none, value_of)),
         "NOMINATED NODE" | "READINESS GATES" => Some(none()),
@@ -92,7 +96,11 @@ fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
     match column {
         "STATUS" => value_of(&node.status),
         "ROLES" => Some(if node.roles.is_empty() { none() } else { node.roles.iter().map(String::as_str).collect::<Vec<_>>().join(",") }),
-        "AGE" => node.age_secs.as_ref().map(|it| human_duration(it.value)).or_else(|| Some(human_duration(now?.0 - node.created.as_ref()?.value.0))),
+        "AGE" => node
+            .age_secs
+            .as_ref()
+            .map(|it| human_duration(it.value))
+            .or_else(|| Some(human_duration(now?.0 - node.created.as_ref()?.value.0))),
         "VERSION" => value_of(&node.version),
         "INTERNAL-IP" => value_of(&node.internal_ip).or_else(|| Some(none())),
         "EXTERNAL-IP" => Some(none()),

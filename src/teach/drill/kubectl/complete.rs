@@ -1,7 +1,7 @@
 //! Tab completion of verbs, kinds, names, namespaces and flags.
 
 use crate::base::kind::Kind;
-use crate::teach::drill::kubectl::{Namespaces, Kubectl};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::typed::{Reading, Typed};
 
 /// The verbs offered as completions.

@@ -4,7 +4,7 @@ use crate::base::kind::Kind;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;
-use crate::teach::drill::kubectl::{Namespaces, Kubectl};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::pasted::Form;
 use crate::teach::drill::typed::Typed;
 

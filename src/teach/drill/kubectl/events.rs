@@ -7,7 +7,7 @@ use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::cells::human_duration;
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
-use crate::teach::drill::kubectl::{Namespaces, Kubectl, sort};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces, sort};
 use crate::teach::drill::typed::Typed;
 
 /// An event as a row.

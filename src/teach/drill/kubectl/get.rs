@@ -10,7 +10,7 @@ use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::drill::kubectl::targets::{exists, prefixed, resource, targets};
-use crate::teach::drill::kubectl::{Namespaces, Kubectl, sort};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces, sort};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
@@ -88,7 +88,9 @@ impl Kubectl {
         }
         if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
             let none = match self.scope(typed) {
-                Namespaces::One(namespace) if targets(&typed.args).is_ok_and(|targets| targets.iter().all(|it| it.kind.namespaced() != Some(false))) => {
+                Namespaces::One(namespace)
+                    if targets(&typed.args).is_ok_and(|targets| targets.iter().all(|it| it.kind.namespaced() != Some(false))) =>
+                {
                     format!("No resources found in {namespace} namespace.")
                 }
                 _ => "No resources found".to_owned(),

@@ -7,7 +7,7 @@ use crate::model::spec::Selector;
 use crate::teach::drill::answer::{Answer, Line, Lines, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;
-use crate::teach::drill::kubectl::{Namespaces, Kubectl};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::pasted::Form;
 use crate::teach::drill::typed::{Reading, Typed};
 

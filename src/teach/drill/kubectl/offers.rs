@@ -12,15 +12,30 @@ use crate::teach::drill::typed::{Reading, Typed};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Missing {
     /// The complete list of a kind. `some` is set if at least one such object is known.
-    List { kind: Kind, some: bool },
-    Object { kind: Kind, name: String },
+    List {
+        kind: Kind,
+        some: bool,
+    },
+    Object {
+        kind: Kind,
+        name: String,
+    },
     /// An object in a specific form: `yaml`, `json` or `describe`.
-    Form { kind: Kind, name: String, form: String },
+    Form {
+        kind: Kind,
+        name: String,
+        form: String,
+    },
     Column(String),
     /// The labels of some or all of the objects.
-    Labels { all: bool },
+    Labels {
+        all: bool,
+    },
     /// The current or previous log of a pod.
-    Log { pod: String, previous: bool },
+    Log {
+        pod: String,
+        previous: bool,
+    },
     /// The metrics for `kubectl top`.
     Usage(Kind),
     /// The output of the given command.

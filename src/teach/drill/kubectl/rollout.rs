@@ -5,7 +5,7 @@ use crate::base::kind::Kind;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line};
 use crate::teach::drill::kubectl::targets::{prefixed, targets};
-use crate::teach::drill::kubectl::{Namespaces, Kubectl};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 

@@ -6,7 +6,7 @@ use crate::teach::drill::answer::Answer;
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::drill::kubectl::select::of_row;
-use crate::teach::drill::kubectl::{Namespaces, Kubectl, sort};
+use crate::teach::drill::kubectl::{Kubectl, Namespaces, sort};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
@@ -30,7 +30,9 @@ impl Kubectl {
         let here = |it: &&Sighting| {
             it.kind == kind
                 && matches!(it.form, Form::Usage(..))
-                && (kind == Kind::Node || scope == Namespaces::All || scope == Namespaces::One(self.id(it).namespace.as_deref().unwrap_or_default()))
+                && (kind == Kind::Node
+                    || scope == Namespaces::All
+                    || scope == Namespaces::One(self.id(it).namespace.as_deref().unwrap_or_default()))
                 && (names.is_empty() || names.contains(&it.name))
                 && (of_row(it, "POD").is_some() == typed.is("containers"))
         };

@@ -81,7 +81,8 @@ pub fn picture(input: &Input<'_>) -> Option<Case> {
         ("kube-proxy", Role::KubeProxy),
         ("coredns", Role::Dns),
     ];
-    let runs = |(id, role): &(&str, Role)| pods_of(input.cluster, *role).any(|pod| pod.component.as_ref().is_some_and(|it| it.product == *id));
+    let runs =
+        |(id, role): &(&str, Role)| pods_of(input.cluster, *role).any(|pod| pod.component.as_ref().is_some_and(|it| it.product == *id));
     let here: Vec<_> = ALL.into_iter().filter(runs).collect();
     let (id, role) = input.pick(here.clone())?;
     let case = shown(input, role)?.of(id).with("id", id).say("picture", article(id)?.picture.phrase());

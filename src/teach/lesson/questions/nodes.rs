@@ -147,5 +147,9 @@ pub fn room(input: &Input<'_>) -> Option<Case> {
     let case = Case::new().with("node", &node.id.name).with("free", shown(*most));
     let case = case.cell("Allocatable cpu", node.fields.get("status.allocatable.cpu")?);
     let case = case.cell("Requests cpu", node.fields.get("status.allocated.cpu")?);
-    Some(rest.iter().take(MAX_WRONG_CHOICES).fold(case, |case, (free, it)| case.or(vec![plain("other", &it.id.name), plain("its", shown(*free))])))
+    Some(
+        rest.iter()
+            .take(MAX_WRONG_CHOICES)
+            .fold(case, |case, (free, it)| case.or(vec![plain("other", &it.id.name), plain("its", shown(*free))])),
+    )
 }

@@ -73,7 +73,12 @@ pub fn takeover(input: &Input<'_>) -> Option<Case> {
 
 /// Which pod holds up a drain?
 pub fn drain_waits(input: &Input<'_>) -> Option<Case> {
-    let tried = input.cluster.nodes.values().filter(|node| node.status.as_ref().is_some_and(|it| it.value.starts_with("Ready"))).take(MAX_DRAINED_NODES);
+    let tried = input
+        .cluster
+        .nodes
+        .values()
+        .filter(|node| node.status.as_ref().is_some_and(|it| it.value.starts_with("Ready")))
+        .take(MAX_DRAINED_NODES);
     let held = tried.filter_map(|node| {
         let course = after(input, What::Drain, &[&node.id.name])?;
         let mut stuck = course.moments.iter().filter(|it| it.to == 0 && it.touched.iter().any(|(_, fate)| *fate == Fate::Stuck));

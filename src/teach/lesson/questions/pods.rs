@@ -104,8 +104,9 @@ pub fn status_meaning(input: &Input<'_>) -> Option<Case> {
 /// What does an exit code mean?
 pub fn exit_code(input: &Input<'_>) -> Option<Case> {
     const CODES: [&str; 5] = ["1", "127", "137", "139", "143"];
-    let ended =
-        |pod: &&Pod| pod.containers.iter().any(|container| container.exit_code.as_ref().is_some_and(|it| CODES.contains(&&*it.value.to_string())));
+    let ended = |pod: &&Pod| {
+        pod.containers.iter().any(|container| container.exit_code.as_ref().is_some_and(|it| CODES.contains(&&*it.value.to_string())))
+    };
     let pod = input.pick(input.cluster.pods.values().filter(|it| ended(it) && !it.id.is_stand_in()).collect())?;
     let code = pod.containers.iter().filter_map(|it| it.exit_code.as_ref()).find(|it| CODES.contains(&&*it.value.to_string()))?;
     let of = |code: &str| term_meaning(TermKind::Exit, code);
@@ -210,7 +211,8 @@ pub fn first_evicted(input: &Input<'_>) -> Option<Case> {
     let class = |pod: &Pod, class: &str| pod.fields.get("qosClass").is_some_and(|it| it.value == class) && pod_status(pod) == "Running";
     let node = |pod: &Pod| pod.node.as_ref().map(|it| it.value.clone());
     let pods = || input.cluster.pods.values().filter(|pod| pod.node.is_some());
-    let kept = |first: &Pod| pods().filter(|pod| class(pod, "Guaranteed") && node(pod) == node(first)).take(MAX_WRONG_CHOICES).collect::<Vec<_>>();
+    let kept =
+        |first: &Pod| pods().filter(|pod| class(pod, "Guaranteed") && node(pod) == node(first)).take(MAX_WRONG_CHOICES).collect::<Vec<_>>();
     let free = input.pick(pods().filter(|pod| class(pod, "BestEffort") && !critical(pod) && !kept(pod).is_empty()).collect())?;
     let case =
         Case::new().of(&free.id.name).with("pod", &free.id.name).with("node", node(free)?).cell("QoS Class", free.fields.get("qosClass")?);

@@ -82,7 +82,8 @@ fn node(cluster: &Cluster) -> Option<String> {
     if let Some(it) = member {
         return Some(it.node.clone());
     }
-    let worst = (cluster.nodes.len() <= MAX_RANKED_NODES).then(|| single_points(cluster).0.into_iter().find(|it| it.failure.what == What::Power));
+    let worst =
+        (cluster.nodes.len() <= MAX_RANKED_NODES).then(|| single_points(cluster).0.into_iter().find(|it| it.failure.what == What::Power));
     let busy = || cluster.nodes.values().find(|it| it.answers() && !it.is_control_plane() && cluster.pods_on(&it.id.name).next().is_some());
     worst.flatten().map(|it| it.failure.of).or_else(|| Some(busy()?.id.name.clone()))
 }

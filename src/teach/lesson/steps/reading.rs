@@ -20,7 +20,7 @@ use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::rows::rows;
-use crate::teach::lesson::steps::{MAX_LINES, joined, needs, outage, placed, sentence, step, article_step};
+use crate::teach::lesson::steps::{MAX_LINES, article_step, joined, needs, outage, placed, sentence, step};
 use crate::teach::lesson::{Covered, Question, Step, every_question};
 
 /// Maximum number of flags or findings in one step.
@@ -43,7 +43,8 @@ pub fn steps(report: &Report) -> Vec<Step> {
 }
 
 /// The preferred homework questions, best first. The lesson prepares for them without answering them.
-const HOMEWORK: [&str; 8] = ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
+const HOMEWORK: [&str; 8] =
+    ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
 
 /// The final step: questions that each learner answers alone.
 fn homework(questions: &[Question]) -> Option<Step> {
@@ -175,7 +176,8 @@ fn incident(report: &Report) -> Option<Step> {
 /// The step on findings that belong to no incident.
 fn overlooked(report: &Report) -> Option<Step> {
     let (posture, notes) = report.diagnosis.of_no_incident();
-    let findings: Vec<&Finding> = notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MAX_ITEMS - 1).collect();
+    let findings: Vec<&Finding> =
+        notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MAX_ITEMS - 1).collect();
     let first = findings.first()?;
     let mut step = step("overlooked", Case::new(), lit(first.objects()))?;
     step.covered = findings.iter().map(|it| Covered::new(sentence(&it.title), lines(it))).collect();

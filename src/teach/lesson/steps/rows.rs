@@ -13,8 +13,9 @@ pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'
     let objects: Vec<&Vec<Span>> = objects.collect();
     let holds = |list: Span, it: Span| it.source == list.source && it.start > list.start && it.end <= list.end;
     let lists = cluster.scope.listings.iter().filter(|it| it.kind == *kind);
-    let of =
-        |list: Span| objects.iter().filter_map(move |spans| spans.iter().copied().find(|it| holds(list, *it))).take(MAX_ROWS).collect::<Vec<_>>();
+    let of = |list: Span| {
+        objects.iter().filter_map(move |spans| spans.iter().copied().find(|it| holds(list, *it))).take(MAX_ROWS).collect::<Vec<_>>()
+    };
     let Some((list, mut rows)) = lists.map(|it| (it, of(it.span))).max_by_key(|(_, rows)| rows.len()).filter(|(_, rows)| !rows.is_empty())
     else {
         return Rows::default();

@@ -32,7 +32,9 @@ impl Board {
             shown.clone_from(part);
         }
         let is_end_revealed = |id: &PartId| full.parts.iter().any(|part| part.id == *id && is_revealed(part));
-        for (shown, edge) in scene.edges.iter_mut().zip(&full.edges).filter(|(_, edge)| is_end_revealed(&edge.from) && is_end_revealed(&edge.to)) {
+        for (shown, edge) in
+            scene.edges.iter_mut().zip(&full.edges).filter(|(_, edge)| is_end_revealed(&edge.from) && is_end_revealed(&edge.to))
+        {
             shown.clone_from(edge);
         }
         let mut classes: Vec<&'static str> = Vec::new();
