@@ -135,7 +135,11 @@ fn two_outputs_are_compared() {
     let (before, after) = ("src/teach/examples/lesson", "src/teach/examples/lesson-mended");
     let forward = diff(&[], before, after);
     assert_eq!(forward.status.code(), Some(0), "{}", String::from_utf8_lossy(&forward.stderr));
-    assert!(out(&forward).starts_with("Better: etcd-lab-q4tz81wd is back, kube-apiserver-lab-q4tz81wd has recovered\n"), "{}", out(&forward));
+    assert!(
+        out(&forward).starts_with("Better: etcd-lab-q4tz81wd is back, kube-apiserver-lab-q4tz81wd has recovered\n"),
+        "{}",
+        out(&forward)
+    );
     assert!(out(&diff(&["--lang", "zh", "--format", "markdown"], before, after)).contains("etcd-lab-q4tz81wd 回来了"));
     let report: Value = serde_json::from_slice(&diff(&["--format", "json"], after, before).stdout).expect("JSON");
     assert_eq!((&report["older"], &report["order_known_by"], &report["same_cluster"]), (&before.into(), &"ages".into(), &true.into()));

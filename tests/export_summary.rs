@@ -57,7 +57,8 @@ fn the_summary_hides_namespaces_on_request() {
 
 #[test]
 fn without_an_incident_the_summary_is_the_verdict() {
-    let message = worker("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
+    let message =
+        worker("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
     let message = message.summary(0, Lang::En, HideOptions::default(), "link").unwrap();
     assert!(message.starts_with("No fault found in this text"), "{message}");
 }

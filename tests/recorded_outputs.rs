@@ -185,7 +185,9 @@ fn secrets_are_never_kept() {
 fn corrected(text: &str, corrections: &[(u32, CorrectedFields)]) -> Report {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
-    session.correct(corrections.iter().map(|(line, fields)| Correction { source: "paste".to_owned(), line: *line, told: fields.clone() }).collect());
+    session.correct(
+        corrections.iter().map(|(line, fields)| Correction { source: "paste".to_owned(), line: *line, told: fields.clone() }).collect(),
+    );
     session.analyze()
 }
 

@@ -1,4 +1,4 @@
-//! The schema of the catalogue's YAML files, documented in `docs/meanings.md`. `build.rs` shares this file and rejects whatever does not
+//! The schema of the catalogue's YAML files, documented in `docs/catalogue.md`. `build.rs` shares this file and rejects whatever does not
 //! fit.
 
 use std::fmt;

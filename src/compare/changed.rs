@@ -126,7 +126,7 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
         let all = node.taints.as_ref()?;
         let place = all.first().map_or_else(|| AnyObject::Node(node).line(), |it| it.span);
         let mut names: Vec<&str> = all.iter().map(|it| it.value.as_str()).collect();
-        names.sort();
+        names.sort_unstable();
         Some(Seen::new(if names.is_empty() { "<none>".to_owned() } else { names.join(",") }, place))
     };
     if let Some((was, is)) = taints(old).zip(taints(new)) {

@@ -25,7 +25,7 @@ pub struct Placing<'a> {
 pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
     let mut nodes: Vec<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
-    nodes.sort();
+    nodes.sort_unstable();
     nodes.dedup();
     let all: BTreeSet<&str> = nodes.iter().copied().collect();
     let mut placing = Placing { nodes, by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };

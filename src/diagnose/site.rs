@@ -293,7 +293,7 @@ mod tests {
         assert!(belongs("kube-server-refused", "kube") && !belongs("kubelet-ended", "kube"));
         let mut names: Vec<&str> = FAMILIES.iter().flat_map(|it| it.2.split(' ')).collect();
         let all = names.len();
-        names.sort();
+        names.sort_unstable();
         names.dedup();
         assert_eq!(names.len(), all);
     }

@@ -88,7 +88,7 @@ pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Opti
     let mut left = PARTS_CAP.saturating_sub(spaces.len().min(PARTS_CAP / 4) * 2).max(60);
     // Small namespaces are served first and leave their surplus to the others.
     let mut costs: Vec<usize> = open().collect();
-    costs.sort();
+    costs.sort_unstable();
     let mut share = usize::MAX;
     for (at, cost) in costs.iter().enumerate() {
         share = left / (costs.len() - at);

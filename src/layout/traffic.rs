@@ -44,7 +44,7 @@ fn space(report: &Ranked<'_>, name: &str, paths: &Paths<'_>) -> Space {
     // Two Services may have pods in common. Only their number matters, so comparing addresses in memory is enough, and fast.
     let pods = paths.rows.iter().flat_map(|it| &it.pods);
     let mut pods: Vec<(usize, bool)> = pods.map(|pod| (std::ptr::from_ref(*pod).addr(), is_serving(report, pod) == Some(true))).collect();
-    pods.sort();
+    pods.sort_unstable();
     pods.dedup();
     let small = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
     Space {

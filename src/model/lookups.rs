@@ -153,7 +153,7 @@ impl Cluster {
             claims.into_iter().map(|(at, _)| at).collect()
         });
         let mut found = equal_range(claims, &|at| place(*at, namespace, suffix, suffix.len())).to_vec();
-        found.sort();
+        found.sort_unstable();
         found.into_iter().filter_map(|at| Some(self.others.nth(at)?.1))
     }
 

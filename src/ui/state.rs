@@ -15,7 +15,7 @@ mod walk;
 pub use crate::compat::f09e732::modules::ui_state::*;
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 #[doc(hidden)]
 pub use crate::compat::paths::ui_state::*;

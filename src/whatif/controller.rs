@@ -92,7 +92,7 @@ fn is_one_per_node(cluster: &Cluster, pod: &Pod) -> bool {
         .filter_map(|pod| pod.node.as_ref().map(|it| it.value.as_str()))
         .collect();
     let all = nodes.len();
-    nodes.sort();
+    nodes.sort_unstable();
     nodes.dedup();
     all > 1 && nodes.len() == all && cluster.nodes.values().filter(|it| !it.is_control_plane()).nth(all).is_none()
 }

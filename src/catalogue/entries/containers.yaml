@@ -1,5 +1,5 @@
 # Containers: what runtimes and the kubelet say of starting, probing, limiting and ending them.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # What a container is configured with.
 

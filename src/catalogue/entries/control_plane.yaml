@@ -1,5 +1,5 @@
 # The control plane: API server, etcd, controllers, kube-proxy, CoreDNS, kubeadm, k3s.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # etcd.
 

@@ -1,5 +1,5 @@
 # Databases and brokers.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # Logins and names.
 

@@ -1,5 +1,5 @@
 # Delivery and scaling add-ons: Argo CD, Flux, Helm, KEDA, Karpenter, cluster-autoscaler, metrics and monitoring, KubeVirt, GPUs.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # Argo CD, Argo Rollouts, Argo Workflows
 

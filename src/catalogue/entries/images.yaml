@@ -1,5 +1,5 @@
 # Images: what registries, containerd, CRI-O and the kubelet say when an image cannot be had.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # The name or tag is not there.
 

@@ -1,5 +1,5 @@
 # Answers of the API server as kubectl, helm and client-go report them.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # On the way to the API server.
 

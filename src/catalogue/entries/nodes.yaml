@@ -1,5 +1,5 @@
 # Nodes: the kubelet itself, container runtimes, the kernel.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # The kubelet does not start.
 

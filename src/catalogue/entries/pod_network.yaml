@@ -1,5 +1,5 @@
 # The network of pods: sandboxes and their plugins.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # The agent of the pod network does not answer on the node.
 

@@ -1,5 +1,5 @@
 # Programs: language runtimes, web servers, shells, clients.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # What is a fault without any explanation: no wording, the code names these.
 

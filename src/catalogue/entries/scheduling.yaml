@@ -1,5 +1,5 @@
 # Scheduling: why a pod finds no node.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 #
 # The scheduler lists a reason for each node. Those that it looks for last came closest to a node, so their wordings fix more letters.
 

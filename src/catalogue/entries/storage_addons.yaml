@@ -1,5 +1,5 @@
 # Storage and backup add-ons: Longhorn, Rook and Ceph, cloud disks, NFS, Velero.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # Longhorn.
 

@@ -1,5 +1,5 @@
 # Traffic and certificates: ingress controllers, Gateway API, cert-manager, external-dns, load balancers, meshes.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # ingress-nginx
 

@@ -1,5 +1,5 @@
 # Volumes: claims, attaching, mounting, drivers.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # What the volume is made of is missing.
 

@@ -1,5 +1,5 @@
 # Workloads and policies: controllers, quotas, admission, autoscaling, jobs.
-# docs/meanings.md describes the format.
+# docs/catalogue.md describes the format.
 
 # Quotas and limits.
 

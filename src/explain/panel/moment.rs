@@ -20,7 +20,7 @@ pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp),
     let cluster = draft.cluster();
     let within = |it: &Moment| from <= it.from && it.to <= to && (!lasting || it.from < it.to);
     let mut moments: Vec<Moment> = moments_of(cluster, id).into_iter().filter(within).collect();
-    moments.sort_by(|a, b| b.grade.cmp(&a.grade));
+    moments.sort_by_key(|moment| std::cmp::Reverse(moment.grade));
     let Some(first) = moments.first() else { return unknown(draft, &id.name) };
     let what = happened(&first.what);
     let name = id.name.as_str();

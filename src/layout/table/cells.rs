@@ -103,7 +103,7 @@ fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
     let own = |name: &str| !matches!(name, "NAME" | "NAMESPACE" | "Name" | "Namespace" | "metadata.name" | "metadata.namespace");
     let mut names: Vec<(usize, &str)> =
         counts.iter().filter(|(name, _)| priority(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
-    names.sort();
+    names.sort_unstable();
     names.truncate(MAX_COLUMNS);
     // AGE comes last, as in kubectl.
     names.sort_by_key(|(_, name)| *name == "AGE");

@@ -33,7 +33,7 @@ impl Axis {
     /// An axis that covers all of these times.
     pub fn new(agos: impl Iterator<Item = i64>) -> Self {
         let mut agos: Vec<i64> = agos.map(|it| it.max(0)).collect();
-        agos.sort();
+        agos.sort_unstable();
         let longest = agos.last().copied().unwrap_or(0).max(5);
         let newer = agos.get(agos.len() / 4).copied().unwrap_or(0);
         // If the newest quarter were within one tick of the end, it would be too dense.

@@ -48,7 +48,7 @@ pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) ->
     let place = |at: Stamp| axis.x(end.0 - at.0);
     let long = |it: &&Moment| place(it.to) - place(it.from) >= MIN_SPAN_WIDTH;
     let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = moments.iter().partition(long);
-    points.sort_by(|a, b| a.to.cmp(&b.to));
+    points.sort_by_key(|it| it.to);
     let mut heaps: Vec<Group<'_>> = Vec::new();
     for moment in points {
         let x = place(moment.to);

@@ -38,7 +38,7 @@ pub fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
         signs.push(Sign { incident, at, headline: details.headline.clone(), health });
     }
     signs.truncate(MAX_SIGNS);
-    signs.sort_by(|a, b| a.at.cmp(&b.at));
+    signs.sort_by_key(|it| it.at);
     signs
 }
 

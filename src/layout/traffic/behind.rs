@@ -112,7 +112,7 @@ impl<'a> Index<'a> {
                 all.extend(it.fields.iter().filter(|(path, _)| at(path)).map(|(_, seen)| seen.value.as_str()));
             }
         }
-        all.sort();
+        all.sort_unstable();
         all.dedup();
         is_known.then_some(all)
     }

@@ -138,7 +138,7 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
     };
     let mut names: Vec<&str> = pods.iter().map(|pod| workload::name(pod)).collect();
     names.dedup();
-    names.sort();
+    names.sort_unstable();
     names.dedup();
     let count = Readiness::of(report, pods.iter().copied());
     let known = pods.iter().all(|pod| is_serving(report, pod).is_some());

@@ -71,7 +71,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
-    clusters.sort_by(|a, b| size(b).cmp(&size(a)));
+    clusters.sort_by_key(|cluster| std::cmp::Reverse(size(cluster)));
     clusters
 }
 

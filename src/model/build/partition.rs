@@ -18,7 +18,7 @@ pub(super) fn partition(parts: &mut Parts) -> Vec<Option<String>> {
     // Use an order that depends only on the texts, not on the order in which they were added.
     let mut in_order: Vec<(u64, usize)> =
         (0..parts.all.len()).map(|at| (parts.source(u32::try_from(at).unwrap_or(u32::MAX)), at)).collect();
-    in_order.sort();
+    in_order.sort_unstable();
     let mut clusters: Vec<Evidence> = Vec::new();
     let mut assigned: Vec<(usize, Option<usize>)> = in_order
         .iter()

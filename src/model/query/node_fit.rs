@@ -14,7 +14,7 @@ pub fn selector(pod: &Pod) -> Vec<(&str, &str)> {
     let entries = pod.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("nodeSelector.")?, seen.value.as_str())));
     let mut all: Vec<(&str, &str)> = entries.map(|(key, value)| pair(key, value)).collect();
     // The text may show the pod in both forms.
-    all.sort();
+    all.sort_unstable();
     all.dedup();
     all
 }

@@ -211,7 +211,7 @@ fn id_of(it: &Sighting, home: &str) -> ObjectRef {
 /// Infers the default namespace from an object that is listed without a namespace and appears elsewhere with one.
 fn home(sightings: &[Sighting]) -> String {
     let mut known: Vec<(&str, &str)> = sightings.iter().filter_map(|it| Some((it.name.as_str(), it.namespace.as_deref()?))).collect();
-    known.sort();
+    known.sort_unstable();
     let plain = |it: &&Sighting| it.namespace.is_none() && it.kind.namespaced() == Some(true) && matches!(it.form, Form::Row(..));
     let found = sightings.iter().filter(plain).find_map(|it| {
         let at = known.partition_point(|(name, _)| *name < it.name.as_str());

@@ -123,7 +123,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
             |(at, (id, _))| if seed == 0 && at < COURSE_KINDS { (false, 0, at) } else { (true, seeded_hash(seed.wrapping_add(1), id), at) },
         )
         .collect();
-    kinds.sort();
+    kinds.sort_unstable();
     let mut all: Vec<(bool, &str, Question)> = Vec::new();
     for (extra, _, at) in kinds {
         let Some((question, topic)) = KINDS.get(at).and_then(|kind| build_question(&input, kind)) else { continue };
@@ -138,7 +138,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
         let before = all.iter().take(at).filter(|(_, _, it)| it.chapter == question.chapter).count();
         rounds.push((*extra, before, at));
     }
-    rounds.sort();
+    rounds.sort_unstable();
     for (_, _, at) in rounds.into_iter().take(MAX_QUESTIONS) {
         taken.extend(all.get(at).map(|(.., question)| question.clone()));
     }
@@ -194,8 +194,8 @@ mod tests {
     fn each_kind_has_texts_and_each_text_a_kind() {
         let mut kinds: Vec<&str> = KINDS.iter().map(|(id, _)| *id).collect();
         let mut texts: Vec<&str> = ids(TABLE).collect();
-        kinds.sort();
-        texts.sort();
+        kinds.sort_unstable();
+        texts.sort_unstable();
         assert_eq!(kinds, texts);
         assert_eq!(KINDS.get(COURSE_KINDS - 1).map(|(id, _)| *id), Some("kube-proxy-count"));
     }

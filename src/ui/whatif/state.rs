@@ -67,7 +67,7 @@ pub enum WhatIfMsg {
 fn stops(course: &Course) -> Vec<u32> {
     let mut stops: Vec<u32> = std::iter::once(0).chain(course.moments.iter().map(|it| it.from)).collect();
     stops.push(stops.iter().max().copied().unwrap_or_default() + TAIL_SECS);
-    stops.sort();
+    stops.sort_unstable();
     stops.dedup();
     stops
 }

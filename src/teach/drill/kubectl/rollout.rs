@@ -88,7 +88,7 @@ impl Kubectl {
         if rows.is_empty() {
             return None;
         }
-        rows.sort();
+        rows.sort_unstable();
         let mut lines = vec![format!("{} ", prefixed(&it.kind, &it.name)), "REVISION  CHANGE-CAUSE".to_owned()];
         lines.extend(rows.iter().map(|(number, cause)| format!("{number:<10}{cause}")));
         let mut answer = printed(lines);

@@ -54,7 +54,7 @@ pub(super) fn in_start_order<T: Clone>(items: &mut [T], events: &[[String; 3]]) 
     let before = items.to_vec();
     for start in starts.values() {
         let mut sorted = start.clone();
-        sorted.sort();
+        sorted.sort_unstable();
         sorted.dedup_by_key(|it| it.0);
         if sorted.len() < start.len() {
             continue;
