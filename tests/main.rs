@@ -34,7 +34,6 @@ mod cli;
 #[cfg(feature = "cli")]
 mod cli_commands;
 mod compare;
-mod desk;
 mod diagram;
 mod drains;
 mod drill;
@@ -89,3 +88,4 @@ mod truncated_input;
 mod unpack;
 mod verdicts;
 mod whatif;
+mod worker;
