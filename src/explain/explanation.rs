@@ -1,5 +1,5 @@
 //! The explanation of a selected part, as the page shows it.
-#![expect(clippy::ref_option_ref, reason = "the code that serde derives for `article` has such a reference")]
+#![expect(clippy::ref_option_ref, reason = "serde passes `article` by reference")]
 
 use serde::{Deserialize, Serialize};
 
@@ -78,7 +78,6 @@ pub(crate) mod article_id {
     use crate::explain::article::Article;
     use crate::explain::articles;
 
-    #[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
     pub fn serialize<S: Serializer>(article: &Option<&'static Article>, serializer: S) -> Result<S::Ok, S::Error> {
         article.map(|it| it.id).serialize(serializer)
     }

@@ -57,7 +57,7 @@ fn kinds(found: &[Vec<Tally>]) -> Phrase {
 /// The line numbers of one source's secrets, each of which opens the text.
 fn lines(app: &App, index: u32, name: &str, found: &Vec<Tally>) -> Html {
     let mut lines: Vec<u32> = usable_secrets(found).flat_map(|it| it.lines.iter().copied()).collect();
-    lines.sort();
+    lines.sort_unstable();
     lines.dedup();
     let to = |line: &u32| {
         html! { <><button type="button" class="link-button" onclick={app.on(Msg::Open(index, Some((*line, *line))))}>{ line }</button>{ " " }</> }
