@@ -61,7 +61,7 @@ screenshot: test-tools dist ## retakes the README's screenshot
 	@node scripts/screenshot.mjs
 
 docs: ## regenerates docs/rules.md
-	@cargo run --locked --quiet --no-default-features --features cli -- rules --format markdown --lang en > target/rules.md
+	@cargo run --locked --quiet -- rules --format markdown --lang en > target/rules.md
 	@mv target/rules.md docs/rules.md
 
 licences: ## regenerates the third-party notices in licences/
