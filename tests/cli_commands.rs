@@ -154,7 +154,7 @@ fn two_outputs_are_compared() {
     }
     let path = |name: &str| rollout.join(name).display().to_string();
     assert_eq!(diff(&["--fail-on", "warning"], &path("before"), &path("after")).status.code(), Some(3));
-    assert_eq!(diff(&[], before, "Cargo.toml").status.code(), Some(2), "one of them is no output of kubectl");
+    assert_eq!(diff(&[], before, "LICENSE-MIT").status.code(), Some(2), "one of them is no output of kubectl");
     assert_eq!(diff(&[], before, "no-such-file").status.code(), Some(1));
     assert_eq!(run(&["diff", before]).status.code(), Some(1));
 }
