@@ -45,11 +45,12 @@ async function processorTimes(programs, runs, command, kind, { count, paths }) {
 
 /** Returns each program's exponents, one for each case. @param {import('./options.mjs').Options} options */
 export async function measureGrowth({ programs, runs, smoke }) {
-  const startUp = await processorTimes(programs, runs, 'diagnose', KINDS[0], input(KINDS[0], 1));
   const exponents = programs.map(() => /** @type {number[]} */ ([]));
   for (const kind of KINDS) {
     const usual = smoke ? 2 : kind.usual;
     const [small, large] = [input(kind, usual), input(kind, usual * 10)];
+    // Start-up differs by kind: only an input with messages loads the catalogue.
+    const startUp = await processorTimes(programs, runs, 'diagnose', kind, input(kind, 2));
     // A smoke run tries every kind and every command, but not every pair.
     for (const command of smoke && kind !== KINDS[0] ? ['diagnose'] : COMMANDS) {
       const smallTimes = await processorTimes(programs, runs, command, kind, small);
