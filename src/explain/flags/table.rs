@@ -8,7 +8,7 @@ const MARK: char = '\u{1f}';
 /// Ends a flag.
 const END: char = '\u{1e}';
 
-/// A catalogue of flags; made by [`flags!`].
+/// A catalogue of flags; made by `flags!`.
 #[derive(Clone, Copy, Debug)]
 pub struct Table {
     /// Names, defaults and meanings.
