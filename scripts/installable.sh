@@ -33,7 +33,6 @@ git clone --quiet "$work/repository" "$work/clone"
 (cd "$work/clone" && cargo package --quiet --locked --no-verify --package porthole)
 crate=$(ls -t "$CARGO_TARGET_DIR"/package/porthole-*.crate | head -1)
 mkdir "$work/package"
-tar -xzf "$crate" -C "$work/package" --strip-components 1
 
 # In a repository, cargo must also pick the right package among all manifests and accept the lock file. Stub sources are enough for that.
 # This comes first because each installation overwrites target/debug/porthole, which the benchmarks' smoke run uses.
@@ -44,6 +43,8 @@ git -C "$work/clone" "${commit[@]}" --all --message=stub
 install_into "$work/from-git" --git "file://$work/clone"
 echo "from a repository, with stub sources: installed in $((SECONDS - start)) s"
 
+# Packaged files have old timestamps. Without -m, cargo would take the build of the stubs for up to date.
+tar -xmzf "$crate" -C "$work/package" --strip-components 1
 start=$SECONDS
 install_into "$work/from-package" --path "$work/package"
 mkdir "$work/elsewhere"
