@@ -1,23 +1,13 @@
 //! The paths of earlier releases. Each module here is glob-imported, hidden, by the module that had these names.
 
 pub mod root {
-    pub use crate::base::i18n;
-    pub use crate::base::kind;
-    pub use crate::base::licences;
-    pub use crate::base::order;
-    pub use crate::base::span;
-    pub use crate::base::strings;
-    pub use crate::base::time;
-    pub use crate::base::tree;
-    pub use crate::compare::follow_up as conversation;
-    pub use crate::explain::incident as fault;
-    pub use crate::ingest::link_format as link_codec;
-    pub use crate::layout::table;
-    pub use crate::teach::drill;
-    pub use crate::teach::examples;
-    pub use crate::teach::gallery;
-    pub use crate::teach::lesson;
-    pub use crate::ui::worker::report_summary;
+    // rustdoc lists these despite the hidden glob, unless they are hidden here too.
+    #[doc(hidden)]
+    pub use crate::{
+        base::i18n, base::kind, base::licences, base::order, base::span, base::strings, base::time, base::tree,
+        compare::follow_up as conversation, explain::incident as fault, ingest::link_format as link_codec, layout::table, teach::drill,
+        teach::examples, teach::gallery, teach::lesson, ui::worker::report_summary,
+    };
 
     pub mod meanings {
         pub use crate::catalogue::entries as catalogue;
