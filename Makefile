@@ -12,8 +12,9 @@ HOST := --locked --workspace --no-default-features --features porthole/cli
 # nextest is faster where it is installed; building it would take longer than it saves.
 RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
+LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist reproducible check test bench screenshot docs licences api-fields drains core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains core fmt lint browser build-tools lint-tools test-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -27,12 +28,19 @@ dev: build-tools ## serves a debug build that reloads after each edit; leaves di
 dist: build-tools ## builds dist/porthole.html, the whole product in one file, and dist/site/, which can be installed
 	@$(STEP) "build the page" scripts/neutral-paths.sh trunk build --release
 
+archive: dist ## on Linux: builds the release archive with the static program in dist/release/, and tries it
+	@scripts/tools.sh archive $(LINUX_TARGET)
+	@$(STEP) "build the archive" scripts/archive.sh $(LINUX_TARGET)
+	@$(STEP) "try the archive" scripts/try-archive.sh dist/release/porthole-$(LINUX_TARGET).tar.gz
+
 reproducible: dist ## builds the last commit in two places and compares every byte
 	@scripts/reproducible.sh
 
 check: lint-tools ## before each commit: format, lints, native tests
 	@$(STEP) "format" scripts/rustfmt.sh --check
 	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
+	@if command -v actionlint >/dev/null; then $(STEP) "workflows" actionlint .github/workflows/*.yml; else echo "== workflows: skipped, actionlint is missing"; fi
+	@$(STEP) "tests: release scripts, GitHub Action" node --test --test-reporter=$(REPORTER) tests/release/*.test.mjs
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
 	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
 	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh build|lint|test|bench|drains
+# usage: scripts/tools.sh build|lint|test|bench|drains|archive TARGET
 set -euo pipefail
 cd "$(dirname "$0")/.."
 PATH=$PWD/.tools:$PATH
@@ -83,6 +83,29 @@ install_kubernetes() {
   mkdir -p .tools && ln -sfn "$root/bin" .tools/kubernetes
 }
 
+static_target() { # target
+  [ "$(uname -s)" = Linux ] || { say "make archive needs Linux. On other systems, run scripts/archive.sh with this machine's Rust target."; exit 1; }
+  rustup target list --installed | grep -qx "$1" && return
+  say "$1: links the program statically, so that it runs on every Linux; through rustup, a few seconds"
+  rustup target add "$1" >&2
+}
+
+# Optional, because Debian has no package for it. actionlint runs ShellCheck on the workflows' scripts.
+install_actionlint() {
+  local version=1.7.12 root
+  root=$cache/actionlint-$version
+  need actionlint && return
+  if [ ! -x "$root/bin/actionlint" ] && need micromamba; then
+    say "actionlint $version and ShellCheck: check the GitHub workflows; prebuilt from conda-forge, a few seconds"
+    micromamba create --yes --quiet --prefix "$root" --override-channels --channel conda-forge "actionlint=$version" shellcheck >&2 || say "micromamba could not install actionlint"
+  fi
+  if [ -x "$root/bin/actionlint" ]; then
+    link "$root/bin/actionlint"; link "$root/bin/shellcheck"
+  else
+    say "actionlint is missing, so the workflows are not checked. Put actionlint $version or newer on PATH, or install micromamba."
+  fi
+}
+
 npm_packages() {
   need npm || { say "npm is missing: install Node.js 20 or newer"; exit 1; }
   if ! cmp -s package-lock.json node_modules/installed.json; then
@@ -107,9 +130,10 @@ bench_tools() {
 
 case ${1:-} in
   build) rust_target; install_trunk; install_wasm_bindgen ;;
-  lint) rust_target; npm_packages ;;
+  lint) rust_target; npm_packages; install_actionlint ;;
   test) npm_packages; test_tools ;;
   bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
-  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains" >&2; exit 2 ;;
+  archive) static_target "${2:?the Rust target is missing}" ;;
+  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|archive TARGET" >&2; exit 2 ;;
 esac

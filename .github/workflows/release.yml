@@ -1,21 +1,45 @@
-# A pushed tag becomes a release, if every test passes: the one file and its checksum.
+# A pushed tag becomes a release, if every test passes: the page, an archive for each platform, checksums and a krew manifest.
+# A manual run builds and tests the same files, but publishes nothing.
 name: Release
 
 on:
   push:
     tags: ['v*']
+  workflow_dispatch:
 
 permissions: {}
 
+env:
+  RUST_VERSION: 1.95.0 # as in pages.yml, so that both build the same bytes
+
+defaults:
+  run:
+    shell: bash
+
 jobs:
-  build:
+  version:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Check that the tag matches Cargo.toml
+        if: github.ref_type == 'tag'
+        run: |
+          expected=$(scripts/release-tag.sh)
+          if [ "$GITHUB_REF_NAME" != "$expected" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but the version in Cargo.toml requires $expected."
+            exit 1
+          fi
+
+  page:
+    needs: version
     runs-on: ubuntu-latest
     container: debian:trixie # the tests drive its Chromium, Firefox and WebKit
     permissions:
       contents: read
-    defaults:
-      run:
-        shell: bash
     steps:
       - run: apt-get update && apt-get install --yes --no-install-recommends build-essential ca-certificates curl git nodejs npm rustup
       - uses: actions/checkout@v6
@@ -23,21 +47,130 @@ jobs:
           persist-credentials: false
       # In a container the checkout belongs to another user, and git refuses to read it without this.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: rustup default 1.95.0 # as in pages.yml, so that both build the same bytes
+      - run: rustup default "$RUST_VERSION"
       - run: .ci/run
       - run: |
           cd dist && sha256sum porthole.html | tee porthole.html.sha256
-          echo "Built with $(rustc --version): the same release of Rust gives the same bytes." > notes.md
+          echo "Built with $(rustc --version): the same release of Rust gives the same porthole.html." > notes.md
       - uses: actions/upload-artifact@v7
         with:
-          name: release
+          name: page
           path: |
             dist/porthole.html
             dist/porthole.html.sha256
             dist/notes.md
 
+  archive:
+    needs: page
+    strategy:
+      fail-fast: false
+      matrix:
+        include: # each runner can run the program that it builds
+          - { target: x86_64-unknown-linux-musl, runner: ubuntu-24.04, format: tar.gz }
+          - { target: aarch64-unknown-linux-musl, runner: ubuntu-24.04-arm, format: tar.gz }
+          - { target: x86_64-apple-darwin, runner: macos-15-intel, format: tar.gz }
+          - { target: aarch64-apple-darwin, runner: macos-15, format: tar.gz }
+          - { target: x86_64-pc-windows-msvc, runner: windows-2025, format: zip }
+    runs-on: ${{ matrix.runner }}
+    permissions:
+      contents: read
+    env:
+      TARGET: ${{ matrix.target }}
+      ARCHIVE: dist/release/porthole-${{ matrix.target }}.${{ matrix.format }}
+    steps:
+      # The program embeds text files, so their line endings must be the same on Windows.
+      - run: git config --global core.autocrlf false
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: page
+          path: dist
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --profile minimal --target "$TARGET" --no-self-update
+          rustup default "$RUST_VERSION"
+      - run: scripts/archive.sh "$TARGET"
+      - run: scripts/try-archive.sh "$ARCHIVE"
+      - name: Run the action without a cluster (a warning is expected)
+        id: porthole
+        uses: ./
+        with:
+          archive: ${{ env.ARCHIVE }}
+          kubeconfig: no-such-kubeconfig
+          retention-days: 1
+      - name: Check that the action started the program
+        run: '[[ $EXIT_CODE == [12] ]]'
+        env:
+          EXIT_CODE: ${{ steps.porthole.outputs.exit-code }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: archive-${{ matrix.target }}
+          path: ${{ env.ARCHIVE }}
+          if-no-files-found: error
+
+  action:
+    needs: archive
+    runs-on: ubuntu-24.04 # has kind and kubectl
+    timeout-minutes: 15
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: archive-x86_64-unknown-linux-musl
+      - name: Deploy an image that does not exist
+        run: |
+          kind create cluster --wait 3m
+          kubectl create deployment storefront --image=registry.invalid/storefront:1
+          kubectl rollout status deployment/storefront --timeout=45s || true
+      - id: porthole
+        uses: ./
+        with:
+          archive: porthole-x86_64-unknown-linux-musl.tar.gz
+          namespace: default
+          retention-days: 1
+      - name: Check that the report names the fault
+        run: |
+          test -s "$PAGE"
+          test -n "$ARTIFACT_URL"
+          grep -F registry.invalid "$REPORT"
+        env:
+          PAGE: ${{ steps.porthole.outputs.page }}
+          REPORT: ${{ steps.porthole.outputs.report }}
+          ARTIFACT_URL: ${{ steps.porthole.outputs.artifact-url }}
+
+  manifest:
+    needs: archive
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: archive-*
+          merge-multiple: true
+          path: dist/release
+      - uses: actions/download-artifact@v8
+        with:
+          name: page
+          path: dist/release
+      - run: scripts/release-manifest.sh dist/release "$(scripts/release-tag.sh)"
+      - uses: actions/upload-artifact@v7
+        with:
+          name: release
+          path: dist/release
+
+  # The only job that can write. It runs no code from the repository.
   publish:
-    needs: build
+    if: github.event_name == 'push'
+    needs: [action, manifest]
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -45,8 +178,11 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           name: release
-      - run: gh release create "$TAG" porthole.html porthole.html.sha256 --title "Porthole $TAG" --notes-file notes.md --generate-notes
+      - run: |
+          gh release create "$TAG" porthole.html porthole.html.sha256 porthole-*.tar.gz porthole-*.zip SHA256SUMS porthole.yaml \
+            --title "Porthole $TAG" --notes-file notes.md --generate-notes --prerelease="$PRERELEASE"
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
           TAG: ${{ github.ref_name }}
+          PRERELEASE: ${{ contains(github.ref_name, '-') }}
