@@ -58,6 +58,8 @@ export function clock(now, age) {
     tell() {
       shown = Math.floor(Date.now() / 1000) * 1000 - told;
     },
+    /** The story's present in real time, RFC 3339. */
+    present: () => new Date(told + shown).toISOString(),
     /**
      * Rewrites the times of a stored object so that kubectl prints the story's ages.
      * @param {string} json

@@ -3,7 +3,7 @@ import { claim, deployment, namespaces, served, service, statefulSet, thing } fr
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-09-16T13:25:00Z',
   age: '76d',

@@ -5,7 +5,7 @@ import { crashing, restarted } from '../states.mjs';
 
 const settings = { SHOP_NAME: 'Brezn & Co', PICKUP_SLOTS: '06:30-11:00', QUEUE_URL: 'redis://queue:6379/0', DB_HOST: 'orders-db', DB_PORT: '5432' };
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-13T15:52:00Z',
   age: '212d',

@@ -5,7 +5,7 @@ import { restarted, unready } from '../states.mjs';
 
 const registry = 'artifacts.bank.example';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-10T14:20:00Z',
   age: '812d',

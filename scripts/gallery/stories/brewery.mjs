@@ -3,7 +3,7 @@ import { claim, configMap, deployment, http, namespaces, secret, served, service
 import { k3s } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-09-29T09:12:00Z',
   age: '34d',

@@ -3,7 +3,7 @@ import { configMap, deployment, http, ingress, namespaces, service, thing } from
 import { eks } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-19T17:24:00Z',
   age: '96d',

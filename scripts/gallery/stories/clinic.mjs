@@ -3,7 +3,7 @@ import { configMap, deployment, http, namespaces, secret, served, service, state
 import { kubeadm } from '../platforms.mjs';
 import { restarted, unconfigured } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-12-01T06:58:00Z',
   age: '445d',

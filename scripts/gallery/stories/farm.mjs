@@ -3,7 +3,7 @@ import { configMap, deployment, http, namespaces, served, thing } from '../objec
 import { k3s } from '../platforms.mjs';
 import { restarted, unready } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-08T04:55:00Z',
   age: '12d',

@@ -5,7 +5,7 @@ import { restarted } from '../states.mjs';
 
 const registry = 'ghcr.io/nightowl-films';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-12-09T21:14:00Z',
   age: '133d',

@@ -3,7 +3,7 @@ import { claim, deployment, http, namespaces, served, service, statefulSet, thin
 import { k3s } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-25T23:36:00Z',
   age: '268d',

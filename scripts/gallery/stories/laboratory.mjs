@@ -5,7 +5,7 @@ import { restarted } from '../states.mjs';
 
 const registry = 'registry.genelab.example';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-26T16:09:00Z',
   age: '144d',

@@ -3,7 +3,7 @@ import { configMap, deployment, http, ingress, namespaces, served, service, thin
 import { kubeadm } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-20T12:33:00Z',
   age: '251d',

@@ -3,7 +3,7 @@ import { claim, daemonSet, deployment, http, ingress, namespaces, service, thing
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-17T08:06:00Z',
   age: '401d',

@@ -5,7 +5,7 @@ import { restarted, unpullable } from '../states.mjs';
 
 const registry = 'registry.morningpost.example/web';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-03T18:41:00Z',
   age: '163d',

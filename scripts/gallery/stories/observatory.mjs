@@ -3,7 +3,7 @@ import { claim, deployment, http, namespaces, served, service, statefulSet, thin
 import { k3s } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-11T22:05:00Z',
   age: '301d',

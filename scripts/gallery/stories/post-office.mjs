@@ -5,7 +5,7 @@ import { crashing, restarted, unready } from '../states.mjs';
 
 const registry = 'registry.post.example';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-12-15T05:02:00Z',
   age: '390d',

@@ -5,7 +5,7 @@ import { restarted } from '../states.mjs';
 
 const registry = 'harbor.railway.example';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-02T05:17:00Z',
   age: '588d',

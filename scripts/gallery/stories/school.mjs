@@ -3,7 +3,7 @@ import { deployment, http, namespaces, served, service, statefulSet, thing } fro
 import { kubeadm } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-12-07T07:48:00Z',
   age: '97d',

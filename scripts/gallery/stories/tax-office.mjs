@@ -5,7 +5,7 @@ import { crashing, restarted } from '../states.mjs';
 
 const registry = 'nexus.taxoffice.example:8443';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-30T10:05:00Z',
   age: '720d',

@@ -3,7 +3,7 @@ import { claim, deployment, http, namespaces, served, service, statefulSet, thin
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-09-22T08:40:00Z',
   age: '420d',

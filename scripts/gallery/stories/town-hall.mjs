@@ -14,7 +14,7 @@ const platform = kubeadm(
   { version: 'v1.34.2', address: 'https://10.44.0.10:6443' },
 );
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-17T07:26:00Z',
   age: '364d20h30m',

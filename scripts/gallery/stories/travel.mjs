@@ -5,7 +5,7 @@ import { restarted, unready } from '../states.mjs';
 
 const registry = 'registry.gitlab.com/faraway';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-12-02T15:31:00Z',
   age: '181d',

@@ -3,7 +3,7 @@ import { claim, http, namespaces, served, thing } from '../objects.mjs';
 import { kubeadm, storageClass } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-10-13T08:18:00Z',
   age: '205d',

@@ -5,7 +5,7 @@ import { crashing, restarted } from '../states.mjs';
 
 const registry = '218733064019.dkr.ecr.eu-north-1.amazonaws.com';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-11-24T03:22:00Z',
   age: '310d',

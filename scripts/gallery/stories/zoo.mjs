@@ -3,7 +3,7 @@ import { deployment, http, ingress, namespaces, served, service, statefulSet } f
 import { kubeadm, traefik } from '../platforms.mjs';
 import { restarted } from '../states.mjs';
 
-/** @type {import('../make.mjs').Story} */
+/** @type {import('../stage.mjs').Story} */
 export default {
   now: '2026-09-12T11:02:00Z',
   age: '512d',
