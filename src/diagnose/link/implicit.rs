@@ -73,7 +73,7 @@ fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, share
     if taints_every_node(cluster, &cause.finding, &effect.finding) {
         return Some(phrase!("every node has this taint", "所有节点都带有该污点"));
     }
-    let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure;
+    let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure || logs_why_probe_fails(messages, cause, effect);
     let explains = match effect.depth {
         Depth::Outcome if is_unnamed_outcome(effect) && !shares_workload => {
             cause.finding.severity == Severity::Critical && cause.finding.subject.kind == Kind::Node
@@ -85,6 +85,16 @@ fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, share
     };
     (is_deeper && explains && !is_wider_note(cluster, cause, effect))
         .then(|| phrase!("its own messages report the reason", "它自己的消息说明了原因"))
+}
+
+/// A probe sees only a status or a refused connection from outside, so an error in the container's own log is the deeper reason.
+fn logs_why_probe_fails(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate) -> bool {
+    let message = |it: &Candidate| messages.get(it.reading.as_ref()?.message);
+    effect.depth == Depth::GenericCause
+        && cause.depth >= Depth::GenericCause
+        && message(effect).is_some_and(|it| it.statement.reason == Some("Unhealthy"))
+        && message(cause).is_some_and(|it| it.speaker == Some(Speaker::Pod))
+        && is_logged_error(messages, cause)
 }
 
 /// Whether both are `NodeNotReady` events, of a node and of pods that the text does not place on another node.
