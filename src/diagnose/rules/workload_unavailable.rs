@@ -72,7 +72,7 @@ fn owns(it: &Other, pod: &Pod) -> bool {
 }
 
 fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
-    if !matches!(it.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet) {
+    if !matches!(it.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicationController) {
         return None;
     }
     let Replicas { wanted, ready, updated, created, span } = it.replicas().filter(|it| it.wanted > it.ready)?;
