@@ -71,8 +71,10 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
         replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty()) || objects().any(|id| has_no_ready_pod(cluster, id));
     let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
     let is_spare = !is_outage && !down.is_empty() && nodes * MANY_NODES < cluster.nodes.len();
-    // A warning without an object, such as a refused command, shows no loss of the control plane.
-    let shows_loss = |it: &&&Finding| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || root.rule.is_some();
+    // A warning without an object shows a loss of the control plane only if a rule found errors. A refused command does not, and neither
+    // does a risk that follows from versions or flags.
+    let has_errors = root.rule.is_some() && !root.messages.is_empty();
+    let shows_loss = |it: &&&Finding| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || has_errors;
     let of_platform =
         members.iter().filter(shows_loss).map(|it| platform_loss(cluster, &it.subject, is_spare)).max().unwrap_or(Loss::Unknown);
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
