@@ -57,7 +57,11 @@ const SAME: Because = |_, _, _| Some(phrase!("the same server at a different tim
 
 fn words(error: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase) {
     let failure = Failure::read(&error.text);
-    let title = phrase!("kubectl cannot reach the API server at {at}", "kubectl 连不上 API 服务器 {at}", at = at);
+    let title = if at == kubectl_errors::server_name(None) {
+        phrase!("kubectl cannot reach the API server", "kubectl 连不上 API 服务器")
+    } else {
+        phrase!("kubectl cannot reach the API server at {at}", "kubectl 连不上 API 服务器 {at}", at = at)
+    };
     if error.class == MessageClass::Refused {
         return (
             phrase!(
