@@ -182,6 +182,8 @@ impl Session {
         }
         let last = self.inputs.len().saturating_sub(1);
         reading.notices.extend(self.inherited_notices.iter().map(|notice| (last, notice.clone())));
+        let of_gaps = stop::gap_notice(reading.builder.collection_gaps()).filter(|it| !self.inherited_notices.contains(it));
+        reading.notices.extend(of_gaps.map(|notice| (last, notice)));
         reading.builder.is_partial = !reading.notices.is_empty();
         reading.add_notices();
         (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);
@@ -191,7 +193,7 @@ impl Session {
     /// A cluster that was read only in part is never called healthy.
     fn diagnose(&self, cluster: &Cluster, sources: &[SourceReport]) -> Diagnosis {
         let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
-        if stop_notices(sources).next().is_some() {
+        if stop_notices(sources).next().is_some() && diagnosis.limit != Some(Limit::NotCollected) {
             diagnosis.limit = Some(Limit::Stopped);
         }
         diagnosis

@@ -69,6 +69,8 @@ pub enum Limit {
     OnlyManifests,
     /// Reading was cancelled or reached a limit.
     Stopped,
+    /// Commands of a collection timed out or were interrupted.
+    NotCollected,
 }
 
 /// Something that the text does not cover.

@@ -49,6 +49,11 @@ const PARTLY_READ_WHY: Text = text!(
 );
 const STOPPED: Text = text!("Reading stopped early; the part that was read shows no fault", "读取提前停止；已读取的部分没有显示故障");
 const STOPPED_WHY: Text = text!("The unread part may contain a fault.", "故障可能就在未读取的部分中。");
+const NOT_COLLECTED: Text = text!("The input is incomplete, so a fault cannot be ruled out", "输入不完整，无法排除故障");
+const NOT_COLLECTED_WHY: Text = text!(
+    "Collect again. If a command timed out, check the connection to the API server, or raise `--timeout`.",
+    "请重新收集。如果命令超时，请检查与 API 服务器的连接，或调大 `--timeout`。"
+);
 
 /// The answer in one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,6 +84,7 @@ impl Diagnosis {
         match (verdict, self.first_note(), self.limit) {
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
             (_, _, Some(Limit::Stopped)) => state(STOPPED, STOPPED_WHY),
+            (_, _, Some(Limit::NotCollected)) => state(NOT_COLLECTED, NOT_COLLECTED_WHY),
             (_, _, Some(Limit::PartlyRead)) => state(PARTLY_READ, PARTLY_READ_WHY),
             (_, Some(note), _) => quote(note.severity, note.title.clone(), None),
             _ if self.looked_at == Phrase::default() => state(NOTHING_JUDGED, NOTHING_JUDGED_WHY),

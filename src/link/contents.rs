@@ -1,9 +1,12 @@
 //! Builds the payload that reproduces a report when it is opened.
 
+use crate::diagnose::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::{Detail, Visit, excerpt};
 use crate::link::notes::Notes;
-use crate::report::Report;
+use crate::parse::message::NOT_COLLECTED;
+use crate::report::{Report, stop_notices};
 
 /// The name of the input that holds the texts of an opened payload.
 pub const NAME: &str = "shared";
@@ -12,6 +15,13 @@ pub const PREFIX: &str = "shared/";
 
 /// Packs the texts of a report. `walk` visits all lines in order; `notes` has corrections, dismissals and the shown cluster.
 pub fn parcel(report: &Report, notes: &Notes, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
-    let excerpt = excerpt(report, detail, walk);
+    let mut excerpt = excerpt(report, detail, walk);
+    // The recipient reads the excerpt to its end, and must not take it for the whole input.
+    let records_gaps = report.clusters().iter().any(|(_, it)| it.limit == Some(Limit::NotCollected));
+    if stop_notices(&report.sources).next().is_some() && !records_gaps {
+        excerpt
+            .texts
+            .push(Named { name: "unread".to_owned(), text: format!("{NOT_COLLECTED}reading stopped early before it was shared\n") });
+    }
     Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }
 }

@@ -99,6 +99,12 @@ impl Builder {
         finish::finish(self, digests)
     }
 
+    /// The lines that record an output as not collected.
+    pub(crate) fn collection_gaps(&self) -> impl Iterator<Item = &str> {
+        let messages = self.seen.iter().filter_map(|it| if let Observation::Message(message) = &it.what { Some(message) } else { None });
+        messages.filter(|it| it.is_collection_gap()).map(|it| it.text.as_str())
+    }
+
     fn see(&mut self, mut what: Observation) {
         let is_kept = match &what {
             Observation::Event(_) => self.budget.take(Resource::Events, 1),

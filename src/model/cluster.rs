@@ -205,6 +205,13 @@ pub struct KubectlMessage {
     pub span: Span,
 }
 
+impl KubectlMessage {
+    /// Whether it only records that a collection lacks the output of its command.
+    pub(crate) fn is_collection_gap(&self) -> bool {
+        self.text.starts_with(crate::parse::message::NOT_COLLECTED)
+    }
+}
+
 /// A check of the API server's health.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Check {

@@ -3,11 +3,13 @@
 
 mod reported_state;
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::span::{Seen, Span};
 use crate::catalogue::level::Level;
 use crate::catalogue::{Circumstances, Meaning};
-use crate::model::cluster::{Cluster, MessageClass};
+use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
@@ -137,6 +139,8 @@ const SILENT: &[&str] = &[
 /// The condition of a pod whose node cannot give it the resources of a resize. The pod stays ready.
 pub(crate) const RESIZE_PENDING: &str = "PodResizePending";
 
+const MIN_SURVEY_KINDS: usize = 5;
+
 /// Every message in the text, in order within each carrier.
 pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
     let mut all: Vec<Statement<'_>> = cluster.events.iter().map(event).collect();
@@ -145,7 +149,9 @@ pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
     all.extend(cluster.nodes.values().flat_map(of_node));
     all.extend(cluster.others.values().flat_map(reported_state::statements));
     all.extend(cluster.logs.iter().map(|it| log(cluster, it)));
-    let errors = cluster.messages.iter().filter(|it| it.class != MessageClass::Empty);
+    let is_survey = is_survey(cluster);
+    let is_only_gap = |it: &KubectlMessage| it.is_collection_gap() || is_survey && is_refused_read(it);
+    let errors = cluster.messages.iter().filter(|it| it.class != MessageClass::Empty && !is_only_gap(it));
     all.extend(errors.map(|it| Statement {
         text: &it.text,
         program: Some("kubectl"),
@@ -160,6 +166,18 @@ pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
         span: it.span,
     }));
     all
+}
+
+/// Whether the text requests many kinds, as a collection does. Its author did not choose a refused request as the problem to explain.
+fn is_survey(cluster: &Cluster) -> bool {
+    let listed: BTreeSet<_> = cluster.scope.listings.iter().map(|it| &it.kind).collect();
+    listed.len() + cluster.messages.iter().filter(|it| is_refused_read(it)).count() >= MIN_SURVEY_KINDS
+}
+
+/// A refusal of an anonymous user does not count: it means that the login failed.
+fn is_refused_read(message: &KubectlMessage) -> bool {
+    let is_read = ["\" cannot list ", "\" cannot get "].iter().any(|words| message.text.contains(words));
+    message.class == MessageClass::Forbidden && is_read && !message.text.contains("system:anonymous")
 }
 
 /// Those of [`statements`] that are about one object, in the same order.

@@ -7,6 +7,9 @@ use crate::phrase;
 #[doc(hidden)]
 pub use crate::compat::f09e732::parse_message::*;
 
+/// Begins the line that a collection has in place of the output of a command that was stopped or skipped.
+pub(crate) const NOT_COLLECTED: &str = "porthole: not collected: ";
+
 /// Beginnings of error messages.
 const ERRORS: &[&str] = &[
     "Error from server",
@@ -103,6 +106,9 @@ pub fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
     if let Some(rest) = line.strip_prefix("No resources found") {
         let namespace = rest.strip_prefix(" in ").and_then(|it| it.strip_suffix(" namespace.").or_else(|| it.strip_suffix(" namespace")));
         return Some((MessageClass::Empty, namespace));
+    }
+    if line.starts_with(NOT_COLLECTED) {
+        return Some((MessageClass::Other, None));
     }
     // Code in a Markdown text.
     let line = line.trim_start_matches('`');

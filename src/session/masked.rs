@@ -10,8 +10,8 @@ use crate::report::UNREAD_REST;
 use crate::session::Session;
 
 impl Session {
-    /// A session with the texts that this one has read, masked, and the number of occurrences of each mask. It has not been analysed yet.
-    pub fn masked_copy(&self, masks: &Masks) -> (Self, Vec<usize>) {
+    /// The whole text of each source that was read, with the recognised secrets masked.
+    pub fn masked_texts(&self) -> Vec<String> {
         let mut texts = vec![String::new(); self.sources.len()];
         let mut previous = None;
         self.walk(&mut |source, number, line| {
@@ -23,6 +23,12 @@ impl Session {
             text.push_str(line);
             text.push('\n');
         });
+        texts
+    }
+
+    /// A session with the texts that this one has read, masked, and the number of occurrences of each mask. It has not been analysed yet.
+    pub fn masked_copy(&self, masks: &Masks) -> (Self, Vec<usize>) {
+        let texts = self.masked_texts();
         let mut copy = Self { successive: self.successive, first: self.first, ..self.another() };
         let mut counts = vec![0; masks.texts().len()];
         for (source, text) in self.sources.iter().zip(texts).filter(|(source, _)| source.problem.is_none()) {

@@ -1,9 +1,13 @@
 //! Why reading stopped before the end, and which command gives a smaller input. `docs/limits.md` lists the limits.
 
 use crate::base::i18n::{Phrase, thousands};
+use crate::base::strings::truncate;
 use crate::ingest::unpack::Refusal;
 use crate::model::build::budget::Resource;
+use crate::parse::message::NOT_COLLECTED;
 use crate::phrase;
+
+const MAX_REASON_CHARS: usize = 80;
 
 const ONE_NAMESPACE: &str = "kubectl get pods -n <namespace> -o wide";
 const OVERVIEW: &str = "kubectl get pods -A -o wide";
@@ -114,4 +118,15 @@ fn over_archive_limit(refusal: Refusal) -> Option<Phrase> {
         ),
         _ => return None,
     })
+}
+
+/// The notice for a text that records outputs as not collected, given those lines.
+pub(super) fn gap_notice<'a>(mut gaps: impl Iterator<Item = &'a str>) -> Option<Phrase> {
+    let reason = truncate(gaps.next()?.trim_start_matches(NOT_COLLECTED), MAX_REASON_CHARS);
+    Some(phrase!(
+        "This text lacks {n} ‹output|outputs› ({reason}). Objects that it does not show may still exist, and may contain a fault.",
+        "这份文本缺少 {n} 份输出（{reason}）。其中未显示的对象仍可能存在，故障也可能就在那里。",
+        n = gaps.count() + 1,
+        reason = reason,
+    ))
 }

@@ -21,8 +21,9 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 /// Options whose value may be the next word.
 const WITH_VALUE: &[&str] = &["-n", "-o", "-c", "-l", "-u", "--context", "--kubeconfig", "--field-selector", "--sort-by", "--tail"];
-/// Options that change only the length or the order of an output, or select the cluster.
-const IRRELEVANT: &[&str] = &["--tail", "--no-pager", "--sort-by", "--timestamps", "--context", "--kubeconfig"];
+/// Options that change only the length, order or labels of an output, or select the cluster.
+const IRRELEVANT: &[&str] =
+    &["--limit-bytes", "--prefix", "--ignore-errors", "--tail", "--no-pager", "--sort-by", "--timestamps", "--context", "--kubeconfig"];
 
 impl Command {
     /// Whether the user ran this command, in any order of its words, with any further options and through any pipe.
@@ -109,9 +110,18 @@ impl<'a> Request<'a> {
         let is_whole = self.filter.is_empty() || self.filter == other.filter || is_log && self.filter.first() == Some(&"tail");
         let is_list = self.shows_objects() && self.arguments.len() == 3;
         let has_objects = self.arguments == other.arguments || is_list && other.arguments.starts_with(&self.arguments);
-        let is_given = |option: &(&str, &str)| self.options.contains(option) || option.0 == "-n" && self.has("-A");
+        // Whole objects show everything that a table of them would.
+        let has_whole_objects = self.options.iter().any(|option| matches!(option, ("-o", "yaml" | "json")));
+        let is_given = |option: &(&str, &str)| match *option {
+            _ if self.options.contains(option) => true,
+            ("-n", _) => self.has("-A"),
+            ("-c", _) => self.has("--all-containers"),
+            ("-o", "wide" | "yaml" | "json") | ("--show-labels", _) => has_whole_objects,
+            ("-l", _) => has_whole_objects && !self.has("-l"),
+            _ => false,
+        };
         let hides_nothing = |option: &(&str, &str)| match *option {
-            ("-A" | "--show-labels" | "--all-containers", _) | ("-o", "wide") => true,
+            ("-A" | "--show-labels" | "--all-containers", _) | ("-o", "wide" | "yaml" | "json") => true,
             ("-n" | "-c", _) if !other.has(option.0) => true,
             _ => other.options.contains(option),
         };
@@ -131,6 +141,10 @@ mod tests {
             ("kubectl get pods -A -o wide", "kubectl get pods -n shop", true),
             ("kubectl logs -n shop cart-1 -p | tail -5", "kubectl logs -n shop cart-1 --previous --tail=50", true),
             ("sudo journalctl -u kubelet", "journalctl -u kubelet -n 50 --no-pager", true),
+            ("kubectl get pods -A -o yaml", "kubectl get pods -n shop -l app=cart -o wide", true),
+            ("kubectl logs -n shop cart-1 --all-containers --prefix --limit-bytes=9000", "kubectl logs -n shop cart-1 -c cart", true),
+            ("kubectl get pods -A -o yaml", "kubectl get pods -n shop -w", false),
+            ("kubectl get pods -n shop -l app=web -o yaml", "kubectl get pods -n shop -l app=cart", false),
             ("kubectl describe node w-1", "kubectl describe nodes | grep Taints", false),
             ("kubectl describe pod -n shop cart-1 | grep State", "kubectl describe pod -n shop cart-1", false),
             ("kubectl get pods -n shop -l app=cart", "kubectl get pods -n shop", false),

@@ -50,6 +50,9 @@ pub(crate) fn limit(messages: &Messages<'_>) -> Option<Limit> {
         || !cluster.events.is_empty()
         || !cluster.checks.is_empty()
         || messages.all.iter().any(|it| it.standing == Standing::Resolved(Resolution::Succeeded));
+    if cluster.messages.iter().any(|it| it.is_collection_gap()) {
+        return Some(Limit::NotCollected);
+    }
     if cluster.provenance.unread_lines > 0 {
         return Some(Limit::PartlyRead);
     }

@@ -1,5 +1,7 @@
 //! The API server refused a request of kubectl (403), so whether the objects exist is unknown.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
@@ -13,11 +15,60 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// If a user was refused more lists than this, they are reported together.
+const MAX_SEPARATE_LISTS: usize = 2;
+const MAX_NAMED_KINDS: usize = 3;
+
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let refused = cluster.messages.iter().filter(|it| it.class == MessageClass::Forbidden);
-    let rights = by_right(refused.filter_map(|it| Some((Right::refused(&it.text)?, it))));
+    let rights = by_right(refused.filter_map(|it| Some((Right::refused(&it.text).filter(|right| !right.resource().is_empty())?, it))));
     let proof = |error: &KubectlMessage| Proof::new(error.span, phrase!("the API server's response", "API 服务器的应答"));
-    rights.iter().filter_map(|(right, error)| Some(finding(right, proof(error.first()?)))).collect()
+    let mut by_user: BTreeMap<&str, Vec<(Right<'_>, &KubectlMessage)>> = BTreeMap::new();
+    for (right, error) in rights.iter().filter_map(|(right, errors)| Some((*right, *errors.first()?))) {
+        by_user.entry(right.user).or_default().push((right, error));
+    }
+    let mut findings = Vec::new();
+    for mut refused in by_user.into_values() {
+        let is_list =
+            |(right, _): &(Right<'_>, _)| right.verb == "list" && matches!(right.user_kind(), UserKind::User | UserKind::Account(..));
+        if refused.iter().filter(|it| is_list(it)).count() > MAX_SEPARATE_LISTS {
+            let lists: Vec<_> = refused.extract_if(.., |it| is_list(it)).collect();
+            findings.extend(lists.first().map(|(first, error)| limited_account(cluster, first.user, &lists, proof(error))));
+        }
+        findings.extend(refused.iter().map(|(right, error)| finding(right, proof(error))));
+    }
+    findings
+}
+
+/// One finding for all lists that an account with few permissions was refused.
+fn limited_account(cluster: &Cluster, user: &str, refused: &[(Right<'_>, &KubectlMessage)], evidence: Proof) -> Finding {
+    let listed: BTreeSet<&Kind> = cluster.scope.listings.iter().map(|it| &it.kind).collect();
+    let mut seen = BTreeSet::new();
+    let kinds = refused.iter().map(|(right, _)| Kind::parse(&right.resource())).filter(|kind| seen.insert(kind.clone()));
+    let hidden: Vec<String> = kinds.filter(|kind| !listed.contains(kind)).map(|kind| kind.plural().to_owned()).collect();
+    let named = hidden.get(..MAX_NAMED_KINDS).unwrap_or(&hidden).join(", ");
+    let title = match hidden.len().saturating_sub(MAX_NAMED_KINDS) {
+        _ if hidden.is_empty() => {
+            phrase!("{user} is forbidden to list other namespaces", "{user} 无权列出其他命名空间中的对象", user = user)
+        }
+        0 => phrase!("{user} is forbidden to list {named}", "{user} 无权列出 {named}", user = user, named = named),
+        more => phrase!(
+            "{user} is forbidden to list {named} and {more} other ‹kind|kinds›",
+            "{user} 无权列出 {named} 及另外 {more} 种资源",
+            user = user,
+            named = named,
+            more = more
+        ),
+    };
+    Finding::info(title)
+        .why(phrase!(
+            "This is not a cluster fault. The objects that this user cannot list were not checked: they may still exist, and may contain \
+            a fault.",
+            "这不是集群故障。该用户无法列出的对象未经检查：它们仍可能存在，故障也可能就在其中。",
+        ))
+        .fix(phrase!("Ask an administrator to run the commands that were refused.", "请管理员代为执行被拒绝的命令。"))
+        .run(command!("kubectl auth can-i --list").step(phrase!("this user's permissions", "当前用户可以做什么")))
+        .proof(evidence)
 }
 
 fn finding(right: &Right<'_>, evidence: Proof) -> Finding {

@@ -35,6 +35,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         it
     }));
     forget(&mut seen, &mut parts, &duplicates);
+    scope::discount_failed_lists(&mut seen, &parts);
     nameless_node::name(&mut seen);
     by_path::name(&mut seen, &parts);
     // A table that gets its namespace from a description can pass it on to another table of the same pods.

@@ -1,6 +1,10 @@
 //! Which objects can be called missing, from the lists in the text.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
+use crate::model::build::observed::{Observation, Observed};
+use crate::model::build::part::Parts;
 use crate::model::scope::{Listing, Reach, Scope};
 use crate::parse::format::Context;
 use crate::parse::record::{Listed, Message, MessageClass};
@@ -19,6 +23,36 @@ pub(super) fn listing_of(listed: Listed<'_>, context: &Context) -> Listing {
     let complete = got && listed.whole && !command.filtered && command.names.is_empty() && !listed.resource.is_empty();
     let by = command.by.clone().filter(|_| listed.whole && command.names.is_empty());
     Listing { kind, reach, complete, command_seen: context.command_seen, by, objects: listed.rows, span: listed.span }
+}
+
+/// Beside the error of a failed request, kubectl prints an empty List, or the pages that it had received. Neither proves that an object is
+/// missing. An error among other outputs without their commands is left alone, unless it can end a list early.
+pub(super) fn discount_failed_lists(seen: &mut Vec<Observed>, parts: &Parts) {
+    let command = |part: u32| parts.get(part).filter(|it| it.context.command_seen).map(|it| (it.first.source, it.context.typed.line));
+    // For each command with an error, whether the error can end a list early.
+    let mut failed: BTreeMap<_, bool> = BTreeMap::new();
+    for it in seen.iter() {
+        if let (Observation::Message(message), Some(command)) = (&it.what, command(it.part))
+            && !is_discovery_error(&message.text)
+        {
+            use MessageClass::{Etcd, Throttled, Timeout, Unavailable, Unreachable};
+            *failed.entry(command).or_default() |= matches!(message.class, Etcd | Throttled | Timeout | Unavailable | Unreachable);
+        }
+    }
+    if failed.is_empty() {
+        return;
+    }
+    seen.retain_mut(|it| {
+        let error = command(it.part).and_then(|command| failed.get(&command));
+        let (Observation::Listing(listing), Some(ends_early)) = (&mut it.what, error) else { return true };
+        listing.complete &= !ends_early;
+        listing.objects > 0
+    });
+}
+
+/// kubectl logs an API group that does not respond, and then runs the command as usual.
+fn is_discovery_error(text: &str) -> bool {
+    text.contains("couldn't get resource list for ")
 }
 
 /// Kinds of which a dump contains every object in its namespaces.
