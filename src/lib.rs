@@ -1,4 +1,4 @@
-//! Porthole diagnoses Kubernetes faults from kubectl output. It never connects to a cluster.
+//! Porthole diagnoses Kubernetes faults from kubectl output. The library never connects to a cluster.
 //!
 //! Add text or files to a [`Session`] and call [`Session::analyze`]. The [`Report`] contains a [`Diagnosis`]: each [`Finding`] is one
 //! fact with the lines that prove it, and each [`Incident`] joins a root cause with its effects. Every sentence is a [`Phrase`], in
@@ -74,6 +74,9 @@ pub mod diagnose; // runs the rules and joins their findings into incidents
 
 #[doc(hidden)]
 pub mod report; // the result of one analysis
+
+#[doc(hidden)]
+pub mod collect; // builds the kubectl commands that collect from a live cluster
 
 #[doc(hidden)]
 pub mod session; // holds the inputs and runs the stages above

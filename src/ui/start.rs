@@ -3,6 +3,8 @@
 #[cfg(feature = "web")]
 pub mod add_overlay;
 #[cfg(feature = "web")]
+mod collect;
+#[cfg(feature = "web")]
 pub mod drop;
 #[cfg(feature = "web")]
 pub mod input_area;

@@ -15,6 +15,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("model", "redact catalogue parse"),
     ("diagnose", "catalogue model"),
     ("report", "parse model diagnose"),
+    ("collect", "parse diagnose"),
     ("session", "redact ingest parse model diagnose report"),
     ("explain", "catalogue model diagnose report"),
     ("compare", "model diagnose report"),
@@ -23,9 +24,9 @@ const LAYERS: &[(&str, &str)] = &[
     ("link", "redact ingest parse model diagnose report session explain"),
     ("teach", "redact ingest catalogue parse model diagnose report session explain whatif link"),
     ("export", "parse model diagnose report explain compare whatif layout teach"),
-    ("ui", "redact ingest parse model diagnose report session explain compare whatif layout link teach export"),
+    ("ui", "redact ingest parse model diagnose report collect session explain compare whatif layout link teach export"),
     ("compat", "redact ingest catalogue parse model diagnose report session explain compare whatif layout link teach export ui"),
-    ("bin", "redact ingest catalogue diagnose report session compare whatif layout link teach export ui"),
+    ("bin", "redact ingest catalogue diagnose report collect session compare whatif layout link teach export ui"),
 ];
 
 /// Macros of `base`, which Rust exports at the crate root.

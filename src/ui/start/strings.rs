@@ -30,6 +30,19 @@ pub const INPUT_KINDS: [(Text, Text); 3] = [
     (text!("Manifests", "清单文件"), text!("YAML or JSON, even before you apply it", "YAML 或 JSON，部署之前也可以")),
     (text!("A dump", "集群转储"), text!("`kubectl cluster-info dump`, or an archive", "`kubectl cluster-info dump` 的输出或压缩包")),
 ];
+pub const COLLECT: Text = text!("Collect everything with one command", "一条命令收集全部信息");
+pub const COLLECT_HOW: Text = text!(
+    "Run this line, then drop `porthole.txt` on this page. It needs only kubectl, makes no changes and never reads Secrets.",
+    "执行这一行命令，再把 `porthole.txt` 拖到本页。它只需要 kubectl，不做任何修改，也从不读取 Secret。"
+);
+pub const COLLECT_SHARING: Text = text!(
+    "The file is not masked: ConfigMaps, environment variables and logs can contain passwords. With the kubectl plugin installed, \
+    `kubectl porthole --open` collects, masks and opens this page.",
+    "该文件未经遮盖：ConfigMap、环境变量和日志中可能有密码。如果安装了 kubectl 插件，`kubectl porthole --open` 会完成收集和遮盖，\
+    并打开本页。"
+);
+pub const COLLECT_SHELL: Text = text!("Shell", "使用的 Shell");
+pub const COLLECT_COMMAND: Text = text!("the collection command", "收集命令");
 pub const PREVIEW: Text = text!("Example: three manifests", "示例：三份清单");
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");

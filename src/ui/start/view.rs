@@ -9,6 +9,7 @@ use crate::ui::context::App;
 use crate::ui::drill::gallery::gallery_offer;
 use crate::ui::input::Origin;
 use crate::ui::reference::view::start_section;
+use crate::ui::start::collect::CollectPanel;
 use crate::ui::start::input_area::InputArea;
 use crate::ui::start::preview::StartPreview;
 use crate::ui::start::privacy::privacy;
@@ -44,6 +45,7 @@ pub fn start(app: &App) -> Html {
                 </div>
                 <StartPreview app={app.clone()} />
             </div>
+            <CollectPanel app={app.clone()} />
             { examples(app) }
             { gallery_offer(app) }
             { start_section(app) }

@@ -17,18 +17,27 @@ use crate::ui::widgets::prose::prose;
 pub fn command_line(app: &App, command: &str) -> Html {
     // Copy exactly what is displayed, so that no invisible character reaches a terminal.
     let command = reveal_for_page(command);
-    let command = command.as_str();
+    html! { <div class="command"><code>{ words(&command) }</code>{ copy_button(app, &command, &command) }</div> }
+}
+
+/// A fixed command that is too long to show whole, or to read aloud as the label of its button.
+pub(crate) fn long_command(app: &App, command: &str, name: &'static str) -> Html {
+    html! {
+        <div class="command is-long">
+            <code tabindex="0" role="group" aria-label={name}>{ command.to_owned() }</code>
+            { copy_button(app, command, name) }
+        </div>
+    }
+}
+
+fn copy_button(app: &App, command: &str, name: &str) -> Html {
     let copied = app.state.copied.as_deref() == Some(command);
     let word = app.t(if copied { page::COPIED } else { page::COPY });
-    let command: Rc<str> = command.into();
     html! {
-        <div class="command">
-            <code>{ words(&command) }</code>
-            <button type="button" class="command-copy" onclick={copies(app, command.clone())} aria-label={format!("{word}: {command}")}>
-                { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
-                <span aria-live="polite">{ word }</span>
-            </button>
-        </div>
+        <button type="button" class="command-copy" onclick={copies(app, Rc::from(command))} aria-label={format!("{word}: {name}")}>
+            { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
+            <span aria-live="polite">{ word }</span>
+        </button>
     }
 }
 

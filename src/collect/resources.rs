@@ -1,0 +1,86 @@
+//! The resources that a collection lists.
+
+use crate::base::kind::Kind;
+
+/// The built-in resources, by the short names that keep the one-line scripts short. The most useful come first, in case of an interrupt.
+pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj svc endpoints endpointslices ing netpol pvc pv sc cm sa ns \
+    hpa pdb quota limits rc leases ingressclasses volumeattachments csidrivers roles rolebindings clusterroles clusterrolebindings \
+    apiservices validatingwebhookconfigurations mutatingwebhookconfigurations csr priorityclasses runtimeclasses";
+
+/// The custom resources that are listed if the cluster has them, in any API group. Others are left out, because they can be huge or hold
+/// credentials. An OpenShift Route, for example, can contain a private key.
+pub(super) const CUSTOM: &str = "gatewayclasses gateways httproutes grpcroutes tcproutes tlsroutes udproutes referencegrants \
+    virtualservices destinationrules ingressroutes ipaddresspools certificates issuers clusterissuers externalsecrets scaledobjects \
+    servicemonitors podmonitors volumesnapshots applications rollouts kustomizations helmreleases gitrepositories nodeclaims clusteroperators";
+
+/// A resource that may be listed or described. It can only be built from the two lists above, so it is never `secrets`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Resource {
+    name: String,
+    kind: Kind,
+}
+
+impl Resource {
+    pub fn pods() -> Self {
+        Self::of_kind(Kind::Pod)
+    }
+
+    /// The resources to list, starting with pods, given the output of `kubectl api-resources -o name`. If that command failed, they are
+    /// all built-in resources.
+    pub fn wanted(api_resources: &str) -> Vec<Self> {
+        let served: Vec<(Kind, &str)> = api_resources.lines().map(str::trim).map(|name| (Kind::parse(name), name)).collect();
+        let is_served = |kind: &Kind| served.iter().any(|(it, _)| it == kind);
+        let built_in = BUILT_IN.split(' ').map(Kind::parse).filter(|kind| is_served(kind) || !is_served(&Kind::Pod));
+        let is_custom = |name: &str| name.split_once('.').is_some_and(|(plural, _)| CUSTOM.split(' ').any(|it| it == plural));
+        let custom = served.iter().filter(|(_, name)| is_custom(name) && is_dns_name(name));
+        built_in.map(Self::of_kind).chain(custom.map(|(_, name)| Self { name: (*name).to_owned(), kind: without_group(name) })).collect()
+    }
+
+    fn of_kind(kind: Kind) -> Self {
+        Self { name: kind.plural().to_owned(), kind }
+    }
+
+    /// The name for `kubectl get`.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub(super) fn kind(&self) -> &Kind {
+        &self.kind
+    }
+
+    /// Custom resources count as namespaced: kubectl ignores the namespace for those that are not.
+    pub(super) fn is_namespaced(&self) -> bool {
+        self.kind.namespaced() != Some(false)
+    }
+}
+
+/// The kind of a resource name, whatever its API group: `Certificate` for `certificates.cert-manager.io`.
+pub(super) fn without_group(name: &str) -> Kind {
+    Kind::parse(name.split('.').next().unwrap_or_default())
+}
+
+/// Whether the text can be the name of a namespace, pod, container or node (RFC 1123). Such a name cannot be taken for an option.
+pub fn is_dns_name(text: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'-' | b'.');
+    text.len() <= 253 && text.starts_with(|first: char| first.is_ascii_alphanumeric()) && text.bytes().all(is_allowed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_built_in_name_is_a_known_kind_other_than_secrets() {
+        let all = Resource::wanted("");
+        assert_eq!(all.first(), Some(&Resource::pods()));
+        assert!(all.iter().all(|it| !matches!(it.kind, Kind::Other(_) | Kind::Secret)), "{all:?}");
+    }
+
+    #[test]
+    fn only_wanted_resources_that_are_served_are_listed() {
+        let printed = "secrets\npods\r\njobs.batch\nnodes.longhorn.io\ncertificates.cert-manager.io\r\nsealedsecrets.bitnami.com\ngateways.x,secrets\ngateways\n";
+        let names: Vec<String> = Resource::wanted(printed).into_iter().map(|it| it.name).collect();
+        assert_eq!(names, ["pods", "jobs", "certificates.cert-manager.io"]);
+    }
+}
