@@ -14,7 +14,7 @@ RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo tes
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains live core fmt lint browser build-tools lint-tools test-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -81,6 +81,12 @@ api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout
 drains: ## records real runs of kubectl drain in tests/drains/, in about 15 minutes (CASES="3 17" for some only)
 	@scripts/tools.sh drains
 	@PATH="$(CURDIR)/.tools/kubernetes:$$PATH" node scripts/drains/make.mjs $(CASES)
+
+live: ## collects from a real API server with the plugin, bash and PowerShell, in about 8 minutes (STORIES="bakery zoo" for others)
+	@scripts/tools.sh live
+	@cargo build --locked --quiet --bins
+	@PATH="$(abspath $(or $(CARGO_TARGET_DIR),target))/debug:$(CURDIR)/.tools/kubernetes:$(CURDIR)/.tools/powershell:$$PATH" STORIES="$(STORIES)" \
+		node --test --test-reporter=$(REPORTER) tests/live/*.test.mjs
 
 fmt: lint-tools ## formats the code
 	@scripts/rustfmt.sh

@@ -20,7 +20,7 @@ inputs:
   mask:
     description: Additional texts to mask, one per line. Pass them from a secret, because the log shows the inputs of a step.
   timeout:
-    description: The value for porthole collect --timeout, in seconds.
+    description: The time limit for each kubectl command, in seconds. Defaults to 60.
   artifact-name:
     description: The name of the artifact. Defaults to "porthole", the job's id and a random suffix.
   retention-days:

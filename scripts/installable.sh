@@ -17,7 +17,7 @@ install_into() { # root option...
   local programs
   cargo install --quiet --locked --debug --root "$@"
   programs=$(ls "$1/bin")
-  [ "$programs" = porthole ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not only porthole"
+  [ "$programs" = $'kubectl-porthole\nporthole' ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not porthole and its kubectl plugin"
 }
 
 # Packaging replaces a path dependency with the registry's crate of that name, which anyone could have published.
@@ -54,4 +54,6 @@ web-1   0/1     CrashLoopBackOff   7          5m
 PASTE
 )
 grep -q '^Critical  web-1 ' <<<"$answer" || fail "the installed program printed: $answer"
+help=$("$work/from-package/bin/kubectl-porthole" --lang en --help)
+grep -q '^  kubectl porthole collect ' <<<"$help" || fail "the installed plugin printed: $help"
 echo "from the package, $(du -h "$crate" | cut -f1): installed in $((SECONDS - start)) s, diagnoses"

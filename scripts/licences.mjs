@@ -11,7 +11,11 @@ import { dirname, join } from 'node:path';
 
 const LISTS = [
   { file: 'licences/page.md', features: 'web', targets: ['wasm32-unknown-unknown'] },
-  { file: 'licences/program.md', features: 'cli', targets: ['x86_64-unknown-linux-gnu', 'x86_64-apple-darwin', 'x86_64-pc-windows-msvc'] },
+  {
+    file: 'licences/program.md',
+    features: 'cli',
+    targets: ['x86_64-unknown-linux-musl', 'x86_64-unknown-linux-gnu', 'x86_64-apple-darwin', 'x86_64-pc-windows-msvc'],
+  },
 ];
 // Where the terms begin. The lines before them name the copyright holders.
 const TERMS =
@@ -30,7 +34,7 @@ for (const { file, features, targets } of LISTS) {
   const ours = crates('Cargo.toml', features, targets);
   // The standard library's manifests use features that only its own compiler may use.
   const std = crates(join(library(), 'std/Cargo.toml'), 'backtrace', targets.slice(0, 1), { RUSTC_BOOTSTRAP: '1' });
-  writeFileSync(file, list([...ours, ...std, ...standardLibrary()]));
+  writeFileSync(file, list([...ours, ...std, ...standardLibrary(), ...(targets.some((it) => it.endsWith('-musl')) ? [musl()] : [])]));
   console.log(`${file}: ${statSync(file).size} bytes`);
 }
 
@@ -116,6 +120,12 @@ function standardLibrary() {
   const name = `Rust standard library ${run('rustc', ['--version']).split(' ')[1]}`;
   const found = [...licences].map(([id, { terms, notices }]) => ({ id, name, text: `${[...notices].join('\n')}\n\n${terms}` }));
   return [...found, { id: 'Unicode-3.0', name, text: unicode }];
+}
+
+/** The C library that Rust links into the static Linux program. Rust ships it without its notice, so the notice is repeated here. */
+function musl() {
+  const mit = readFileSync(join(library(), 'backtrace/LICENSE-MIT'), 'utf8');
+  return { id: 'MIT', name: 'musl (static Linux program only)', text: `Copyright © 2005-2020 Rich Felker, et al.\n\n${mit.slice(mit.search(TERMS))}` };
 }
 
 /**

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh build|lint|test|bench|drains|archive TARGET
+# usage: scripts/tools.sh build|lint|test|bench|drains|live|archive TARGET
 set -euo pipefail
 cd "$(dirname "$0")/.."
 PATH=$PWD/.tools:$PATH
@@ -77,7 +77,7 @@ install_kubernetes() {
     if ! need micromamba; then
       say "missing: etcd, kube-apiserver, kube-controller-manager, kube-scheduler and kubectl $version. Put them on PATH, or install micromamba."; exit 1
     fi
-    say "Kubernetes $version and etcd: run the recorded drains; prebuilt from conda-forge, about a minute"
+    say "Kubernetes $version and etcd: a real API server to test against; prebuilt from conda-forge, about a minute"
     micromamba create --yes --quiet --prefix "$root" --override-channels --channel conda-forge "kubernetes-server=$version" "kubernetes-client=$version" etcd >&2
   fi
   mkdir -p .tools && ln -sfn "$root/bin" .tools/kubernetes
@@ -104,6 +104,17 @@ install_actionlint() {
   else
     say "actionlint is missing, so the workflows are not checked. Put actionlint $version or newer on PATH, or install micromamba."
   fi
+}
+
+install_powershell() {
+  local root=$cache/powershell
+  need pwsh && return
+  need micromamba || { say "missing: pwsh. Put PowerShell 7 on PATH, or install micromamba."; exit 1; }
+  if [ ! -x "$root/bin/pwsh" ]; then
+    say "PowerShell: runs the one-line collection; prebuilt from conda-forge, about a minute"
+    micromamba create --yes --quiet --prefix "$root" --override-channels --channel conda-forge powershell >&2
+  fi
+  mkdir -p .tools && ln -sfn "$root/powershell" .tools/powershell
 }
 
 npm_packages() {
@@ -134,6 +145,7 @@ case ${1:-} in
   test) npm_packages; test_tools ;;
   bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
+  live) install_kubernetes; install_powershell ;;
   archive) static_target "${2:?the Rust target is missing}" ;;
-  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|archive TARGET" >&2; exit 2 ;;
+  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|live|archive TARGET" >&2; exit 2 ;;
 esac

@@ -12,7 +12,7 @@ fn help_and_version_are_printed() {
     for arguments in [&["--help"][..], &["help"], &["help", "diagnose"], &["diagnose", "--help"], &["--lang", "zh", "help", "diagnose"]] {
         let output = run(arguments);
         assert_eq!(output.status.code(), Some(0));
-        assert!(out(&output).contains("porthole diagnose ["), "{arguments:?}: {}", out(&output));
+        assert_eq!(out(&output).contains("porthole diagnose ["), arguments.contains(&"diagnose"), "{arguments:?}: {}", out(&output));
     }
     for code in ["  0  ", "  1  ", "  2  ", "  3  ", "--fail-on", "--format", "--color"] {
         assert!(out(&run(&["help", "diagnose"])).contains(code), "{code}");

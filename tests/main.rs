@@ -32,7 +32,11 @@ mod catalogue_entries;
 #[cfg(feature = "cli")]
 mod cli;
 #[cfg(feature = "cli")]
+#[cfg(unix)]
+mod cli_collect;
 mod cli_commands;
+mod cli_conventions;
+mod collection;
 mod compare;
 mod diagram;
 mod drains;

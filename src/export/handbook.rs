@@ -4,6 +4,7 @@ use crate::base::i18n::{Lang, Text};
 use crate::diagnose::rule::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
+use crate::explain::reference::topics;
 use crate::export::document::Block;
 use crate::{phrase, text};
 
@@ -25,6 +26,11 @@ pub fn rules(lang: Lang) -> Vec<Block> {
     };
     let head = [Block::Title(RULE_LIST.get(lang).to_owned()), Block::Paragraph(RULES_ARE.get(lang).to_owned())];
     head.into_iter().chain(rules.into_iter().map(item)).collect()
+}
+
+/// The names that [`explain`] knows, to suggest one for a typo.
+pub fn names() -> impl Iterator<Item = &'static str> {
+    topics().iter().flat_map(|it| [it.name.en.as_str(), it.id.as_str()]).chain(RULES.iter().map(|rule| rule.id))
 }
 
 /// Everything about a component, kind, state, rule, message or flag; empty if the name is unknown.

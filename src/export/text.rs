@@ -4,7 +4,7 @@ use crate::base::i18n::Lang;
 use crate::diagnose::finding::Severity;
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::words;
-use crate::export::wrap::{columns, wrap};
+use crate::export::wrap::{columns, fold, wrap};
 
 /// The role of a piece of text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,15 @@ pub struct Piece {
 
 /// Renders blocks in lines of at most `width` columns; quoted lines and commands are never broken.
 pub fn text(blocks: &[Block], lang: Lang, width: usize) -> Vec<Piece> {
-    let mut page = Page { lang, width, pieces: Vec::new() };
+    render(blocks, Page { lang, width, breaks_quotes: false, pieces: Vec::new() })
+}
+
+/// Like [`text`], for a terminal of that width: quoted lines are broken too, so that they stay behind their bar.
+pub fn screen_text(blocks: &[Block], lang: Lang, width: usize) -> Vec<Piece> {
+    render(blocks, Page { lang, width, breaks_quotes: true, pieces: Vec::new() })
+}
+
+fn render(blocks: &[Block], mut page: Page) -> Vec<Piece> {
     let headed = matches!(blocks.first(), Some(Block::Heading { .. }));
     for (at, block) in blocks.iter().enumerate() {
         let gap = match block {
@@ -53,6 +61,7 @@ pub fn text(blocks: &[Block], lang: Lang, width: usize) -> Vec<Piece> {
 struct Page {
     lang: Lang,
     width: usize,
+    breaks_quotes: bool,
     pieces: Vec<Piece>,
 }
 
@@ -103,10 +112,14 @@ impl Page {
         if it.is_diff() {
             return self.diff(&it.text);
         }
-        if !it.note.is_empty() {
+        let room = if self.breaks_quotes { self.width.saturating_sub(8).max(20) } else { usize::MAX };
+        if !it.note.is_empty() && columns(&it.place) + columns(&it.note) > room {
+            self.put(Tone::Dim, format!("\n        {}", wrap(&it.note, room).join("\n        ")));
+        } else if !it.note.is_empty() {
             self.put(Tone::Dim, format!("  {}", it.note));
         }
-        self.put(Tone::Quoted, format!("\n      │ {}\n", it.text));
+        let line = if columns(&it.text) > room { without_padding(&it.text) } else { it.text.clone() };
+        self.put(Tone::Quoted, format!("\n      │ {}\n", fold(&line, room).join("\n      │ ")));
     }
 
     /// Removed lines have the red of a critical finding, added lines the green of a command.
@@ -130,4 +143,9 @@ impl Page {
             self.fill(Tone::Dim, "          ", 10, &it.purpose);
         }
     }
+}
+
+/// A table row with two spaces between its cells.
+fn without_padding(row: &str) -> String {
+    row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("  ")
 }

@@ -31,6 +31,27 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
+/// Cuts a text into pieces of at most `width` columns, after a space where there is one. Unlike [`wrap`], it keeps every character.
+pub fn fold(text: &str, width: usize) -> Vec<&str> {
+    let mut pieces = Vec::new();
+    let mut rest = text;
+    loop {
+        let mut used = 0;
+        let mut chars = rest.char_indices();
+        let overflow = chars.find(|(_, c)| {
+            used += if wide(*c) { 2 } else { 1 };
+            used > width.max(2)
+        });
+        let Some((end, _)) = overflow else { break };
+        let space = rest.get(..end).and_then(|it| it.rfind(' ')).filter(|at| *at >= end / 2);
+        let (piece, after) = rest.split_at(space.map_or(end, |at| at + 1));
+        pieces.push(piece);
+        rest = after;
+    }
+    pieces.push(rest);
+    pieces
+}
+
 /// Avoids a single Chinese character on the last line.
 fn avoid_orphan(lines: &mut [String]) {
     let [.., before, last] = lines else { return };
@@ -97,6 +118,14 @@ mod tests {
         assert_eq!(wrap("the third  etcd member is missing", 12), ["the third", "etcd member", "is missing"]);
         assert_eq!(wrap("kube-apiserver-lab-00002 is down", 10), ["kube-apiserver-lab-00002", "is down"]);
         assert_eq!(wrap("", 10), Vec::<String>::new());
+    }
+
+    #[test]
+    fn folding_keeps_every_character() {
+        assert_eq!(fold("web-1   0/1   Error", 12), ["web-1   0/1 ", "  Error"]);
+        assert_eq!(fold("sha256:0123456789", 8), ["sha256:0", "12345678", "9"]);
+        assert_eq!(fold("连接被拒绝", 5), ["连接", "被拒", "绝"]);
+        assert_eq!(fold("", 5), [""]);
     }
 
     #[test]

@@ -42,6 +42,11 @@ impl Payload {
         self.pack_up_to(usize::MAX)
     }
 
+    /// Whether [`Self::open`] would refuse it for its size.
+    pub fn is_too_large(&self) -> bool {
+        self.texts.iter().map(|it| it.name.len() + it.text.len()).sum::<usize>() > squeeze::MAX_PAYLOAD_LEN
+    }
+
     /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `max_len` bytes.
     fn pack_up_to(&self, max_len: usize) -> Vec<u8> {
         let plain = weave(self, false);

@@ -22,7 +22,7 @@ pub fn seed() -> Vec<String> {
 /// The program, in English and without colours whatever the environment says.
 pub fn porthole() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_porthole"));
-    for name in ["LC_ALL", "LC_MESSAGES", "LANG", "CLICOLOR_FORCE", "NO_COLOR"] {
+    for name in ["LC_ALL", "LC_MESSAGES", "LANG", "CLICOLOR_FORCE", "NO_COLOR", "COLUMNS", "PORTHOLE_PAGE"] {
         command.env_remove(name);
     }
     command.current_dir(root()).stdin(Stdio::null());

@@ -19,6 +19,21 @@ pub struct Input {
     pub origin: Box<dyn Origin>,
 }
 
+impl Input {
+    /// Its first bytes, at most `max_len`.
+    pub fn bytes(&self, max_len: u64) -> Result<Vec<u8>, Phrase> {
+        let mut bytes = vec![0; usize::try_from(self.origin.size().min(max_len)).unwrap_or_default()];
+        let mut filled = 0;
+        while let Some(rest) = bytes.get_mut(filled..).filter(|rest| !rest.is_empty()) {
+            match self.origin.read_at(filled as u64, rest).map_err(|error| unreadable(Path::new(&self.name), &error))? {
+                0 => bytes.truncate(filled),
+                count => filled += count,
+            }
+        }
+        Ok(bytes)
+    }
+}
+
 /// Reads files, folders with everything below them, and standard input (`-`), in the given order.
 pub fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
     let mut names = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! Tones → terminal colours. `print` in `main.rs` removes them for terminals without colour.
+//! Tones → terminal colours. `output.rs` removes them for terminals without colour.
 
 use std::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! One line of progress on standard error, if that is a terminal and reading takes long.
+//! One line of progress on standard error, if that is a terminal and the work takes long.
 //!
 //! The line uses only a carriage return and spaces, so the terminal has no state to restore if the program is interrupted.
 
@@ -8,9 +8,11 @@ use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
 use porthole::base::i18n::{Lang, Phrase, thousands};
-use porthole::export::wrap::columns;
+use porthole::export::wrap::{columns, fold};
 use porthole::phrase;
 use porthole::session::Session;
+
+use crate::environment::error_width;
 
 /// A shorter read shows nothing.
 const DELAY: Duration = Duration::from_millis(500);
@@ -64,9 +66,16 @@ pub fn erase() {
     }
 }
 
-fn draw(text: &Phrase) {
-    let Some(line) = LINE.get().filter(|it| now() >= it.due) else { return };
-    let text = text.get(line.lang);
+/// Whether [`draw`] would show a line now.
+pub fn is_due() -> bool {
+    LINE.get().is_some_and(|it| now() >= it.due)
+}
+
+pub fn draw(text: &Phrase) {
+    let Some(line) = LINE.get().filter(|_| is_due()) else { return };
+    // A carriage return cannot erase a line that has wrapped.
+    let room = error_width().map_or(usize::MAX, |columns| columns.saturating_sub(1));
+    let text = fold(text.get(line.lang), room).first().copied().unwrap_or_default();
     write(&format!("\r{text}{}", " ".repeat(line.columns.saturating_sub(columns(text)))));
     LINE.set(Some(Line { due: now() + REDRAW, columns: line.columns.max(columns(text)), ..line }));
 }
@@ -80,7 +89,7 @@ fn megabytes(bytes: u64) -> String {
     format!("{}.{}", thousands(bytes / 1_000_000), bytes / 100_000 % 10)
 }
 
-#[expect(clippy::disallowed_methods, reason = "the clock decides only when progress is drawn, not what is reported")]
-fn now() -> Instant {
+#[expect(clippy::disallowed_methods, reason = "the clock is for progress and time limits, never for a diagnosis")]
+pub fn now() -> Instant {
     Instant::now()
 }

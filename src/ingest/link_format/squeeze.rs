@@ -6,7 +6,7 @@ use flate2::{Compress, Compression, Decompress, FlushCompress, FlushDecompress, 
 /// Typical kubectl output. Frozen, because existing links depend on it. Common strings come last, where references are shorter.
 const DICTIONARY: &[u8] = include_bytes!("words-1.txt");
 /// Maximum size of a decompressed payload, which the page must be able to hold.
-const MAX_PAYLOAD_LEN: usize = 256 << 20;
+pub(super) const MAX_PAYLOAD_LEN: usize = 256 << 20;
 /// How much the output buffer grows at a time.
 const STEP: usize = 64 << 10;
 

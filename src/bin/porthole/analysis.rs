@@ -1,0 +1,87 @@
+//! Paths → a session and its report, with progress and warnings on standard error.
+
+use std::path::PathBuf;
+
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::span::Span;
+use porthole::export::clean::printable;
+use porthole::export::line::Line;
+use porthole::phrase;
+use porthole::redact::masks::Masks;
+use porthole::report::{Report, stop_notices};
+use porthole::session::Session;
+
+use crate::inputs::{self, Input};
+use crate::options::Options;
+use crate::output::notice;
+use crate::{gb18030, progress};
+
+/// Creates a session with the inputs at these paths.
+pub fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
+    Ok(session_of(inputs::read(paths)?))
+}
+
+pub fn session_of(inputs: Vec<Input>) -> Session {
+    let mut session = Session::with_gb18030(gb18030::decoder);
+    for input in inputs {
+        session.add_origin(&input.name, input.origin);
+    }
+    session
+}
+
+/// Reads and analyses the inputs, and warns if reading stopped, for commands whose output does not show that.
+pub fn analyzed(paths: &[PathBuf], options: &Options) -> Result<(Session, Report), Phrase> {
+    let mut session = session(paths)?;
+    let report = analyze_masked(&mut session, options);
+    warn_of_stops(&report, options.lang);
+    Ok((session, report))
+}
+
+/// Analyses a session, with the text of `--mask` masked in its inputs. Warns of each mask that matches nothing.
+pub fn analyze_masked(session: &mut Session, options: &Options) -> Report {
+    warn_of_unused_masks(&apply_masks(session, &options.masks), options.lang);
+    analyze(session)
+}
+
+pub fn analyze(session: &mut Session) -> Report {
+    progress::watch(session);
+    let report = session.analyze();
+    progress::erase();
+    report
+}
+
+/// The line of a span, for quoting.
+pub fn line(session: &Session, span: Span) -> Line {
+    let (source, number, text) = session.line_text(span);
+    Line { source, number, text }
+}
+
+pub fn warn_of_stops(report: &Report, lang: Lang) {
+    for stop in stop_notices(&report.sources) {
+        notice(&Phrase::untranslated(printable(stop.get(lang), usize::MAX)), lang);
+    }
+}
+
+/// Replaces a session by its masked copy and returns the number of occurrences of each mask.
+pub fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
+    if masks.is_empty() {
+        return Vec::new();
+    }
+    progress::watch(session);
+    session.read();
+    let (copy, counts) = session.masked_copy(masks);
+    *session = copy;
+    counts
+}
+
+/// Masks are named by their position, because standard error often ends up in a log.
+pub fn warn_of_unused_masks(counts: &[usize], lang: Lang) {
+    for (index, _) in counts.iter().enumerate().filter(|(_, count)| **count == 0) {
+        let warning = phrase!(
+            "--mask value {number} was not found in the input, or is already masked",
+            "第 {number} 个 --mask 的文本未找到，或已被遮盖",
+            number = index + 1,
+        );
+        notice(&warning, lang);
+    }
+}

@@ -1,0 +1,132 @@
+//! Collects from a live cluster: lists its objects, diagnoses them, and fetches the logs and descriptions that the diagnosis suggests.
+
+mod kubectl;
+mod process;
+
+use std::collections::BTreeSet;
+
+use porthole::base::i18n::Phrase;
+use porthole::collect::follow_up::follow_ups;
+use porthole::collect::query::{Namespaces, Query};
+use porthole::collect::resources::{Resource, is_dns_name};
+use porthole::collect::transcript::Transcript;
+use porthole::phrase;
+use porthole::session::Session;
+
+use self::kubectl::{Kubectl, Outcome, Stop};
+use crate::analysis::analyze;
+use crate::options::Options;
+
+/// New logs can point to another workload, whose logs are then fetched too.
+const FOLLOW_UP_ROUNDS: usize = 3;
+/// The most logs and descriptions in one round.
+const MAX_FOLLOW_UPS: usize = 20;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    /// Everything was collected that the user may read.
+    Complete,
+    Incomplete,
+    Interrupted,
+}
+
+/// Fails only if kubectl cannot be started.
+pub fn collect(options: &Options) -> Result<(Transcript, Ending), Phrase> {
+    let mut kubectl = Kubectl::new(options)?;
+    let is_complete = gather(&mut kubectl, options)?;
+    if let Some(message) = kubectl.stop_message() {
+        kubectl.notice(&message);
+    }
+    let ending = match kubectl.stop {
+        Some(Stop::Interrupted) => Ending::Interrupted,
+        None if is_complete => Ending::Complete,
+        _ => Ending::Incomplete,
+    };
+    Ok((kubectl.transcript, ending))
+}
+
+/// Returns whether the pods were listed, and every other list succeeded or was forbidden.
+fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> {
+    // The total is an estimate until the cluster's resources are known.
+    kubectl.expect(Resource::wanted("").len() + 5);
+    let context = kubectl.run_one(Query::Context)?.text();
+    let (own, context) = context.split_once(' ').unwrap_or_default();
+    let own = Some(own).filter(|it| is_dns_name(it) && *it != "default").map(str::to_owned);
+    let mut namespaces =
+        options.namespace.clone().or(own.clone()).filter(|_| !options.all_namespaces).map_or(Namespaces::All, Namespaces::One);
+    kubectl.notice(&announcement(context, &namespaces));
+
+    let problem = match kubectl.run_one(Query::Version)? {
+        Outcome::Succeeded(_) | Outcome::Forbidden => None,
+        Outcome::Stopped if kubectl.stop.is_some() => return Ok(false),
+        Outcome::Stopped => Some(phrase!("the API server is not responding", "API 服务器没有响应")),
+        Outcome::Failed(_) => Some(phrase!("kubectl cannot use the API server", "kubectl 无法使用 API 服务器")),
+    };
+    if let Some(problem) = problem {
+        kubectl.notice(&phrase!("{problem}, so no objects were collected", "{problem}，未收集到任何对象", problem = problem));
+        return Ok(false);
+    }
+    let mut pods = kubectl.run_one(Query::List(Resource::pods(), namespaces.clone()))?;
+    if pods == Outcome::Forbidden && namespaces == Namespaces::All {
+        kubectl.notice(&phrase!(
+            "listing pods in all namespaces is forbidden; trying the context's namespace instead",
+            "无权列出所有命名空间的 Pod；改为收集上下文的命名空间"
+        ));
+        namespaces = own.map_or(Namespaces::Default, Namespaces::One);
+        pods = kubectl.run_one(Query::List(Resource::pods(), namespaces.clone()))?;
+    }
+    let resources = Resource::wanted(&kubectl.run_one(Query::ApiResources)?.text());
+    let others: Vec<&Resource> = resources.iter().filter(|it| **it != Resource::pods()).collect();
+    let mut queries: Vec<Query> = others.iter().map(|it| Query::List((*it).clone(), namespaces.clone())).collect();
+    queries.push(Query::Readiness);
+    // It reads the Services of kube-system.
+    queries.extend((namespaces == Namespaces::All).then_some(Query::ClusterInfo));
+    kubectl.expect(queries.len());
+    let outcomes = kubectl.run(&queries)?;
+    let lists: Vec<(&Resource, Outcome)> = others.into_iter().zip(outcomes).collect();
+
+    follow_up(kubectl, &resources, &namespaces, options)?;
+    let forbidden: Vec<&str> = lists.iter().filter(|(_, it)| *it == Outcome::Forbidden).map(|(resource, _)| resource.name()).collect();
+    if pods == Outcome::Forbidden {
+        kubectl.notice(&phrase!(
+            "listing pods is forbidden; choose a namespace that you may read with -n",
+            "无权列出 Pod；请用 -n 选择有权读取的命名空间"
+        ));
+    } else if !forbidden.is_empty() {
+        kubectl.notice(&phrase!("forbidden, so not shown: {kinds}", "无权列出，因此未显示：{kinds}", kinds = forbidden.join(", ")));
+    }
+    let is_answered = |it: &Outcome| matches!(it, Outcome::Succeeded(_) | Outcome::Forbidden);
+    Ok(matches!(pods, Outcome::Succeeded(_)) && lists.iter().all(|(_, it)| is_answered(it)))
+}
+
+fn follow_up(kubectl: &mut Kubectl<'_>, resources: &[Resource], namespaces: &Namespaces, options: &Options) -> Result<(), Phrase> {
+    let mut fetched = BTreeSet::new();
+    for _ in 0..FOLLOW_UP_ROUNDS {
+        if kubectl.stop.is_some() {
+            break;
+        }
+        let mut session = Session::default();
+        session.dismiss(options.dismissals.clone());
+        session.add("collection", kubectl.transcript.bytes().to_vec());
+        let suggested = follow_ups(&analyze(&mut session).diagnosis, resources, namespaces);
+        let queries: Vec<Query> = suggested.into_iter().filter(|it| fetched.insert(it.clone())).take(MAX_FOLLOW_UPS).collect();
+        if queries.is_empty() {
+            break;
+        }
+        kubectl.notice(&phrase!("fetching logs and descriptions for the incidents", "正在获取各故障所需的日志和描述"));
+        kubectl.expect(queries.len());
+        kubectl.run(&queries)?;
+    }
+    Ok(())
+}
+
+fn announcement(context: &str, namespaces: &Namespaces) -> Phrase {
+    let what = match namespaces {
+        Namespaces::One(name) => phrase!("namespace {name} (use -A for all)", "命名空间 {name}（用 -A 收集全部）", name = name),
+        Namespaces::All | Namespaces::Default => phrase!("all namespaces", "所有命名空间"),
+    };
+    if context.is_empty() {
+        return phrase!("collecting {what}", "正在收集{what}", what = what);
+    }
+    phrase!("context {context}: collecting {what}", "上下文 {context}：正在收集{what}", what = what, context = context)
+}

@@ -1,0 +1,269 @@
+//! Runs queries with the user's kubectl, a few at a time, shows each on standard error and records its output.
+//!
+//! The time limit is enforced here and not with `--request-timeout`, which makes kubectl ignore the credentials of the pod that it runs in.
+
+use std::ffi::OsString;
+use std::io::{self, IsTerminal, Write};
+use std::process::{Command, ExitStatus, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+use std::time::Duration;
+
+use porthole::base::i18n::Phrase;
+use porthole::collect::query::Query;
+use porthole::collect::transcript::{Transcript, command_line};
+use porthole::export::clean::printable;
+use porthole::{phrase, redact};
+use signal_hook::consts::{SIGINT, SIGTERM};
+
+use super::process::Process;
+use crate::options::Options;
+use crate::output::log;
+use crate::progress::{self, now};
+
+const DEFAULT_TIMEOUT: Duration = Duration::from_mins(1);
+/// More would add to the load of an API server that may already be in trouble.
+const MAX_PARALLEL: usize = 4;
+/// After this many timeouts in a row, the remaining commands would most likely hang too.
+const MAX_TIMEOUTS: usize = 2;
+/// The most output that is kept, which is below the limit for one text.
+const MAX_BYTES: usize = 800 << 20;
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+/// If the first request takes longer, its output is shown, because it may be a login prompt.
+const PROMPT_DELAY: Duration = Duration::from_secs(2);
+/// The most characters of a line on standard error.
+const MAX_LINE_CHARS: usize = 600;
+
+/// Why a command, or the whole collection, did not finish.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    Interrupted,
+    TimedOut,
+    TooLarge,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// With the output, if the query is not recorded.
+    Succeeded(String),
+    Forbidden,
+    /// With the output, if the query is not recorded.
+    Failed(String),
+    Stopped,
+}
+
+impl Outcome {
+    /// `kubectl api-resources` fails if any API group is unavailable, but still prints the others.
+    pub fn text(self) -> String {
+        if let Self::Succeeded(text) | Self::Failed(text) = self { text } else { String::new() }
+    }
+}
+
+pub struct Kubectl<'a> {
+    options: &'a Options,
+    /// The arguments that select the cluster.
+    cluster: Vec<OsString>,
+    timeout: Duration,
+    interrupt: Arc<AtomicBool>,
+    finished: usize,
+    expected: usize,
+    timeouts_in_a_row: usize,
+    /// Once this is set, no further command is started.
+    pub stop: Option<Stop>,
+    pub transcript: Transcript,
+}
+
+/// A command that has exited, with its output, or why it has not.
+type Ended = Result<(ExitStatus, Process), Stop>;
+
+impl<'a> Kubectl<'a> {
+    pub fn new(options: &'a Options) -> Result<Self, Phrase> {
+        let interrupt = Arc::new(AtomicBool::new(false));
+        for signal in [SIGINT, SIGTERM] {
+            // In this order, the first signal sets the flag and the second one terminates the program.
+            signal_hook::flag::register_conditional_default(signal, Arc::clone(&interrupt))
+                .and_then(|_| signal_hook::flag::register(signal, Arc::clone(&interrupt)))
+                .map_err(|error| Phrase::untranslated(error.to_string()))?;
+        }
+        // After `=`, a value cannot be taken for another option.
+        let given = [("--kubeconfig=", &options.kubeconfig), ("--context=", &options.context)];
+        let cluster =
+            given.into_iter().filter_map(|(flag, value)| Some([flag.as_ref(), value.as_deref()?].into_iter().collect())).collect();
+        let (timeout, transcript) = (options.timeout.unwrap_or(DEFAULT_TIMEOUT), Transcript::default());
+        Ok(Self { options, cluster, timeout, interrupt, finished: 0, expected: 0, timeouts_in_a_row: 0, stop: None, transcript })
+    }
+
+    /// Sets how many more commands the progress counts up to.
+    pub fn expect(&mut self, count: usize) {
+        self.expected = self.finished + count;
+    }
+
+    pub fn run_one(&mut self, query: Query) -> Result<Outcome, Phrase> {
+        Ok(self.run(&[query])?.pop().unwrap_or(Outcome::Stopped))
+    }
+
+    /// Returns an outcome for each query. They are recorded in the given order, whichever finishes first.
+    pub fn run(&mut self, queries: &[Query]) -> Result<Vec<Outcome>, Phrase> {
+        let mut ended: Vec<(usize, Ended)> = Vec::new();
+        let mut running: Vec<(usize, &Query, Process)> = Vec::new();
+        let mut waiting = queries.iter().enumerate();
+        let mut echoed = [0; 2];
+        let mut kept = self.transcript.bytes().len();
+        while self.stop.is_none() {
+            for (at, query) in waiting.by_ref().take(MAX_PARALLEL - running.len()) {
+                running.push((at, query, self.start(query)?));
+            }
+            let Some((_, query, process)) = running.first() else { break };
+            self.show_running(query, process, &mut echoed);
+            thread::sleep(POLL_INTERVAL);
+            let received: usize = running.iter().map(|(.., it)| size(it)).sum();
+            for (at, query, mut process) in std::mem::take(&mut running) {
+                let exit = process.poll();
+                // Ctrl-C reaches kubectl too, so a command that exits after it has not finished.
+                self.stop = self.stop.or(self.interrupt.load(Ordering::Relaxed).then_some(Stop::Interrupted));
+                self.stop = self.stop.or((kept + received > MAX_BYTES).then_some(Stop::TooLarge));
+                let result = match (self.stop, exit) {
+                    (Some(Stop::Interrupted), _) => Err(Stop::Interrupted),
+                    (_, Some(status)) => Ok((status, process)),
+                    (_, None) if now() > process.started + self.timeout => Err(Stop::TimedOut),
+                    (_, None) => {
+                        running.push((at, query, process));
+                        continue;
+                    }
+                };
+                kept += result.as_ref().map_or(0, |(_, it)| size(it));
+                self.finish(query, &result);
+                ended.push((at, result));
+            }
+        }
+        ended.sort_by_key(|(at, _)| *at);
+        let mut ended = ended.into_iter().peekable();
+        let results = queries.iter().enumerate().map(|(at, query)| (query, ended.next_if(|(own, _)| *own == at).map(|(_, it)| it)));
+        Ok(results.map(|(query, result)| self.record(query, result)).collect())
+    }
+
+    fn start(&self, query: &Query) -> Result<Process, Phrase> {
+        // The first request to the cluster may have to log in.
+        let stdin = if *query == Query::Version && io::stdin().is_terminal() { Stdio::inherit() } else { Stdio::null() };
+        Process::start(Command::new("kubectl").args(&self.cluster).args(query.arguments()).stdin(stdin)).map_err(|error| {
+            match error.kind() {
+                io::ErrorKind::NotFound => phrase!(
+                    "kubectl was not found on PATH. Install it, or save its output on another machine and run: {program} FILE",
+                    "PATH 中找不到 kubectl。请安装它，或在另一台机器上保存它的输出，再执行：{program} 文件",
+                    program = self.options.program()
+                ),
+                _ => phrase!("cannot start kubectl: {why}", "无法启动 kubectl：{why}", why = error),
+            }
+        })
+    }
+
+    /// Shows the oldest running command on a terminal, or what it has printed if it may be waiting for a login.
+    fn show_running(&self, query: &Query, process: &Process, echoed: &mut [usize; 2]) {
+        let elapsed = now() - process.started;
+        if *query == Query::Version && elapsed > PROMPT_DELAY && size(process) > 0 && io::stderr().is_terminal() {
+            progress::erase();
+            for (pipe, count) in [&process.stdout, &process.stderr].into_iter().zip(echoed) {
+                let _ = io::stderr().write_all(pipe.bytes.get(*count..).unwrap_or_default());
+                *count = pipe.bytes.len();
+            }
+        } else if progress::is_due() {
+            let command = self.masked(&command_line(query.arguments().iter().map(String::as_str)));
+            progress::draw(&phrase!("Running for {n} s: {command}", "已运行 {n} 秒：{command}", n = elapsed.as_secs(), command = command));
+        }
+    }
+
+    /// Counts a command that has ended, and shows it.
+    fn finish(&mut self, query: &Query, result: &Ended) {
+        self.finished += 1;
+        self.timeouts_in_a_row = if matches!(result, Err(Stop::TimedOut)) { self.timeouts_in_a_row + 1 } else { 0 };
+        if self.timeouts_in_a_row >= MAX_TIMEOUTS {
+            self.stop = self.stop.or(Some(Stop::TimedOut));
+        }
+        let status = match result {
+            Ok((status, _)) if status.success() => phrase!("ok", "完成"),
+            Ok((_, process)) if is_forbidden(process) => phrase!("forbidden", "无权限"),
+            Ok((_, process)) => {
+                let errors = String::from_utf8_lossy(&process.stderr.bytes);
+                phrase!("failed: {why}", "失败：{why}", why = errors.lines().rfind(|it| !it.trim().is_empty()).unwrap_or_default())
+            }
+            Err(stop) => self.reason(*stop),
+        };
+        let (count, total) = (self.finished, self.expected.max(self.finished));
+        log(&self.masked(&format!("[{count:>2}/{total}] {} … {}", self.command_line(query), status.get(self.options.lang))));
+    }
+
+    /// Records a result; `None` if the collection stopped before the command ended.
+    fn record(&mut self, query: &Query, result: Option<Ended>) -> Outcome {
+        let command = self.command_line(query);
+        let was_skipped = result.is_none();
+        // Killed from outside, for example for lack of memory: the output is cut off without an error message.
+        let (status, process) = match result.unwrap_or(Err(self.stop.unwrap_or(Stop::Interrupted))) {
+            Ok((status, process)) if status.success() || !process.stderr.bytes.is_empty() && status.code().is_some() => (status, process),
+            unfinished => {
+                let reason = unfinished.map_or_else(|stop| self.reason(stop).en, |(status, _)| format!("kubectl stopped with {status}"));
+                if query.is_recorded() {
+                    let is_own = !was_skipped || self.stop != Some(Stop::TimedOut);
+                    self.transcript.add_gap(&command, if is_own { &reason } else { "skipped after other commands timed out" });
+                }
+                return Outcome::Stopped;
+            }
+        };
+        let mut text = String::new();
+        if query.is_recorded() {
+            self.transcript.add(&command, &process.stdout.bytes, &process.stderr.bytes);
+        } else {
+            text = String::from_utf8_lossy(&process.stdout.bytes).into_owned();
+        }
+        match status.success() {
+            true => Outcome::Succeeded(text),
+            false if is_forbidden(&process) && text.is_empty() => Outcome::Forbidden,
+            false => Outcome::Failed(text),
+        }
+    }
+
+    fn reason(&self, stop: Stop) -> Phrase {
+        match stop {
+            Stop::Interrupted => phrase!("interrupted", "已中断"),
+            Stop::TimedOut => phrase!("timed out after {n} s", "{n} 秒后超时", n = self.timeout.as_secs()),
+            Stop::TooLarge => phrase!("the output exceeds {n} MiB", "输出超过 {n} MiB", n = MAX_BYTES >> 20),
+        }
+    }
+
+    /// Why the collection stopped early, if it did.
+    pub fn stop_message(&self) -> Option<Phrase> {
+        let why = match self.stop? {
+            Stop::Interrupted => self.reason(Stop::Interrupted),
+            Stop::TimedOut => phrase!(
+                "the API server is not responding (for a very large cluster, raise --timeout)",
+                "API 服务器没有响应（集群很大时请调大 --timeout）"
+            ),
+            Stop::TooLarge => {
+                phrase!("{why} (choose a namespace with -n)", "{why}（请用 -n 选择命名空间）", why = self.reason(Stop::TooLarge))
+            }
+        };
+        Some(phrase!("{why}; diagnosing what was collected", "{why}；正在诊断已收集的内容", why = why))
+    }
+
+    pub fn notice(&self, message: &Phrase) {
+        log(&format!("porthole: {}", self.masked(message.get(self.options.lang))));
+    }
+
+    /// Standard error often ends up in a log, and kubectl's errors can contain anything.
+    fn masked(&self, line: &str) -> String {
+        printable(&self.options.masks.apply(&redact::value("", line)), MAX_LINE_CHARS)
+    }
+
+    fn command_line(&self, query: &Query) -> String {
+        let words: Vec<String> = self.cluster.iter().map(|it| it.to_string_lossy().into_owned()).chain(query.arguments()).collect();
+        command_line(words.iter().map(String::as_str))
+    }
+}
+
+fn size(process: &Process) -> usize {
+    process.stdout.bytes.len() + process.stderr.bytes.len()
+}
+
+fn is_forbidden(process: &Process) -> bool {
+    String::from_utf8_lossy(&process.stderr.bytes).contains("(Forbidden)")
+}

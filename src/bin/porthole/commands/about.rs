@@ -1,0 +1,63 @@
+//! `porthole help`, `porthole version` and `porthole licenses`.
+
+use porthole::base::i18n::Phrase;
+use porthole::base::licences::PROGRAM;
+use porthole::export::about;
+use porthole::export::wrap::wrap;
+use porthole::text;
+
+use super::{COMMANDS, Command, Operands, named};
+use crate::help;
+use crate::options::Options;
+use crate::output::{print, width};
+
+pub const HELP: Command = Command {
+    name: "help",
+    operands: Operands::OneOf(text!("[COMMAND]", "[命令]"), command_names),
+    summary: text!("show the help of a command", "显示某个命令的帮助"),
+    paragraphs: &[text!("Shows the help of a command, or lists all commands.", "显示某个命令的帮助，或列出所有命令。")],
+    flags: &[],
+    tables: &[],
+    examples: &[],
+    run: show_help,
+};
+
+pub const VERSION: Command = Command {
+    name: "version",
+    operands: Operands::None,
+    summary: text!("print the version", "显示版本"),
+    paragraphs: &[text!("Prints the version of Porthole.", "显示 Porthole 的版本。")],
+    flags: &[],
+    tables: &[],
+    examples: &[],
+    run: |_| print(concat!("porthole ", env!("CARGO_PKG_VERSION"), "\n")).map(|()| 0),
+};
+
+pub const LICENSES: Command = Command {
+    name: "licenses",
+    operands: Operands::None,
+    summary: text!("print the licences", "显示许可证"),
+    paragraphs: &[text!("Prints the licences of Porthole and its dependencies.", "显示 Porthole 及其所含软件的许可证。")],
+    flags: &[],
+    tables: &[],
+    examples: &[],
+    run: show_licences,
+};
+
+fn command_names() -> Vec<&'static str> {
+    COMMANDS.iter().map(|it| it.name).collect()
+}
+
+fn show_help(options: &Options) -> Result<u8, Phrase> {
+    let sections = match options.words.first().and_then(|word| named(&word.to_string_lossy())) {
+        Some(command) => help::of_command(command, options.program(), options.lang),
+        None => help::general(options.program(), options.lang),
+    };
+    print(&help::render(&sections, options.lang, width())).map(|()| 0)
+}
+
+fn show_licences(options: &Options) -> Result<u8, Phrase> {
+    let head = [about::HEADING.phrase(), about::WHAT.phrase(), about::version(), about::OTHERS.phrase(), about::OTHERS_WHY.phrase()];
+    let (lines, width) = (head.iter().flat_map(|it| [it.get(options.lang), ""]).chain(PROGRAM.lines()), width());
+    print(&lines.map(|line| wrap(line, width).join("\n") + "\n").collect::<String>()).map(|()| 0)
+}

@@ -1,0 +1,78 @@
+//! `porthole diagnose`, which also runs if no command is named.
+
+use std::io::{self, IsTerminal};
+
+use porthole::base::i18n::Phrase;
+use porthole::{phrase, text};
+
+use super::{Command, EXIT_CODES, EXIT_FOUND, EXIT_NOT_KUBECTL, Operands, Table};
+use crate::analysis::{session, session_of};
+use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, MASK, OPEN, SAVE, VERBOSE};
+use crate::inputs::{self, Input};
+use crate::options::Options;
+use crate::report::{check_dismissals, print_report};
+use crate::save;
+
+pub const DIAGNOSE: Command = Command {
+    name: "diagnose",
+    operands: Operands::Paths(text!("[PATH...]", "[路径...]")),
+    summary: text!(
+        "show what is wrong, why, and what to run next (the default)",
+        "指出哪里出了问题、原因是什么、下一步执行什么（默认命令）"
+    ),
+    paragraphs: &[
+        text!(
+            "Shows what is wrong with a cluster, why, the evidence, and what to run next.",
+            "指出集群哪里出了问题、原因是什么、哪一行可以证明，以及下一步执行什么。"
+        ),
+        text!(
+            "PATH is a file of kubectl output, a folder (read recursively, skipping hidden files and symlinks to folders), an archive \
+            (tar, gzip, zip), or - for standard input, which is also read if no path is given. All paths are read together; each cluster \
+            is diagnosed separately. The report for a single incident fits on one screen.",
+            "路径可以是保存了 kubectl 输出的文件、目录（读取其下所有文件，跳过隐藏文件和指向目录的链接）、归档文件（tar、gzip、zip），\
+            或用 - 表示标准输入；不给路径时也读取标准输入。多个路径会一起读取；不同集群的内容会分别诊断。只有一个故障时，报告不超过一屏。"
+        ),
+    ],
+    flags: &[VERBOSE, FORMAT, FAIL_ON, DISMISS, MASK, SAVE, OPEN, COLOR],
+    tables: &[Table {
+        title: EXIT_CODES,
+        rows: &[
+            ("0", text!("the input was recognised, with or without faults", "输入已识别，无论其中有没有故障")),
+            (
+                "1",
+                text!(
+                    "usage, read or write error; with --fail-on, also if reading stopped at a limit or a collection is incomplete",
+                    "用法错误或读写失败；使用 --fail-on 时，读取因达到上限而停止或收集不完整也是如此"
+                ),
+            ),
+            EXIT_NOT_KUBECTL,
+            EXIT_FOUND,
+        ],
+    }],
+    examples: &[
+        "kubectl get pods -A -o wide | porthole",
+        "porthole diagnose nodes.txt pods.txt",
+        "porthole diagnose -o markdown outputs/ > report.md",
+    ],
+    run: diagnose,
+};
+
+fn diagnose(options: &Options) -> Result<u8, Phrase> {
+    check_dismissals(options)?;
+    save::check_shared(options)?;
+    let session = if options.words.is_empty() { session_of(piped(options)?) } else { session(&options.paths(0)?)? };
+    print_report(session, options)
+}
+
+/// Standard input, unless it is a terminal, where the program would seem to hang, or is empty.
+fn piped(options: &Options) -> Result<Vec<Input>, Phrase> {
+    let inputs = if io::stdin().is_terminal() { Vec::new() } else { inputs::read(&["-".into()])? };
+    if inputs.iter().all(|it| it.origin.size() == 0) {
+        return Err(options.usage_error(&phrase!(
+            "no input: name a file, pipe kubectl's output into this command, or run `{program} collect`",
+            "没有输入：请给出文件、通过管道传入 kubectl 的输出，或执行 `{program} collect`",
+            program = options.program()
+        )));
+    }
+    Ok(inputs)
+}

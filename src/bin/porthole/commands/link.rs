@@ -1,0 +1,87 @@
+//! `porthole link`: the fragment of a link, or the text that the link would carry.
+
+use porthole::base::i18n::{Phrase, thousands};
+use porthole::link::notes::Notes;
+use porthole::link::review::review_text;
+use porthole::link::{COMFORTABLE, MOST, for_link};
+use porthole::{phrase, text};
+
+use super::{Command, PATHS};
+use crate::analysis::analyzed;
+use crate::flags::{HIDE, MASK, REVIEW, SAVE};
+use crate::options::Options;
+use crate::output::{notice, print};
+use crate::{NOT_KUBECTL, save};
+
+pub const LINK: Command = Command {
+    name: "link",
+    operands: PATHS,
+    summary: text!("print a link fragment to append to the web page URL", "输出链接中地址之后的部分，在页面中打开即可看到同样的诊断"),
+    paragraphs: &[
+        text!(
+            "Prints a link fragment to append to the web page URL. The link contains the input; nothing is uploaded.",
+            "输出链接中地址之后的部分。输入的内容就在链接里，不会上传任何数据。"
+        ),
+        text!(
+            "Porthole masks the secrets that it recognises, but can miss some. Review the text before you share it.",
+            "Porthole 会遮盖能识别的敏感信息，但可能有遗漏。分享前请检查链接中的文本。"
+        ),
+    ],
+    flags: &[
+        REVIEW,
+        MASK,
+        HIDE,
+        SAVE.with_help(text!(
+            "write a page (.html) or a file for the page (.porthole) instead of a link; repeatable",
+            "不输出链接，而是写入页面（.html）或可在页面中打开的文件（.porthole）；可重复使用"
+        )),
+    ],
+    tables: &[],
+    examples: &["porthole link --review outputs/ | less", "porthole link --mask acme-corp --mask \"$DB_PASSWORD\" outputs/"],
+    run: link,
+};
+
+fn link(options: &Options) -> Result<u8, Phrase> {
+    save::check_shared(options)?;
+    let (session, report) = analyzed(&options.paths(0)?, options)?;
+    if !report.understood() {
+        return Ok(NOT_KUBECTL);
+    }
+    if !options.saves.is_empty() {
+        // A file is never shortened, so it can contain more than a link.
+        let reviewed = || print(&review_text(&save::payload(&session, &report, options)?));
+        return if options.review { reviewed() } else { save::write(&session, &report, options) }.map(|()| 0);
+    }
+    let payload = for_link(&session, &report, &Notes::default(), options.hide).parcel;
+    if options.review {
+        return print(&review_text(&payload)).map(|()| 0);
+    }
+    let fragment = format!("#d={}&l={}", payload.link(), options.lang.tag());
+    print(&format!("{fragment}\n"))?;
+    let reminder = phrase!(
+        "only recognised secrets are masked; check the link's contents with --review and mask more with --mask",
+        "只遮盖了能识别的敏感信息；请用 --review 检查链接中的文本，用 --mask 遮盖其他内容",
+    );
+    for message in std::iter::once(reminder).chain(length_warning(fragment.len())) {
+        notice(&message, options.lang);
+    }
+    Ok(0)
+}
+
+fn length_warning(length: usize) -> Option<Phrase> {
+    let risk = match length {
+        _ if length > MOST => {
+            phrase!("browsers can lose one of more than {n}", "超过 {n} 个字符时浏览器可能丢失链接", n = thousands(MOST as u64))
+        }
+        _ if length > COMFORTABLE => {
+            phrase!("chats can truncate one of more than {n}", "超过 {n} 个字符时聊天工具可能截断链接", n = thousands(COMFORTABLE as u64))
+        }
+        _ => return None,
+    };
+    Some(phrase!(
+        "this link has {length} characters, and {risk}; share a file instead: add --save cluster.porthole",
+        "此链接有 {length} 个字符，{risk}；请改用文件分享：加上 --save cluster.porthole",
+        length = thousands(length as u64),
+        risk = risk
+    ))
+}

@@ -1,0 +1,116 @@
+//! `porthole reach`: whether one workload can connect to another, hop by hop.
+
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
+use porthole::export::clean::printable;
+use porthole::export::document::{Block, Quotation};
+use porthole::session::Session;
+use porthole::{phrase, text};
+use serde_json::{Value, json};
+
+use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};
+use crate::analysis::analyzed;
+use crate::flags::{COLOR, FORMAT, MASK};
+use crate::options::{Format, Options};
+use crate::output::{print_blocks, print_json};
+use crate::{FOUND, NOT_KUBECTL};
+
+/// Exit code: the text does not show enough to decide.
+const UNDECIDED: u8 = 4;
+/// Characters of a sentence or a quoted line.
+const MAX_CHARS: usize = 1000;
+
+pub const REACH: Command = Command {
+    name: "reach",
+    operands: Operands::Paths(text!("FROM TO PATH...", "来源 目标 路径...")),
+    summary: text!("check whether one workload can connect to another", "判断一个工作负载能否连接另一个"),
+    paragraphs: &[
+        text!(
+            "Checks whether one workload can connect to another, hop by hop: DNS, the Service, its pods and the NetworkPolicies at both \
+            ends. Any assumptions are listed. No real connection is made.",
+            "判断一个工作负载能否连接另一个。逐跳检查 DNS、Service、它的 Pod 以及两端的 NetworkPolicy，并说明做了哪些假设。\
+            不会发起任何连接。"
+        ),
+        text!(
+            "FROM is a workload or a pod: NAME, NAMESPACE/NAME, KIND/NAME or KIND/NAMESPACE/NAME. TO takes the same forms, or a Service, \
+            a DNS name, an IP address or a URL. It may end in :PORT or :PORT/udp. If a Service and a workload have the same name, TO means \
+            the Service. PATH is the same as for diagnose.",
+            "来源是工作负载或 Pod：名称、命名空间/名称、类型/名称，或 类型/命名空间/名称。目标的写法相同，也可以是 Service、域名、\
+            IP 地址或 URL，末尾可加 :端口 或 :端口/udp。Service 与工作负载同名时，目标指 Service。路径的写法与 diagnose 相同。"
+        ),
+    ],
+    flags: &[FORMAT, MASK, COLOR],
+    tables: &[Table {
+        title: EXIT_CODES,
+        rows: &[
+            ("0", text!("FROM can reach TO", "来源可以访问目标")),
+            ("1", text!("usage error, unknown or ambiguous name, or unreadable file", "用法错误、名称不存在或有歧义，或文件无法读取")),
+            EXIT_NOT_KUBECTL,
+            ("3", text!("FROM cannot reach TO", "来源无法访问目标")),
+            ("4", text!("not enough information to decide", "输入不足以判断")),
+        ],
+    }],
+    examples: &["porthole reach web db:5432 manifests/", "porthole reach shop/web http://api.billing porthole.txt"],
+    run: check,
+};
+
+fn check(options: &Options) -> Result<u8, Phrase> {
+    let [from, to, ..] = options.words.as_slice() else {
+        return Err(options.usage_error(&phrase!("reach requires a source, a destination and a path", "reach 需要来源、目标和路径")));
+    };
+    let (session, report) = analyzed(&options.paths(2)?, options)?;
+    if !report.understood() {
+        return Ok(NOT_KUBECTL);
+    }
+    let lang = options.lang;
+    let answer = reach::reach(&report.cluster, &from.to_string_lossy(), &to.to_string_lossy())
+        .map_err(|problem| Phrase::untranslated(translate(&problem, lang)))?;
+    match options.format {
+        Format::Json => print_json(&to_json(&answer, &session, lang)),
+        Format::Text | Format::Markdown => print_blocks(&blocks(&answer, &session, lang), options),
+    }?;
+    Ok(match answer.outcome {
+        Outcome::Passes => 0,
+        Outcome::Fails => FOUND,
+        _ => UNDECIDED,
+    })
+}
+
+fn translate(phrase: &Phrase, lang: Lang) -> String {
+    printable(phrase.get(lang), MAX_CHARS)
+}
+
+/// The file, the number and the text of the line of a hop.
+fn line(hop: &Hop, session: &Session) -> Option<(String, u32, String)> {
+    let (source, number, quoted) = session.line_text(hop.line?);
+    Some((printable(&source, MAX_CHARS), number, printable(&quoted, MAX_CHARS)))
+}
+
+fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
+    let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
+    for hop in &answer.hops {
+        let label =
+            phrase!("{stage}: {outcome}", "{stage}：{outcome}", stage = hop.stage.label().phrase(), outcome = hop.outcome.label().phrase());
+        blocks.extend([Block::Label(translate(&label, lang)), Block::Paragraph(translate(&hop.what, lang))]);
+        if let Some((source, number, text)) = line(hop, session) {
+            blocks.push(Block::Quotes(vec![Quotation { place: format!("{source}:{number}"), text, note: String::new() }]));
+        }
+    }
+    blocks.push(Block::Label(translate(&phrase!("Assumptions (not shown in the input)", "以下为假设，文本中没有显示"), lang)));
+    blocks.extend(answer.assumptions.iter().map(|it| Block::Item { depth: 0, text: translate(it, lang) }));
+    blocks
+}
+
+fn to_json(answer: &Reach, session: &Session, lang: Lang) -> Value {
+    let hop = |it: &Hop| {
+        let evidence = line(it, session).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
+        json!({ "stage": it.stage.id(), "outcome": it.outcome.id(), "what": translate(&it.what, lang), "evidence": evidence })
+    };
+    json!({
+        "schema": 1,
+        "title": translate(&answer.title, lang),
+        "outcome": answer.outcome.id(),
+        "hops": answer.hops.iter().map(hop).collect::<Vec<_>>(),
+        "assumptions": answer.assumptions.iter().map(|it| translate(it, lang)).collect::<Vec<_>>(),
+    })
+}

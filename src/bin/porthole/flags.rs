@@ -1,0 +1,313 @@
+//! The options. One definition gives an option's parser, its help, its completion and its entry in the manual page.
+
+use std::ffi::OsStr;
+use std::time::Duration;
+
+use anstream::ColorChoice;
+use porthole::base::i18n::{Phrase, Text};
+use porthole::collect::resources::is_dns_name;
+use porthole::diagnose::dismissal::Dismissal;
+use porthole::diagnose::finding::Severity;
+use porthole::layout::request::Picture;
+use porthole::redact::aliases::HideOptions;
+use porthole::{phrase, text};
+
+use crate::environment::lang_of;
+use crate::options::{Drawing, Format, Options};
+
+/// Stores a value, or returns what was expected instead.
+type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
+
+#[derive(Clone, Copy)]
+pub struct Flag {
+    pub long: &'static str,
+    pub short: Option<char>,
+    /// Another long name, which the help does not show.
+    pub alias: Option<&'static str>,
+    pub value: Value,
+    pub help: Text,
+    pub apply: Apply,
+}
+
+/// What follows an option.
+#[derive(Clone, Copy)]
+pub enum Value {
+    None,
+    /// Any text, with its placeholder in the help.
+    Named(Text),
+    File,
+    OneOf(fn() -> Vec<&'static str>),
+}
+
+impl Flag {
+    const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
+        Self { long, short: None, alias: None, value, help, apply }
+    }
+
+    const fn short(self, short: char) -> Self {
+        Self { short: Some(short), ..self }
+    }
+
+    /// The same option with the help text for one command.
+    pub const fn with_help(self, help: Text) -> Self {
+        Self { help, ..self }
+    }
+
+    /// Whether it is written like this, with its dashes.
+    pub fn is_named(&self, typed: &str) -> bool {
+        match typed.strip_prefix("--") {
+            Some(long) => long == self.long || Some(long) == self.alias,
+            None => typed.chars().nth(1) == self.short,
+        }
+    }
+}
+
+/// The options of every command.
+pub const COMMON: &[Flag] = &[LANG, HELP];
+
+/// Earlier releases accept these with every command, and ignore those that the command does not use.
+pub const ALWAYS_ACCEPTED: &[Flag] =
+    &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF];
+
+const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
+const DRAWINGS: [(&str, Drawing); 2] = [("mermaid", Drawing::Mermaid), ("drawio", Drawing::Drawio)];
+const COLORS: [(&str, ColorChoice); 3] = [("auto", ColorChoice::Auto), ("always", ColorChoice::Always), ("never", ColorChoice::Never)];
+const SEVERITIES: [(&str, Severity); 2] = [("warning", Severity::Warning), ("critical", Severity::Critical)];
+const VIEWS: [(&str, Picture); 5] = [
+    ("architecture", Picture::Architecture),
+    ("nodes", Picture::Nodes),
+    ("traffic", Picture::Traffic),
+    ("workloads", Picture::Workloads),
+    ("timeline", Picture::Timeline),
+];
+/// The most seconds for `--timeout`: one day.
+const MAX_TIMEOUT: u64 = 86_400;
+
+pub const HELP: Flag = Flag::new("help", Value::None, text!("print this help", "显示本帮助"), |it, _| set(&mut it.help, true)).short('h');
+
+pub const VERSION: Flag =
+    Flag::new("version", Value::None, text!("print the version", "显示版本"), |it, _| set(&mut it.version, true)).short('V');
+
+pub const LANG: Flag = Flag::new(
+    "lang",
+    Value::OneOf(|| vec!["en", "zh"]),
+    text!("language (default: from LC_ALL, LC_MESSAGES or LANG)", "语言（默认取自 LC_ALL、LC_MESSAGES 或 LANG）"),
+    |it, value| set(&mut it.lang, lang_of(&value.to_string_lossy()).ok_or_else(|| Phrase::untranslated("en | zh"))?),
+);
+
+pub const FORMAT: Flag = Flag {
+    alias: Some("output"),
+    ..Flag::new(
+        "format",
+        Value::OneOf(|| names(&FORMATS)),
+        text!("plain text (default), Markdown for issues and chat, or JSON", "供人阅读（默认）、贴到 issue 或聊天中、供程序读取"),
+        |it, value| set(&mut it.format, if value == "md" { Format::Markdown } else { choice(&FORMATS, value)? }),
+    )
+    .short('o')
+};
+
+/// `--format` for the commands that have no JSON output.
+pub const PROSE_FORMAT: Flag = Flag {
+    value: Value::OneOf(|| vec!["text", "markdown"]),
+    help: text!("plain text (default) or Markdown", "纯文本（默认）或 Markdown"),
+    ..FORMAT
+};
+
+pub const DRAWING_FORMAT: Flag = Flag {
+    value: Value::OneOf(|| names(&DRAWINGS)),
+    help: text!("a flowchart for Markdown (default), or a document for draw.io", "可嵌入 Markdown 的流程图（默认），或 draw.io 文档"),
+    apply: |it, value| set(&mut it.drawing, choice(&DRAWINGS, value)?),
+    ..FORMAT
+};
+
+pub const VERBOSE: Flag = Flag::new(
+    "verbose",
+    Value::None,
+    text!("full report: all evidence, notes, and gaps in the input", "完整报告：全部依据、其他发现、输入中缺少的内容"),
+    |it, _| set(&mut it.verbose, true),
+);
+
+pub const COLOR: Flag = Flag::new(
+    "color",
+    Value::OneOf(|| names(&COLORS)),
+    text!("colour the text report (default: auto)", "文本报告是否使用颜色（默认：auto）"),
+    |it, value| set(&mut it.color, choice(&COLORS, value)?),
+);
+
+pub const FAIL_ON: Flag = Flag::new(
+    "fail-on",
+    Value::OneOf(|| names(&SEVERITIES)),
+    text!("exit with code 3 if any finding has this severity or higher", "有达到该严重程度的发现时，以退出码 3 退出"),
+    |it, value| set(&mut it.fail_on, Some(choice(&SEVERITIES, value)?)),
+);
+
+pub const DISMISS: Flag = Flag::new(
+    "dismiss",
+    Value::Named(text!("RULE[=REASON]", "规则[=原因]")),
+    text!("ignore a rule's findings; --verbose lists them with the reason", "忽略该规则的发现；--verbose 会连同原因列出"),
+    |it, value| {
+        let value = value.to_string_lossy();
+        let (rule, reason) = value.split_once('=').unwrap_or((&value, ""));
+        it.dismissals.push(Dismissal { rule: rule.to_owned(), subject: None, reason: reason.to_owned() });
+        Ok(())
+    },
+);
+
+pub const MASK: Flag = Flag::new(
+    "mask",
+    Value::Named(text!("TEXT", "文本")),
+    text!(
+        "replace TEXT (case-sensitive) with masked1, masked2, … in addition to the recognised secrets; repeatable",
+        "除能识别的敏感信息外，再把这段文本（区分大小写）替换为 masked1、masked2 等；可重复使用"
+    ),
+    |it, value| {
+        it.masks.add(&not_empty(value)?.to_string_lossy());
+        Ok(())
+    },
+);
+
+pub const HIDE: Flag = Flag::new(
+    "hide",
+    Value::Named(text!("WHAT", "内容")),
+    text!(
+        "use pseudonyms for any of: addresses,hosts,namespaces,registries",
+        "用化名代替以下任意几项：addresses,hosts,namespaces,registries"
+    ),
+    |it, value| set(&mut it.hide, hidden(value)?),
+);
+
+pub const REVIEW: Flag = Flag::new(
+    "review",
+    Value::None,
+    text!("print the text that the link would contain, instead of the link", "不输出链接，而是输出链接将包含的文本"),
+    |it, _| set(&mut it.review, true),
+);
+
+pub const SAVE: Flag = Flag::new(
+    "save",
+    Value::File,
+    text!(
+        "also write the masked input to FILE: a page (.html) or a file for the page (.porthole); repeatable",
+        "同时把遮盖后的输入写入文件：页面（.html）或可在页面中打开的文件（.porthole）；可重复使用"
+    ),
+    |it, value| {
+        it.saves.push(not_empty(value)?.into());
+        Ok(())
+    },
+);
+
+pub const OPEN: Flag = Flag::new(
+    "open",
+    Value::None,
+    text!("save the page with this diagnosis, and open it in a browser", "保存带有本次诊断的页面，并在浏览器中打开"),
+    |it, _| set(&mut it.open, true),
+);
+
+pub const CONTEXT: Flag = Flag::new(
+    "context",
+    Value::Named(text!("NAME", "名称")),
+    text!("the kubeconfig context to use", "使用的 kubeconfig 上下文"),
+    |it, value| set(&mut it.context, Some(not_empty(value)?.to_owned())),
+);
+
+pub const KUBECONFIG: Flag =
+    Flag::new("kubeconfig", Value::File, text!("the kubeconfig file to use", "使用的 kubeconfig 文件"), |it, value| {
+        set(&mut it.kubeconfig, Some(not_empty(value)?.to_owned()))
+    });
+
+pub const NAMESPACE: Flag = Flag::new(
+    "namespace",
+    Value::Named(text!("NAME", "名称")),
+    text!("collect this namespace, and cluster-scoped objects such as nodes", "收集该命名空间，以及节点等集群级对象"),
+    |it, value| {
+        let name = value.to_str().filter(|name| is_dns_name(name)).ok_or_else(|| phrase!("the name of a namespace", "命名空间的名称"))?;
+        set(&mut it.namespace, Some(name.to_owned()))
+    },
+)
+.short('n');
+
+pub const ALL_NAMESPACES: Flag =
+    Flag::new("all-namespaces", Value::None, text!("collect all namespaces", "收集所有命名空间"), |it, _| {
+        set(&mut it.all_namespaces, true)
+    })
+    .short('A');
+
+pub const TIMEOUT: Flag = Flag::new(
+    "timeout",
+    Value::Named(text!("SECONDS", "秒数")),
+    text!("stop each kubectl command after this time (default: 60)", "每条 kubectl 命令的时限（默认：60）"),
+    |it, value| {
+        let value = value.to_string_lossy();
+        let (number, unit) =
+            value.strip_suffix('m').map_or_else(|| (value.strip_suffix('s').unwrap_or(&value), 1), |minutes| (minutes, 60));
+        let seconds = number.parse::<u64>().ok().map(|it| it.saturating_mul(unit)).filter(|it| (1..=MAX_TIMEOUT).contains(it));
+        let expected =
+            || phrase!("between 1 and {max} seconds, such as 90 or 5m", "1 到 {max} 之间的秒数，例如 90 或 5m", max = MAX_TIMEOUT);
+        set(&mut it.timeout, Some(Duration::from_secs(seconds.ok_or_else(expected)?)))
+    },
+);
+
+pub const VIEW: Flag = Flag::new(
+    "view",
+    Value::OneOf(|| names(&VIEWS)),
+    text!("the diagram to draw (default: architecture)", "要画的视图（默认：architecture）"),
+    |it, value| set(&mut it.view, choice(&VIEWS, value)?),
+);
+
+pub const SET: Flag = Flag::new(
+    "set",
+    Value::Named(text!("NUMBER", "编号")),
+    text!("choose a question set; the same number always gives the same questions", "另一组练习题；编号相同，题目就相同"),
+    |it, value| set(&mut it.set, value.to_str().and_then(|it| it.parse().ok()).ok_or_else(|| phrase!("a number", "一个数字"))?),
+);
+
+pub const KEY: Flag =
+    Flag::new("key", Value::None, text!("include the answers in the worksheet", "练习题附答案"), |it, _| set(&mut it.key, true));
+
+pub const IF: Flag = Flag::new(
+    "if",
+    Value::Named(text!("FAILURE", "故障")),
+    text!("what fails; separate simultaneous failures with commas", "什么发生故障；用逗号分隔多个，它们同时发生"),
+    |it, value| {
+        it.failures.push(value.to_string_lossy().into_owned());
+        Ok(())
+    },
+);
+
+fn set<T>(field: &mut T, value: T) -> Result<(), Phrase> {
+    *field = value;
+    Ok(())
+}
+
+fn names<T>(choices: &[(&'static str, T)]) -> Vec<&'static str> {
+    choices.iter().map(|(name, _)| *name).collect()
+}
+
+fn choice<T: Copy>(choices: &[(&'static str, T)], given: &OsStr) -> Result<T, Phrase> {
+    let found = choices.iter().find(|(name, _)| given == *name);
+    found.map(|(_, value)| *value).ok_or_else(|| Phrase::untranslated(names(choices).join(" | ")))
+}
+
+/// An empty value usually comes from an unset shell variable.
+fn not_empty(value: &OsStr) -> Result<&OsStr, Phrase> {
+    if value.to_string_lossy().trim().is_empty() { Err(phrase!("a non-empty value", "非空的文本")) } else { Ok(value) }
+}
+
+fn hidden(words: &OsStr) -> Result<HideOptions, Phrase> {
+    let mut hide = HideOptions::default();
+    for word in words.to_string_lossy().split(',') {
+        match word {
+            "addresses" => hide.addresses = true,
+            "hosts" => hide.hosts = true,
+            "namespaces" => hide.namespaces = true,
+            "registries" => hide.registries = true,
+            _ => {
+                return Err(phrase!(
+                    "a comma-separated list of addresses, hosts, namespaces or registries",
+                    "addresses、hosts、namespaces 和 registries，用逗号分隔"
+                ));
+            }
+        }
+    }
+    Ok(hide)
+}

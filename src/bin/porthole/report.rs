@@ -1,0 +1,79 @@
+//! The report of `diagnose`, `collect` and `open`, and its exit code.
+
+use porthole::base::i18n::Phrase;
+use porthole::catalogue::entries::entry;
+use porthole::diagnose::finding::Severity;
+use porthole::diagnose::rules::RULES;
+use porthole::export::compose::compose;
+use porthole::export::compose::summary::summary;
+use porthole::export::json::json;
+use porthole::export::text::{Piece, Tone};
+use porthole::export::wrap::wrap;
+use porthole::phrase;
+use porthole::report::{Report, stop_notices};
+use porthole::session::Session;
+
+use crate::analysis::{analyze_masked, line};
+use crate::options::{Format, Options};
+use crate::output::{notice, pieces, print_blocks, print_json, print_pieces, width};
+use crate::typos::{nearest, with_suggestion};
+use crate::{FAILED, FOUND, NOT_KUBECTL, save};
+
+/// Analyses a session, prints the report and writes the files of `--save` and `--open`.
+pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phrase> {
+    session.dismiss(options.dismissals.clone());
+    let report = analyze_masked(&mut session, options);
+    let printed = print(&session, &report, options);
+    // A collection is saved even if its report could not be printed.
+    if let Err(problem) = save::write(&session, &report, options) {
+        notice(&problem, options.lang);
+        return printed.map(|()| FAILED);
+    }
+    printed.map(|()| exit_code(&report, options.fail_on))
+}
+
+fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
+    let (lang, quote) = (options.lang, |span| line(session, span));
+    match options.format {
+        Format::Json => print_json(&json(report, lang, &quote)),
+        Format::Text if !options.verbose => {
+            let (blocks, more) = summary(report, lang, &quote);
+            let mut pieces = pieces(&blocks, lang);
+            if !more.en.is_empty() {
+                let more = phrase!("Use --verbose to see: {more}", "加上 --verbose 可查看：{more}", more = more.get(lang));
+                pieces.push(Piece { tone: Tone::Dim, text: format!("\n{}\n", wrap(more.get(lang), width()).join("\n")) });
+            }
+            print_pieces(&pieces, options.color)
+        }
+        Format::Text | Format::Markdown => print_blocks(&compose(report, lang, &quote), options),
+    }
+}
+
+/// Refuses a `--dismiss` value that is not a rule id.
+pub fn check_dismissals(options: &Options) -> Result<(), Phrase> {
+    let ids = || RULES.iter().map(|rule| rule.id);
+    let Some(unknown) = options.dismissals.iter().find(|it| ids().all(|id| id != it.rule) && entry(&it.rule).is_none()) else {
+        return Ok(());
+    };
+    let problem = phrase!(
+        "--dismiss expects a rule id (shown in brackets below each finding), not \"{given}\"",
+        "--dismiss 的取值是结论下方括号中的 id，而不是 \"{given}\"",
+        given = unknown.rule,
+    );
+    Err(with_suggestion(problem, nearest(&unknown.rule, ids())))
+}
+
+/// The exit code for what was found.
+pub fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
+    if !report.understood() {
+        return NOT_KUBECTL;
+    }
+    let clusters = report.clusters();
+    let found = |least: Severity| clusters.iter().any(|(_, it)| it.findings.iter().any(|finding| finding.severity >= least));
+    match fail_on {
+        Some(least) if found(least) => FOUND,
+        // A check must not pass because the fault is in the part that was not read.
+        Some(_) if stop_notices(&report.sources).next().is_some() => FAILED,
+        _ => 0,
+    }
+}

@@ -1,0 +1,154 @@
+//! `--save` and `--open`: writes the masked input as text, as a `.porthole` file, or inside a copy of the page.
+
+mod page;
+
+use std::fs::{File, OpenOptions};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use porthole::base::i18n::Phrase;
+use porthole::diagnose::dismissal::Dismissal;
+use porthole::ingest::link_format::Payload;
+use porthole::link::for_file;
+use porthole::link::notes::Notes;
+use porthole::phrase;
+use porthole::report::Report;
+use porthole::session::Session;
+
+use self::page::{Page, open_in_browser};
+use crate::options::Options;
+use crate::output::notice;
+
+/// What a file contains, by its extension.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Content {
+    Page,
+    Shared,
+    Text,
+}
+
+impl Content {
+    pub fn of(path: &Path) -> Self {
+        match path.extension().map(|it| it.to_string_lossy().to_lowercase()).as_deref() {
+            Some("html" | "htm") => Self::Page,
+            Some("porthole") => Self::Shared,
+            _ => Self::Text,
+        }
+    }
+}
+
+/// Refuses files that cannot be written, before any time is spent on the input.
+pub fn check(options: &Options) -> Result<(), Phrase> {
+    for path in &options.saves {
+        if path.is_dir() || path.parent().is_some_and(|folder| !folder.as_os_str().is_empty() && !folder.is_dir()) {
+            return Err(phrase!(
+                "--save expects a file in an existing folder, not {path}",
+                "--save 的取值是已有目录中的文件，而不是 {path}",
+                path = path.display()
+            ));
+        }
+        if Content::of(path) == Content::Page && Page::find()?.is_at(path) {
+            return Err(phrase!(
+                "{path} is Porthole's own page; choose another name",
+                "{path} 是 Porthole 自带的页面；请换一个文件名",
+                path = path.display()
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Like [`check`], for the commands that read files. Several files joined into one text would lose what their names show.
+pub fn check_shared(options: &Options) -> Result<(), Phrase> {
+    if options.saves.iter().any(|path| Content::of(path) == Content::Text) {
+        let problem = phrase!("--save expects a name that ends in .html or .porthole", "--save 的文件名须以 .html 或 .porthole 结尾");
+        return Err(options.usage_error(&problem));
+    }
+    check(options)
+}
+
+/// Writes the files of `--save`, and opens the page for `--open`.
+pub fn write(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
+    let (texts, mut shared): (Vec<_>, Vec<_>) = options.saves.iter().cloned().partition(|path| Content::of(path) == Content::Text);
+    for path in texts {
+        write_file(&path, session.masked_texts().concat().as_bytes(), options)?;
+    }
+    if shared.is_empty() && !options.open || !report.understood() {
+        return Ok(());
+    }
+    let payload = payload(session, report, options)?;
+    let page = Page::find();
+    let (content, extension) = if page.is_ok() { (Content::Page, "html") } else { (Content::Shared, "porthole") };
+    if options.open && shared.iter().all(|path| Content::of(path) != content) {
+        shared.push(new_file(extension)?);
+    }
+    for path in &shared {
+        let bytes = if Content::of(path) == Content::Page { page.as_ref().map_err(Clone::clone)?.with(&payload) } else { payload.file() };
+        write_file(path, &bytes, options)?;
+    }
+    if let Some(path) = shared.iter().find(|path| options.open && Content::of(path) == content) {
+        notice(&if page.is_ok() { open_in_browser(path) } else { how_to_open(path) }, options.lang);
+    }
+    Ok(())
+}
+
+pub fn payload(session: &Session, report: &Report, options: &Options) -> Result<Payload, Phrase> {
+    let masked = |it: &Dismissal| Dismissal { reason: options.masks.apply(&it.reason).into_owned(), ..it.clone() };
+    let notes = Notes { dismissals: options.dismissals.iter().map(masked).collect(), ..Notes::default() };
+    Some(for_file(session, report, &notes, options.hide).parcel).filter(|it| !it.is_too_large()).ok_or_else(|| {
+        phrase!(
+            "the input is too large for a page or a .porthole file; drop the text itself on the page instead",
+            "输入过大，无法写入页面或 .porthole 文件；请直接把文本拖到页面中"
+        )
+    })
+}
+
+fn how_to_open(path: &Path) -> Phrase {
+    phrase!(
+        "the page porthole.html is not installed beside this program. Download it from a release, open it in a browser and drop {path} on it",
+        "本程序所在目录中没有页面 porthole.html。请从发布页下载它，用浏览器打开，再把 {path} 拖进去",
+        path = path.display()
+    )
+}
+
+/// Creates a file that did not exist. The current folder comes first, because a sandboxed browser cannot read the temporary one.
+fn new_file(extension: &str) -> Result<PathBuf, Phrase> {
+    let create = |folder: PathBuf| {
+        let mut paths = (1..=u16::MAX).map(|number| folder.join(format!("porthole-{number}.{extension}")));
+        paths.find_map(|path| match private().create_new(true).open(&path) {
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => None,
+            result => Some(result.map(|_: File| path.clone()).map_err(|error| unwritable(&path, &error))),
+        })
+    };
+    let result = create(PathBuf::new()).filter(Result::is_ok).or_else(|| create(std::env::temp_dir()));
+    result.unwrap_or_else(|| Err(unwritable(Path::new("."), &io::ErrorKind::AlreadyExists.into())))
+}
+
+fn write_file(path: &Path, bytes: &[u8], options: &Options) -> Result<(), Phrase> {
+    private()
+        .create(true)
+        .truncate(true)
+        .open(path)
+        .and_then(|mut file| file.write_all(bytes))
+        .map_err(|error| unwritable(path, &error))?;
+    let saved = phrase!(
+        "saved {path}; only recognised secrets are masked, so review it before you share it",
+        "已保存 {path}；只遮盖了能识别的敏感信息，分享前请检查",
+        path = path.display()
+    );
+    notice(&saved, options.lang);
+    Ok(())
+}
+
+/// Masking can miss a secret, so other users of the machine may not read the files.
+fn private() -> OpenOptions {
+    let mut options = OpenOptions::new();
+    options.write(true);
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options
+}
+
+fn unwritable(path: &Path, error: &io::Error) -> Phrase {
+    phrase!("cannot write {path}: {why}", "无法写入 {path}：{why}", path = path.display(), why = error)
+}

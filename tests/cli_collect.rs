@@ -1,0 +1,205 @@
+//! `porthole collect` with a stand-in for kubectl. `make live` runs it against a real API server.
+
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
+use std::process::{Command, Output, Stdio};
+
+use porthole::ingest::link_format::Payload;
+
+use crate::support::program::{out, porthole, scratch};
+
+/// Logs its arguments, one call per line. `CASES` comes first, so that a test can replace any answer.
+const KUBECTL: &str = r#"#!/bin/sh
+echo "$*" >> calls
+forbidden() {
+  printf 'apiVersion: v1\nitems: []\nkind: List\n'
+  echo "Error from server (Forbidden): $1 is forbidden: User \"anna\" cannot list resource \"$1\" in API group \"\" at the cluster scope" >&2
+  exit 1
+}
+pods() { printf 'NAMESPACE   NAME    READY   STATUS             RESTARTS   AGE\nshop        web-1   %s     %-16s   %-8s   5m\n' "$@"; }
+case " $* " in
+  CASES
+  *' config view '*) printf ' prod' ;;
+  *' version '*) echo 'Client Version: v1.36.0' ;;
+  *' api-resources '*) printf 'pods\nnodes\nservices\nsecrets\nconfigmaps\ncertificates.cert-manager.io\n' ;;
+  *' get pods '*) pods 0/1 CrashLoopBackOff 7 ;;
+  *' get --raw'*) echo ok ;;
+  *' get '*) printf 'apiVersion: v1\nitems: []\nkind: List\n' ;;
+  *' logs '*) printf 'INFO connecting to acme-db with password=hunter2hunter2\nERROR relation "orders" does not exist (SQLSTATE 42P01)' ;;
+esac
+"#;
+const HEALTHY: &str = "*' get pods '*) pods 1/1 Running 0 ;;";
+
+struct Cluster {
+    folder: PathBuf,
+}
+
+impl Cluster {
+    fn new(name: &str, cases: &str) -> Self {
+        let cluster = Self { folder: scratch(name) };
+        cluster.script("kubectl", &KUBECTL.replace("CASES", cases));
+        cluster
+    }
+
+    /// Another process writes the file. While this one had it open, a parallel test's child could inherit it and make it unexecutable.
+    fn script(&self, name: &str, text: &str) {
+        fs::write(self.folder.join("source"), text).unwrap();
+        assert!(Command::new("install").args(["-m", "755", "source", name]).current_dir(&self.folder).status().unwrap().success());
+    }
+
+    fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = porthole();
+        command.arg("collect").args(arguments).current_dir(&self.folder).env("PATH", format!("{}:/usr/bin:/bin", self.folder.display()));
+        command
+    }
+
+    fn collect(&self, arguments: &[&str]) -> Output {
+        self.command(arguments).output().unwrap()
+    }
+
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.folder.join(name)).unwrap_or_default()
+    }
+}
+
+fn err(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+#[test]
+fn the_second_round_finds_the_cause_in_the_log() {
+    let cluster = Cluster::new("collect-rounds", "");
+    let output = cluster.collect(&["--context", "a b; $(touch run)", "--kubeconfig=-x", "--fail-on", "critical"]);
+    assert_eq!(output.status.code(), Some(3), "{}", err(&output));
+    assert!(out(&output).contains("db-table-missing") && !out(&output).contains("logs -n shop web-1"), "{}", out(&output));
+    let calls = cluster.read("calls");
+    for call in calls.lines() {
+        let own = call.strip_prefix("--kubeconfig=-x --context=a b; $(touch run) ").expect(call);
+        let verbs = ["config view", "version", "api-resources", "cluster-info", "get", "logs", "describe"];
+        assert!(verbs.iter().any(|verb| own.starts_with(verb)) && !own.contains("secret"), "{call}");
+    }
+    assert!(calls.contains("get certificates.cert-manager.io -A") && calls.contains("describe pods -n shop web-1"), "{calls}");
+    assert_eq!(err(&output).lines().filter(|it| it.starts_with('[')).count(), calls.lines().count(), "each command is shown");
+    assert!(!cluster.folder.join("run").exists());
+}
+
+#[test]
+fn the_namespace_comes_from_the_options_then_the_context() {
+    for (context, arguments, expected) in [
+        ("", "", "-A"),
+        ("default", "", "-A"),
+        ("shop", "", "-n shop"),
+        ("shop", "-A", "-A"),
+        ("shop", "-n billing", "-n billing"),
+        ("--server=x", "", "-A"),
+    ] {
+        let cluster = Cluster::new("collect-namespace", &format!("*' config view '*) echo '{context} prod' ;;"));
+        cluster.collect(&arguments.split_whitespace().collect::<Vec<_>>());
+        let calls = cluster.read("calls");
+        assert!(calls.contains(&format!("get services {expected} -o yaml\n")) && calls.contains("get nodes -o yaml\n"), "{calls}");
+        assert_eq!(calls.contains("logs -n shop"), expected != "-n billing", "{calls}");
+    }
+}
+
+#[test]
+fn each_failure_has_a_message_and_a_report_of_the_rest() {
+    let refused = "*' version '*) echo 'The connection to the server 127.0.0.1:6443 was refused' >&2; exit 1 ;;";
+    for (cases, code, message, report) in [
+        ("", 0, "collecting all namespaces", "No fault found"),
+        ("*' get services '*) forbidden services ;;", 0, "forbidden, so not shown: services", "anna is forbidden to list services"),
+        ("*' get pods -A '*) forbidden pods ;;", 0, "trying the context's namespace", "No fault found"),
+        ("*' get pods '*) forbidden pods ;;", 1, "choose a namespace that you may read", "anna is forbidden to list pods"),
+        (refused, 3, "so no objects were collected", "apiserver-down"),
+        ("*' version '*) exec sleep 600 ;;", 1, "the API server is not responding", "a fault cannot be ruled out"),
+        ("*' get nodes '*) exec sleep 600 ;;", 1, "get nodes -o yaml … timed out", "lacks 1 output (timed out after 5 s)"),
+        ("*' get nodes '*) echo 'apiVersion: v1'; kill -9 $$ ;;", 1, "get nodes -o yaml … failed", "a fault cannot be ruled out"),
+        ("*' get nodes '*|*' get services '*) exec sleep 600 ;;", 1, "diagnosing what was collected", "1 pod"),
+    ] {
+        let output = Cluster::new("collect-failure", &format!("{cases}\n{HEALTHY}")).collect(&["--timeout", "5", "--fail-on", "warning"]);
+        assert_eq!(output.status.code(), Some(code), "{cases}\n{}{}", err(&output), out(&output));
+        assert!(err(&output).contains(message) && out(&output).contains(report), "{cases}\n{}{}", err(&output), out(&output));
+    }
+}
+
+#[test]
+fn a_missing_kubectl_is_named() {
+    let output = porthole().arg("collect").env("PATH", scratch("collect-no-kubectl")).output().unwrap();
+    assert_eq!(output.status.code(), Some(1));
+    assert!(err(&output).contains("kubectl was not found on PATH"), "{}", err(&output));
+}
+
+#[test]
+fn an_interrupt_gives_the_diagnosis_so_far() {
+    let cluster = Cluster::new("collect-interrupt", "*' get nodes '*) exec sleep 600 ;;");
+    let mut child = cluster.command(&["--timeout", "600"]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let mut progress = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
+    assert!(progress.any(|line| line.contains("get services")));
+    assert!(Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status().unwrap().success());
+    assert!(progress.any(|line| line.contains("interrupted; diagnosing what was collected")));
+    let output = child.wait_with_output().unwrap();
+    assert_eq!(output.status.code(), Some(130));
+    assert!(out(&output).contains("(interrupted)") && out(&output).contains("crashloop"), "{}", out(&output));
+}
+
+#[test]
+fn saved_files_are_masked_and_private() {
+    let cluster = Cluster::new("collect-save", "");
+    fs::write(cluster.folder.join("page.html"), r#"<meta name="porthole-shared" content="">"#).unwrap();
+    let arguments = ["--save", "a.txt", "--save", "a.porthole", "--save", "a.html", "--mask", "acme", "--mask", "web-1"];
+    let output = cluster.command(&arguments).env("PORTHOLE_PAGE", "page.html").output().unwrap();
+    assert_eq!(output.status.code(), Some(0), "{}", err(&output));
+    let payload = Payload::of_file(&fs::read(cluster.folder.join("a.porthole")).unwrap()).unwrap();
+    assert_eq!(cluster.read("a.html"), format!(r#"<meta name="porthole-shared" content="{}">"#, payload.link()));
+    for text in [&cluster.read("a.txt"), &payload.texts[0].text, &(out(&output) + &err(&output))] {
+        assert!(text.contains("masked2") && ["hunter2", "acme", "web-1"].iter().all(|it| !text.contains(it)), "{text}");
+    }
+    for name in ["a.txt", "a.porthole", "a.html"] {
+        assert_eq!(fs::metadata(cluster.folder.join(name)).unwrap().permissions().mode() & 0o077, 0, "{name}");
+    }
+    let again = porthole().arg(cluster.folder.join("a.txt")).output().unwrap();
+    assert_eq!(out(&again), out(&output), "the saved text gives the same report, with the same line numbers");
+}
+
+#[test]
+fn open_starts_the_browser_or_says_how_to_open_the_file() {
+    let cluster = Cluster::new("collect-open", "");
+    fs::write(cluster.folder.join("page.html"), r#"<meta name="porthole-shared" content="">"#).unwrap();
+    cluster.script("browser", "#!/bin/sh\ntest -s \"$1\"\n");
+    for (page, browser, message) in [
+        ("page.html", "browser", "opened porthole-1.html in the browser"),
+        ("page.html", "absent", "cannot start a browser; open porthole-2.html"),
+        ("absent.html", "browser", "drop porthole-1.porthole on it"),
+    ] {
+        let output = cluster.command(&["--open"]).env("PORTHOLE_PAGE", page).env("BROWSER", browser).output().unwrap();
+        assert!(output.status.success() && err(&output).contains(message), "{}", err(&output));
+    }
+}
+
+#[test]
+fn a_file_that_cannot_be_saved_is_refused_before_kubectl_runs() {
+    let cluster = Cluster::new("collect-refused", "");
+    fs::write(cluster.folder.join("page.html"), r#"<meta name="porthole-shared" content="">"#).unwrap();
+    for (page, file, message) in [
+        ("page.html", "no/a.txt", "existing folder"),
+        ("absent.html", "a.html", "cannot find the page"),
+        ("page.html", "page.html", "own page"),
+    ] {
+        let output = cluster.command(&["--save", file]).env("PORTHOLE_PAGE", page).output().unwrap();
+        assert!(output.status.code() == Some(1) && err(&output).contains(message), "{}", err(&output));
+    }
+    assert_eq!(cluster.read("calls"), "");
+}
+
+#[test]
+fn the_plugin_collects_by_default() {
+    let cluster = Cluster::new("collect-plugin", "");
+    let link = cluster.folder.join("kubectl-porthole");
+    std::os::unix::fs::symlink(env!("CARGO_BIN_EXE_porthole"), &link).unwrap();
+    for program in [link, PathBuf::from(env!("CARGO_BIN_EXE_kubectl-porthole"))] {
+        let output =
+            Command::new(program).args(["--lang", "en"]).current_dir(&cluster.folder).env("PATH", &cluster.folder).output().unwrap();
+        assert!(out(&output).contains("db-table-missing"), "{}", err(&output));
+    }
+}
