@@ -124,6 +124,12 @@ fn each_failure_has_a_message_and_a_report_of_the_rest() {
 }
 
 #[test]
+fn a_log_that_times_out_makes_the_collection_incomplete() {
+    let output = Cluster::new("collect-slow-log", "*' logs '*) exec sleep 600 ;;").collect(&["--timeout", "5"]);
+    assert!(output.status.code() == Some(1) && out(&output).contains("crashloop"), "{}{}", err(&output), out(&output));
+}
+
+#[test]
 fn a_missing_kubectl_is_named() {
     let output = porthole().arg("collect").env("PATH", scratch("collect-no-kubectl")).output().unwrap();
     assert_eq!(output.status.code(), Some(1));

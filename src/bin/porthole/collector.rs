@@ -39,7 +39,7 @@ pub fn collect(options: &Options) -> Result<(Transcript, Ending), Phrase> {
     }
     let ending = match kubectl.stop {
         Some(Stop::Interrupted) => Ending::Interrupted,
-        None if is_complete => Ending::Complete,
+        None if is_complete && !kubectl.has_gaps => Ending::Complete,
         _ => Ending::Incomplete,
     };
     Ok((kubectl.transcript, ending))

@@ -71,6 +71,8 @@ pub struct Kubectl<'a> {
     timeouts_in_a_row: usize,
     /// Once this is set, no further command is started.
     pub stop: Option<Stop>,
+    /// Whether any command was stopped or skipped.
+    pub has_gaps: bool,
     pub transcript: Transcript,
 }
 
@@ -91,7 +93,18 @@ impl<'a> Kubectl<'a> {
         let cluster =
             given.into_iter().filter_map(|(flag, value)| Some([flag.as_ref(), value.as_deref()?].into_iter().collect())).collect();
         let (timeout, transcript) = (options.timeout.unwrap_or(DEFAULT_TIMEOUT), Transcript::default());
-        Ok(Self { options, cluster, timeout, interrupt, finished: 0, expected: 0, timeouts_in_a_row: 0, stop: None, transcript })
+        Ok(Self {
+            options,
+            cluster,
+            timeout,
+            interrupt,
+            finished: 0,
+            expected: 0,
+            timeouts_in_a_row: 0,
+            stop: None,
+            has_gaps: false,
+            transcript,
+        })
     }
 
     /// Sets how many more commands the progress counts up to.
@@ -202,6 +215,7 @@ impl<'a> Kubectl<'a> {
             Ok((status, process)) if status.success() || !process.stderr.bytes.is_empty() && status.code().is_some() => (status, process),
             unfinished => {
                 let reason = unfinished.map_or_else(|stop| self.reason(stop).en, |(status, _)| format!("kubectl stopped with {status}"));
+                self.has_gaps = true;
                 if query.is_recorded() {
                     let is_own = !was_skipped || self.stop != Some(Stop::TimedOut);
                     self.transcript.add_gap(&command, if is_own { &reason } else { "skipped after other commands timed out" });
@@ -235,8 +249,8 @@ impl<'a> Kubectl<'a> {
         let why = match self.stop? {
             Stop::Interrupted => self.reason(Stop::Interrupted),
             Stop::TimedOut => phrase!(
-                "the API server is not responding (for a very large cluster, raise --timeout)",
-                "API 服务器没有响应（集群很大时请调大 --timeout）"
+                "several commands timed out (check the API server, or raise --timeout for a very large cluster)",
+                "多条命令超时（请检查 API 服务器；集群很大时请调大 --timeout）"
             ),
             Stop::TooLarge => {
                 phrase!("{why} (choose a namespace with -n)", "{why}（请用 -n 选择命名空间）", why = self.reason(Stop::TooLarge))
