@@ -144,8 +144,17 @@ pub fn answered(sources: &[SourceReport], command: &str) -> bool {
 
 /// Whether the inputs already contain everything that a step would print, on its node. A step that makes changes is never redundant.
 pub(crate) fn has_output_of(sources: &[SourceReport], diagnosis: &Diagnosis, step: &Step) -> bool {
+    step.safe && contains_output(sources, &step.command) && !was_run_on_other_node(diagnosis, step)
+}
+
+/// Whether a command was run, or its output is part of a broader one, such as a collection's list of all pods.
+pub(crate) fn is_redundant(sources: &[SourceReport], command: &str) -> bool {
+    answered(sources, command) || !command.is_empty() && contains_output(sources, command)
+}
+
+fn contains_output(sources: &[SourceReport], command: &str) -> bool {
     let is_shown = |request: &Request<'_>| sources.iter().flat_map(|source| &source.blocks).any(|block| block.is_output_of(request));
-    step.safe && Command::parse(&step.command).requests().iter().all(is_shown) && !was_run_on_other_node(diagnosis, step)
+    Command::parse(command).requests().iter().all(is_shown)
 }
 
 impl BlockReport {

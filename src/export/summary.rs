@@ -8,7 +8,7 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::export::clean::printable;
 use crate::export::words;
-use crate::report::{Report, answered, stop_notices};
+use crate::report::{Report, is_redundant, stop_notices};
 use crate::{phrase, text};
 
 /// Longer lines are truncated.
@@ -47,7 +47,7 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     };
     let sentences = |phrases: &[Phrase]| plain(&phrases.iter().take(MAX_SENTENCES).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
     let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
-    let next = glance::next_steps(diagnosis, incident, &|command| answered(&report.sources, command));
+    let next = glance::next_steps(diagnosis, incident, &|command| is_redundant(&report.sources, command));
     let next = next.first().map_or_else(
         || diagnosis.findings.get(incident.root).map(|it| plain(it.fix.get(lang))).unwrap_or_default(),
         |step| match &step.place {

@@ -6,7 +6,7 @@ use crate::diagnose::finding::{Severity, Step};
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
-use crate::report::{ANSWER, SourceReport, answered};
+use crate::report::{ANSWER, SourceReport, answered, is_redundant};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 
@@ -75,7 +75,7 @@ impl AppState {
         let Some(summary) = self.analysis.as_ref().map(|it| &it.brief) else { return Vec::new() };
         let diagnosis = &*summary.diagnosis;
         let done = |command: &str| {
-            answered(&summary.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
+            is_redundant(&summary.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
         };
         if let Some((_, incident)) = self.shown_incident() {
             // A user who has confirmed the cause needs the fix, not more commands.
