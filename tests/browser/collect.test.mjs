@@ -15,6 +15,7 @@ test('the copy button gives the line of the manual for the chosen shell', async 
     await panel.getByRole('button', { name: 'Copy: the collection command' }).click();
     await panel.getByRole('button', { name: 'Copied: the collection command' }).waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
+    assert.ok((await panel.locator('.command').evaluate((it) => it.clientHeight)) < 120, 'the line scrolls inside its box');
     assert.ok(manual.includes(`\`\`\`${shell.toLowerCase()}\n${copied}\n\`\`\``), copied);
   }
 });
