@@ -18,7 +18,7 @@ const told = async (page) => {
   await linesCome(page);
   const told = await findings(page).innerText();
   return told
-    .replace(/^Someone shared this diagnosis.*$|^\d+$/gm, '')
+    .replace(/^This diagnosis comes from a link.*$|^\d+$/gm, '')
     .replace(/\n+/g, '\n')
     .trim();
 };
@@ -55,7 +55,7 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
   await details(there).getByRole('heading', { name: 'etcd' }).first().waitFor();
   await there.keyboard.press('Escape');
   assert.equal(await told(there), here);
-  await there.getByText('Someone shared this diagnosis with you').waitFor();
+  await there.getByText('This diagnosis comes from a link or a file').waitFor();
   // The URL is kept, so that the page can be reloaded.
   assert.ok(there.url().includes('#d=1d.'));
   await there.reload();

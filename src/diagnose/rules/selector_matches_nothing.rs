@@ -41,7 +41,7 @@ fn finding(cluster: &Cluster, link: &Reference) -> Option<Finding> {
     };
     let title = phrase!(
         "{holder} matches nothing: it selects {wanted}, but {but}",
-        "{holder} 没有选中任何对象：它选择 {wanted}，但{but}",
+        "{holder} 没有选中任何对象：它选择 {wanted}；{but}",
         holder = described(&holder.id),
         wanted = it.wanted,
         but = it.but

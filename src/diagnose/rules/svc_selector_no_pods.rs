@@ -39,7 +39,7 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
     let (name, of) = (service.name(), namespace_flag(&service.id));
     let title = phrase!(
         "Service {name} matches no pods: it selects {wanted}, but {but}",
-        "Service {name} 没有选中任何 Pod：它选择 {wanted}，但{but}",
+        "Service {name} 没有选中任何 Pod：它选择 {wanted}；{but}",
         name = name,
         wanted = it.wanted,
         but = it.but

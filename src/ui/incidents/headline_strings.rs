@@ -52,13 +52,13 @@ pub fn lasting(secs: i64) -> Phrase {
 pub fn snapshot(time: Option<&str>) -> Phrase {
     let Some(time) = time else {
         return phrase!(
-            "Someone shared this diagnosis with you. It is a snapshot, not a live view.",
-            "这是别人分享的诊断快照，并非实时状态。"
+            "This diagnosis comes from a link or a file. It is a snapshot, not a live view.",
+            "这是来自链接或文件的诊断快照，并非实时状态。"
         );
     };
     phrase!(
-        "Someone shared this diagnosis with you. It is a snapshot from {time} or later.",
-        "这是别人分享的诊断快照，采集于 {time} 或之后。",
+        "This diagnosis comes from a link or a file. It is a snapshot from {time} or later.",
+        "这是来自链接或文件的诊断快照，采集于 {time} 或之后。",
         time = time,
     )
 }
