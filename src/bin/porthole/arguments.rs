@@ -11,7 +11,7 @@ use porthole::export::clean::printable;
 use porthole::phrase;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
-use crate::flags::{ALWAYS_ACCEPTED, COMMON, Flag, LANG, Value};
+use crate::flags::{ALWAYS_ACCEPTED, COMMON, FORMAT, Flag, LANG, Value};
 use crate::options::Options;
 use crate::typos::{nearest, with_suggestion};
 
@@ -22,6 +22,7 @@ const MAX_QUOTED: usize = 200;
 struct Typed {
     name: String,
     value: Option<OsString>,
+    is_before_command: bool,
 }
 
 /// Fills in `options`, and returns the command to run. The language is set even if the arguments are invalid.
@@ -40,6 +41,10 @@ pub fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Co
     options.words = words;
     let own = command.as_ref().map_or(&[][..], |it| it.flags);
     let applied = typed.iter().try_for_each(|it| match own.iter().chain(ALWAYS_ACCEPTED).find(|flag| flag.is_named(&it.name)) {
+        // Earlier releases accept the format of a report before any command, even `draw`.
+        Some(flag) if it.is_before_command && FORMAT.is_named(&it.name) => {
+            apply(flag, it, options).or_else(|_| apply(&FORMAT, it, options))
+        }
         Some(flag) => apply(flag, it, options),
         None => Err(unknown_option(&it.name, own)),
     });
@@ -85,7 +90,7 @@ fn split(arguments: &[OsString]) -> (Vec<OsString>, Vec<Typed>) {
             Some(Value::None) | None => parser.optional_value(),
             Some(_) => parser.value().ok(),
         };
-        typed.push(Typed { name, value });
+        typed.push(Typed { name, value, is_before_command: words.is_empty() });
     }
     (words, typed)
 }
@@ -186,6 +191,7 @@ mod tests {
             ("diff a --help", "help diff"),
             ("help link -h", "help link"),
             ("diagnose a -V", "version a"),
+            ("--format markdown draw a", "draw a"),
             ("licences", "licenses"),
             ("link a --verbose --view nodes", "link a"),
             ("explain kubelet --kubeconfig --lang zh", "explain kubelet --kubeconfig"),
