@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Subject, Target};
-use crate::collect::resources::{Resource, is_dns_name, without_group};
+use crate::collect::resources::{Resource, is_name, without_group};
 use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Place, Step};
@@ -59,7 +59,7 @@ fn is_within(detail: &Detail, namespaces: &Namespaces) -> bool {
 }
 
 fn name(text: &str) -> Option<String> {
-    is_dns_name(text).then(|| text.to_owned())
+    is_name(text).then(|| text.to_owned())
 }
 
 /// `app=web,tier=front`.

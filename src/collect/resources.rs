@@ -1,6 +1,8 @@
 //! The resources that a collection lists.
 
 use crate::base::kind::Kind;
+// A valid name starts with a letter or a digit, so kubectl cannot take it for an option.
+pub use crate::parse::cell::is_name;
 
 /// The built-in resources, by the short names that keep the one-line scripts short. The most useful come first, in case of an interrupt.
 pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj svc endpoints endpointslices ing netpol pvc pv sc cm sa ns \
@@ -32,7 +34,7 @@ impl Resource {
         let is_served = |kind: &Kind| served.iter().any(|(it, _)| it == kind);
         let built_in = BUILT_IN.split(' ').map(Kind::parse).filter(|kind| is_served(kind) || !is_served(&Kind::Pod));
         let is_custom = |name: &str| name.split_once('.').is_some_and(|(plural, _)| CUSTOM.split(' ').any(|it| it == plural));
-        let custom = served.iter().filter(|(_, name)| is_custom(name) && is_dns_name(name));
+        let custom = served.iter().filter(|(_, name)| is_custom(name) && is_name(name));
         built_in.map(Self::of_kind).chain(custom.map(|(_, name)| Self { name: (*name).to_owned(), kind: without_group(name) })).collect()
     }
 
@@ -58,12 +60,6 @@ impl Resource {
 /// The kind of a resource name, whatever its API group: `Certificate` for `certificates.cert-manager.io`.
 pub(super) fn without_group(name: &str) -> Kind {
     Kind::parse(name.split('.').next().unwrap_or_default())
-}
-
-/// Whether the text can be the name of a namespace, pod, container or node (RFC 1123). Such a name cannot be taken for an option.
-pub fn is_dns_name(text: &str) -> bool {
-    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || matches!(byte, b'-' | b'.');
-    text.len() <= 253 && text.starts_with(|first: char| first.is_ascii_alphanumeric()) && text.bytes().all(is_allowed)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The collection as one line for a shell, for users who have only kubectl.
 //!
 //! Both scripts list each resource in all namespaces, or in the context's namespace if that fails. They cannot diagnose, so they fetch the
-//! logs of every pod that is not ready. They leave no function or variable behind, and avoid names such as `k`, which are common aliases.
+//! logs of pods that are not ready. They leave no function or variable behind, and avoid names such as `k`, which are common aliases.
 
 use crate::collect::query::{LOG_LINES, READYZ};
 use crate::collect::resources::{BUILT_IN, CUSTOM};

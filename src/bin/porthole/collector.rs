@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use porthole::base::i18n::Phrase;
 use porthole::collect::follow_up::follow_ups;
 use porthole::collect::query::{Namespaces, Query};
-use porthole::collect::resources::{Resource, is_dns_name};
+use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::transcript::Transcript;
 use porthole::phrase;
 use porthole::session::Session;
@@ -51,7 +51,7 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     kubectl.expect(Resource::wanted("").len() + 5);
     let context = kubectl.run_one(Query::Context)?.text();
     let (own, context) = context.split_once(' ').unwrap_or_default();
-    let own = Some(own).filter(|it| is_dns_name(it) && *it != "default").map(str::to_owned);
+    let own = Some(own).filter(|it| is_name(it) && *it != "default").map(str::to_owned);
     let mut namespaces =
         options.namespace.clone().or(own.clone()).filter(|_| !options.all_namespaces).map_or(Namespaces::All, Namespaces::One);
     kubectl.notice(&announcement(context, &namespaces));

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anstream::ColorChoice;
 use porthole::base::i18n::{Phrase, Text};
-use porthole::collect::resources::is_dns_name;
+use porthole::collect::resources::is_name;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
 use porthole::layout::request::Picture;
@@ -220,7 +220,7 @@ pub const NAMESPACE: Flag = Flag::new(
     Value::Named(text!("NAME", "名称")),
     text!("collect this namespace, and cluster-scoped objects such as nodes", "收集该命名空间，以及节点等集群级对象"),
     |it, value| {
-        let name = value.to_str().filter(|name| is_dns_name(name)).ok_or_else(|| phrase!("the name of a namespace", "命名空间的名称"))?;
+        let name = value.to_str().filter(|name| is_name(name)).ok_or_else(|| phrase!("the name of a namespace", "命名空间的名称"))?;
         set(&mut it.namespace, Some(name.to_owned()))
     },
 )
