@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 
 use porthole::ingest::link_format::Payload;
 
-use crate::support::program::{out, porthole, scratch};
+use crate::support::program::{err, out, porthole, scratch};
 
 /// Logs its arguments, one call per line. `CASES` comes first, so that a test can replace any answer.
 const KUBECTL: &str = r#"#!/bin/sh
@@ -62,10 +62,6 @@ impl Cluster {
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.folder.join(name)).unwrap_or_default()
     }
-}
-
-fn err(output: &Output) -> String {
-    String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
 #[test]

@@ -1,17 +1,12 @@
 //! What users expect of any terminal program: pipes, help, suggestions, the terminal's width, completions and a manual page.
 
 use std::fs;
-use std::process::Output;
 
 use porthole::export::wrap::columns;
 
-use crate::support::program::{fed, out, porthole, run, scratch, seed};
+use crate::support::program::{err, fed, out, porthole, run, scratch, seed};
 
 const PODS: &[u8] = b"NAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   7          5m\n";
-
-fn err(output: &Output) -> String {
-    String::from_utf8_lossy(&output.stderr).into_owned()
-}
 
 /// The first words of the rows under a heading of the help.
 fn terms(help: &str, heading: &str) -> Vec<String> {

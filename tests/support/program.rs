@@ -46,6 +46,11 @@ pub fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("UTF-8")
 }
 
+/// Standard error as text.
+pub fn err(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
 /// Runs `porthole diagnose` on these files.
 pub fn diagnose(more: &[&str], paths: &[String]) -> Output {
     let mut arguments: Vec<&str> = vec!["diagnose"];
