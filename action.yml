@@ -72,7 +72,7 @@ runs:
     - id: upload
       if: steps.collect.outputs.results != ''
       continue-on-error: true
-      uses: actions/upload-artifact@v7
+      uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:
         name: ${{ inputs.artifact-name || steps.collect.outputs.artifact-name }}
         path: ${{ steps.collect.outputs.results }}

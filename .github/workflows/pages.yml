@@ -1,4 +1,4 @@
-# Publishes the installable page, with the one file beside it for download.
+# Publishes the installable page once it has passed every test, with the one file beside it for download.
 name: Pages
 
 on:
@@ -12,25 +12,13 @@ concurrency:
   group: pages
 
 jobs:
-  build:
-    runs-on: ubuntu-latest
+  test:
+    uses: ./.github/workflows/test.yml
     permissions:
       contents: read
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - run: rustup default 1.95.0 # as in release.yml, so that both build the same bytes
-      - run: make dist
-      - run: |
-          cp dist/porthole.html dist/site/
-          cd dist/site && sha256sum porthole.html | tee porthole.html.sha256
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist/site
 
   publish:
-    needs: build
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -40,4 +28,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v5
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

@@ -10,7 +10,7 @@ on:
 permissions: {}
 
 env:
-  RUST_VERSION: 1.95.0 # as in pages.yml, so that both build the same bytes
+  RUST_VERSION: 1.95.0 # as in test.yml, which builds the page
 
 defaults:
   run:
@@ -22,7 +22,7 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
       - name: Check that the tag matches Cargo.toml
@@ -36,29 +36,9 @@ jobs:
 
   page:
     needs: version
-    runs-on: ubuntu-latest
-    container: debian:trixie # the tests drive its Chromium, Firefox and WebKit
+    uses: ./.github/workflows/test.yml
     permissions:
       contents: read
-    steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends build-essential ca-certificates curl git nodejs npm rustup
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      # In a container the checkout belongs to another user, and git refuses to read it without this.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: rustup default "$RUST_VERSION"
-      - run: .ci/run
-      - run: |
-          cd dist && sha256sum porthole.html | tee porthole.html.sha256
-          echo "Built with $(rustc --version): the same release of Rust gives the same porthole.html." > notes.md
-      - uses: actions/upload-artifact@v7
-        with:
-          name: page
-          path: |
-            dist/porthole.html
-            dist/porthole.html.sha256
-            dist/notes.md
 
   archive:
     needs: page
@@ -80,10 +60,10 @@ jobs:
     steps:
       # The program embeds text files, so their line endings must be the same on Windows.
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v8
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: page
           path: dist
@@ -103,7 +83,7 @@ jobs:
         run: '[[ $EXIT_CODE == [12] ]]'
         env:
           EXIT_CODE: ${{ steps.porthole.outputs.exit-code }}
-      - uses: actions/upload-artifact@v7
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: archive-${{ matrix.target }}
           path: ${{ env.ARCHIVE }}
@@ -116,10 +96,10 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v8
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: archive-x86_64-unknown-linux-musl
       - name: Deploy an image that does not exist
@@ -149,20 +129,20 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v8
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           pattern: archive-*
           merge-multiple: true
           path: dist/release
-      - uses: actions/download-artifact@v8
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: page
           path: dist/release
       - run: scripts/release-manifest.sh dist/release "$(scripts/release-tag.sh)"
-      - uses: actions/upload-artifact@v7
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: release
           path: dist/release
@@ -175,7 +155,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v8
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: release
       - run: |

@@ -31,7 +31,11 @@ async function launch() {
       .join(''),
   );
   const command = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
-  const firefox = spawn(command, ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0'], { stdio: ['ignore', 'ignore', 'pipe'] });
+  // Firefox refuses to run as root if another user owns HOME, as in a container job on GitHub.
+  const firefox = spawn(command, ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0'], {
+    stdio: ['ignore', 'ignore', 'pipe'],
+    env: { ...process.env, HOME: profile },
+  });
   const ended = new Promise((done) => firefox.once('close', done));
   let said = '';
   const socketUrl = await new Promise((resolve, reject) => {
