@@ -29,7 +29,7 @@ fn keys() {
         ("f:metadata:\n  f:labels:\n    .: {}\n    f:app: {}", "{f:metadata={f:labels={.={}, f:app={}}}}"),
         ("k:{\"containerPort\":80,\"protocol\":\"TCP\"}:\n  .: {}", r#"{k:{"containerPort":80,"protocol":"TCP"}={.={}}}"#),
         ("? \"long\n  key\"\n: 1\n? k\n: - a\n  - b\n? l\n: m: n", r#"{long key=1, k=["a", "b"], l={m="n"}}"#),
-        ("a :  1\n节点: 2\n<<: *base", r#"{a=1, 节点=2, <<="*base"}"#),
+        ("a :  1\n节点: 2\n<<: *base", "{a=1, 节点=2}"),
     ]);
 }
 
@@ -81,7 +81,7 @@ fn flow_collections() {
         ("a: {}\nb: []\nc: {x: 1, y: [z, \"w\"], \"v\":2, u}", r#"{a={}, b=[], c={x=1, y=["z", "w"], v=2, u=~}}"#),
         ("a: [\n  one two, # c\n  three\n  four,\n]\nb: {\n  c: 'd\n    e'\n}", r#"{a=["one two", "three four"], b={c="d e"}}"#),
         ("{\"a\": {\"b\": [1, null]},\n\"c\": \"x\\ty\"}", r#"{a={b=[1, ~]}, c="x\ty"}"#),
-        ("[a: 1, http://x:80, &b !!str c, *d, {? e : f, g: }]", r#"[{a=1}, "http://x:80", "c", "*d", {e="f", g=~}]"#),
+        ("[a: 1, http://x:80, &b !!str c, *d, {? e : f, g: }]", r#"[{a=1}, "http://x:80", "c", …, {e="f", g=~}]"#),
     ]);
 }
 
@@ -89,7 +89,7 @@ fn flow_collections() {
 fn anchors_tags_and_documents() {
     check(&[
         ("--- # first\n%x: 1\nb: 2", "{%x=1, b=2}"),
-        ("%YAML 1.2\n---\na: &x\n  b: !!str c\nd: *x\n...", r#"{a={b="c"}, d="*x"}"#),
+        ("%YAML 1.2\n---\na: &x\n  b: !!str c\nd: *x\n...", r#"{a={b="c"}, d={b="c"}}"#),
         ("- &x a: 1\n  b: 2\n- !tag\n  c: 3\n- &y\n- !!binary |\n  QQ==\n", r#"[{a=1, b=2}, {c=3}, ~, "QQ==\n"]"#),
         ("--- {a: 1}\n---\n\n# end\n...\n", "{a=1}"),
         ("--- |\n x\n---\nb: 1\n\nc: 2", r#""x\n" ?3 ?5"#),

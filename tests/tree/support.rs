@@ -122,7 +122,11 @@ pub fn places_hold(text: &str) {
     }
     let mut tree = Tree::default();
     read(text, 7, &mut tree);
-    if let Some(root) = tree.root(text) {
+    // The values inside an alias keep their places at its anchor.
+    let has_alias = text.split('*').skip(1).any(|rest| {
+        text.contains(&format!("&{}", rest.split([' ', '\t', '\r', '\n', ',', '[', ']', '{', '}', ':']).next().unwrap_or(rest)))
+    });
+    if let Some(root) = tree.root(text).filter(|_| !has_alias) {
         holds(text, root, 0);
     }
 }

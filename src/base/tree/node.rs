@@ -24,6 +24,10 @@ pub struct Tree {
     pub(in crate::base::tree) scratch: String,
     /// Start and end of each string in `scratch`.
     resolved: Vec<(u32, u32)>,
+    /// Whether the YAML defines an anchor.
+    pub(crate) has_anchors: bool,
+    /// Whether an alias was skipped, because its anchor is missing or its value is too large.
+    pub(crate) has_unknown_alias: bool,
 }
 
 /// One value with its key. The first child of a container follows it; `after` is one past its last descendant.
@@ -77,6 +81,7 @@ impl Tree {
         self.nodes.clear();
         self.scratch.clear();
         self.resolved.clear();
+        (self.has_anchors, self.has_unknown_alias) = (false, false);
     }
 
     /// Registers `scratch[begin..]` as the string that starts at offset `at` of the source text.

@@ -80,6 +80,11 @@ impl<'t> Value<'t> {
         path.split('.').try_fold(self, Self::get)
     }
 
+    /// The number of values in it, including itself.
+    pub(crate) fn size(self) -> usize {
+        self.node().map_or(0, |node| (node.after as usize).saturating_sub(self.node))
+    }
+
     /// The entries of a map or the items of a list, in order.
     pub fn children(self) -> Children<'t> {
         let after = match self.node() {

@@ -2,14 +2,16 @@
 //!
 //! Not a YAML crate, because values need source positions, and a fragment or a document with a bad line must still be parsed.
 //!
-//! Common mistakes get their likely meaning: `key: a: b` has the value `a: b`, and `{{ x }}` is a string. Anchors and tags are dropped. An
-//! alias is read as a string, because expanding it could exhaust memory.
+//! Common mistakes get their likely meaning: `key: a: b` has the value `a: b`, and `{{ x }}` is a string. Aliases and merge keys are
+//! expanded, within a bound. Tags are dropped.
 
+mod alias;
 mod block;
 mod document;
 mod flow;
 mod lines;
 mod literal;
+mod merge;
 mod parser;
 mod plain;
 mod quoted;
@@ -41,5 +43,7 @@ pub fn read(text: &str, line: usize, tree: &mut Tree) -> Outcome {
     tree.clear();
     let mut parser = Parser::new(text, line, tree);
     parser.document();
-    parser.outcome
+    let outcome = parser.outcome;
+    merge::expand(text, tree);
+    outcome
 }

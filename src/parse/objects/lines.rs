@@ -6,7 +6,7 @@ use crate::ingest::window::Lookahead;
 use crate::parse::record::Places;
 
 /// Cleaned lines as one text.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Lines {
     pub text: String,
     spans: Vec<Span>,
@@ -18,6 +18,13 @@ impl Lines {
         self.text.push_str(look.text(0));
         self.text.push('\n');
         self.spans.push(look.span(0));
+    }
+
+    /// These lines, then others.
+    pub(super) fn followed_by(mut self, other: &Self) -> Self {
+        self.text.push_str(&other.text);
+        self.spans.extend(&other.spans);
+        self
     }
 
     pub fn clear(&mut self) {

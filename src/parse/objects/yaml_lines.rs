@@ -22,6 +22,8 @@ pub use crate::parse::objects::yaml_key::split_yaml_key;
 
 /// How many invalid lines are reported one by one.
 const MAX_ISSUES: usize = 5;
+/// How many bytes of a list are parsed again for the anchors that its items share.
+const MAX_REREAD_BYTES: usize = 8 << 20;
 
 pub struct YamlLines {
     context: Context,
@@ -42,6 +44,11 @@ pub struct YamlLines {
     fragment: bool,
     /// Whether the current document ends at an omission, or continues below a line that is not YAML.
     is_interrupted: bool,
+    /// Whether a document began with `---`.
+    has_marks: bool,
+    /// The earlier items of the list that define anchors.
+    anchored: Lines,
+    reread_bytes: usize,
 }
 
 impl YamlLines {
@@ -62,6 +69,9 @@ impl YamlLines {
             span: look.span(0),
             fragment,
             is_interrupted: false,
+            has_marks: false,
+            anchored: Lines::default(),
+            reread_bytes: 0,
         }
     }
 
@@ -137,20 +147,44 @@ impl YamlLines {
             let span = crate::parse::record::Places::span(&self.lines, Place { line, ..Place::default() });
             self.objects.issues.push(Issue { span, message: not_yaml() });
         }
-        let root = self.tree.root(&self.lines.text);
-        let may_lack_fields = self.items.is_none() && inspect(&self.lines, root, sink);
+        let joined = self.with_earlier_anchors();
+        let lines = joined.as_ref().unwrap_or(&self.lines);
+        let root = self.tree.root(&lines.text);
+        let may_lack_fields = self.items.is_none() && inspect(&self.lines, root, sink) || self.tree.has_unknown_alias;
         if std::mem::take(&mut self.is_interrupted) || may_lack_fields || outcome.unread_lines > 0 {
             sink.incomplete_yaml(self.lines.line(0).to(self.lines.last()));
         }
         if let Some(root) = root {
-            let value = if self.items.is_some() { root.children().next().unwrap_or(root) } else { root };
+            let value = if self.items.is_some() { root.children().last().unwrap_or(root) } else { root };
             let kind = self.list_kind.clone();
             if kind.is_none() && self.items.is_some() && !ended && Objects::awaits(value, &self.context) {
                 return self.waiting.push(std::mem::take(&mut self.lines));
             }
-            self.objects.take(value, kind.as_deref(), &self.lines, &self.context, sink);
+            self.objects.take(value, kind.as_deref(), lines, &self.context, sink);
         }
         self.lines.clear();
+    }
+
+    /// Parses an item again, after the earlier items whose anchors it needs, and returns the lines of them all.
+    fn with_earlier_anchors(&mut self) -> Option<Lines> {
+        let (has_anchors, is_item) = (self.tree.has_anchors, self.items.is_some());
+        let needs_earlier = is_item && self.tree.has_unknown_alias && !self.anchored.is_empty() && self.reread_bytes < MAX_REREAD_BYTES;
+        let joined = needs_earlier.then(|| self.anchored.clone().followed_by(&self.lines));
+        if let Some(joined) = &joined {
+            self.reread_bytes += joined.text.len();
+            yaml::read(&joined.text, 0, &mut self.tree);
+        }
+        if has_anchors && is_item {
+            self.anchored = std::mem::take(&mut self.anchored).followed_by(&self.lines);
+        }
+        joined
+    }
+
+    /// Whether the `...` ahead ends a document. People also write it to mark an omission, but seldom beside `---`.
+    fn is_document_end(&self, look: Lookahead<'_>) -> bool {
+        let next = (1..look.len()).map(|at| look.text(at)).find(|line| !line.trim().is_empty() && !line.starts_with('#'));
+        let is_last = next.is_none_or(|line| !self.belongs(line));
+        (next.is_some_and(|line| line.starts_with("---")) || self.has_marks && is_last) && !self.lines.text.trim_end().ends_with(':')
     }
 
     /// Ends a document, and emits the items that were waiting for the kind of their list.
@@ -228,8 +262,8 @@ impl Reading for YamlLines {
         }
         self.span = self.span.to(look.span(0));
         if is_mark(text) {
-            // `...` ends a document, but people also write it to mark an omission.
-            self.is_interrupted = text.starts_with('.') && !self.lines.is_empty();
+            self.is_interrupted = text.starts_with('.') && !self.lines.is_empty() && !self.is_document_end(look);
+            self.has_marks |= text.starts_with('-');
             self.end(sink);
             (self.items, self.list_kind) = (None, None);
             return 1;
@@ -288,7 +322,7 @@ fn is_object_key((key, value): (&str, &str)) -> bool {
     let sentence = value.contains(' ') && !value.starts_with(['"', '\'', '[', '{', '|', '>', '#', '&', '*', '!']);
     let holds_text = matches!(key, "message" | "note" | "description" | "reason" | "value");
     !key.starts_with(|it: char| it.is_ascii_uppercase())
-        && (!sentence || holds_text || value.split_once(" #").is_some_and(|(it, _)| !it.contains(' ')))
+        && (!sentence || holds_text || value.split_once(" #").is_some_and(|(it, _)| !it.trim_end().contains(' ')))
 }
 
 fn is_mark(text: &str) -> bool {

@@ -93,7 +93,7 @@ impl Parser<'_> {
     /// Parses the value of a key or item, at `at` or on the following lines. A list may have the same indentation as its key.
     fn value(&mut self, name: Name, min_indent: usize, depth_left: usize, of_key: bool) {
         let (null_at, line) = (self.last, self.line);
-        self.at = self.properties(self.at);
+        self.take_properties();
         if !self.is_rest_empty() {
             return self.single(name, min_indent, depth_left);
         }
@@ -115,6 +115,9 @@ impl Parser<'_> {
 
     /// Parses a scalar or a flow-style container.
     fn single(&mut self, name: Name, min_indent: usize, depth_left: usize) {
+        if self.peek() == Some(b'*') && self.alias(name, self.plain_end(self.at), depth_left) {
+            return self.next();
+        }
         let next = self.bytes.get(self.at + 1);
         match self.peek() {
             Some(b'[') => self.bracketed(name, min_indent, depth_left),

@@ -60,6 +60,7 @@ impl Parser<'_> {
 
     /// Wraps the root in a map, under an empty key.
     fn enclose(&mut self) {
+        self.anchors.shift();
         for node in &mut self.tree.nodes {
             node.after += 1;
         }

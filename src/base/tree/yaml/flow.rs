@@ -114,7 +114,7 @@ impl Parser<'_> {
     fn element(&mut self, name: Name, item: bool, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
         let (null_at, line) = (if item { self.at } else { self.last }, self.line);
         let token = self.token(min_indent).and_then(|_| {
-            self.at = self.properties(self.at);
+            self.take_properties();
             self.token(min_indent)
         });
         match token {
@@ -123,6 +123,7 @@ impl Parser<'_> {
                 self.null_value(name, null_at, line);
                 return token.map(|_| ());
             }
+            Ok(b'*') if self.alias(name, self.word_end(), depth_left) => return self.token(min_indent).map(|_| ()),
             Ok(_) => {}
         }
         let (at, line) = (self.at, self.line);

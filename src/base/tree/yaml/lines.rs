@@ -47,6 +47,7 @@ impl Parser<'_> {
     /// Like [`next`](Self::next), but starts with the current line.
     pub(super) fn seek_content(&mut self) {
         while self.at >= self.end || self.is_ignorable() {
+            self.take_properties();
             if !self.step() {
                 return;
             }

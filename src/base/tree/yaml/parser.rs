@@ -1,6 +1,7 @@
 //! The state of the YAML parser: the current line and the tree being built.
 
 use crate::base::tree::node::{Slice, Sort, Tree};
+use crate::base::tree::yaml::alias::Anchors;
 use crate::base::tree::yaml::{MAX_UNREAD_LINES, Outcome};
 
 pub(super) struct Parser<'a> {
@@ -8,6 +9,7 @@ pub(super) struct Parser<'a> {
     pub(super) bytes: &'a [u8],
     pub(super) tree: &'a mut Tree,
     pub(super) outcome: Outcome,
+    pub(super) anchors: Anchors<'a>,
     /// The offset of the next byte.
     pub(super) at: usize,
     /// The token at `at`.
@@ -68,6 +70,7 @@ impl<'a> Parser<'a> {
             bytes: text.as_bytes(),
             tree,
             outcome: Outcome::default(),
+            anchors: Anchors::new(text),
             at: 0,
             kind: Kind::End,
             indent: 0,
