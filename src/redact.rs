@@ -13,6 +13,7 @@ mod assignments;
 mod columns;
 mod commands;
 mod directives;
+mod echoed;
 mod endpoints;
 mod escapes;
 pub mod hit;
@@ -43,7 +44,7 @@ use crate::redact::scan::Scan;
 pub use crate::compat::f09e732::redact::*;
 
 /// The replacement for a secret.
-pub const MASK: &str = "<redacted>";
+pub const MASK: &str = crate::base::strings::MASK;
 
 /// What replaces a value under `data` of a Secret that the API server cannot decode.
 pub(crate) const NOT_BASE64: &str = "<redacted: not base64>";

@@ -6,6 +6,7 @@ mod scalars;
 use serde::{Deserialize, Serialize};
 
 use crate::base::span::Span;
+use crate::base::strings::MASK;
 use crate::diagnose::edit::rewrite::only;
 use crate::model::spec::{Node, Spec};
 
@@ -35,10 +36,11 @@ enum Change {
 }
 
 impl Edit {
-    /// The lines that replace the user's line. `None` if it does not hold the field exactly once, or is too long to show.
+    /// The lines that replace the user's line. `None` if it does not hold the field exactly once, is too long to show, or has
+    /// a mask, which would replace the real value when it is copied.
     pub fn apply(&self, line: &str) -> Option<Vec<String>> {
         // A very long line is quoted in part, with an ellipsis.
-        if line.len() > MAX_LINE || line.contains('…') {
+        if line.len() > MAX_LINE || line.contains('…') || line.contains(MASK) {
             return None;
         }
         let mut fields = scalars::fields(line)?;
@@ -113,7 +115,8 @@ mod tests {
             ("version", "v2", "2", "version: v2", Some("version: \"2\"")),
             ("targetPort", "80", "http", "  \"targetPort\": 80,", Some("  \"targetPort\": \"http\",")),
             ("targetPort", "web", "80", "  \"targetPort\": \"web\"", Some("  \"targetPort\": 80")),
-            ("value", "db", "db.data", "value: db2://db:1/<redacted>", Some("value: db2://db.data:1/<redacted>")),
+            ("value", "db", "db.data", "value: db2://db:1/a", Some("value: db2://db.data:1/a")),
+            ("value", "db", "db.data", "value: db2://db:1/<redacted>", None),
             ("", "pod", "pods", "resources: [pod, services]", Some("resources: [pods, services]")),
             ("", "db", "pg", "- --db=db:5432", Some("- --db=pg:5432")),
             ("port", "80", "81", "ports: [{port: 80}, {port: 80}]", None),

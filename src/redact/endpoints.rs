@@ -1,4 +1,5 @@
-//! The hosts and ports in the value of an environment variable. They stay readable, because they show which workload calls which.
+//! The hosts and ports in the value of an environment variable. They stay readable, because they show which workload calls which. So
+//! do the memory options of a runtime.
 
 use std::ops::Range;
 
@@ -52,6 +53,9 @@ fn names_secret(name: &str) -> bool {
 /// The credentials, paths and queries in a list of addresses; `None` if the value is anything else.
 fn private_parts(name: &str, value: &str) -> Option<Parts> {
     let has_words = value.split(", ").any(|it| it.contains(char::is_whitespace));
+    if !names_secret(name) && value.split(' ').any(is_memory_option) {
+        return Some(other_options(value));
+    }
     if has_words || names_secret(name) {
         return None;
     }
@@ -67,6 +71,29 @@ fn private_parts(name: &str, value: &str) -> Option<Parts> {
         from = to + 1;
     }
     Some(parts)
+}
+
+/// `-Xmx2g`, `-XX:MaxRAMPercentage=75.0`, `--max-old-space-size=4096`. They stay readable, because they explain why memory ran out.
+fn is_memory_option(word: &str) -> bool {
+    let by_name =
+        word.split_once('=').filter(|(name, _)| name.starts_with("-XX:") || *name == "--max-old-space-size").map(|(_, size)| size);
+    let size = ["-Xmx", "-Xms", "-Xss"].iter().find_map(|it| word.strip_prefix(it)).or(by_name);
+    size.is_some_and(|it| it.len() < 12 && it.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G']).parse::<f32>().is_ok())
+}
+
+/// The runs of words between the memory options.
+fn other_options(value: &str) -> Parts {
+    let (mut parts, mut at): (Parts, _) = (Vec::new(), 0);
+    for word in value.split(' ') {
+        let end = at + word.len();
+        match parts.last_mut() {
+            _ if word.is_empty() || is_memory_option(word) => {}
+            Some((last, _)) if last.end + 1 == at => last.end = end,
+            _ => parts.push((at..end, Secret::Env)),
+        }
+        at = end + 1;
+    }
+    parts
 }
 
 /// The text after `postgres://`, `mongodb+srv://`, `jdbc:mysql://` or `dns:///`.

@@ -28,7 +28,32 @@ pub(super) fn leading_pair(content: &str) -> Option<Pair<'_>> {
     let key = rest.get(..colon)?.trim_matches(['"', '\'']);
     let blank = rest.get(colon + 1..)?.bytes().take_while(|it| matches!(it, b' ' | b'\t')).count();
     let named = !key.is_empty() && key.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.' | b'/'));
-    named.then_some(Pair { key, at, value: at + colon + 1 + blank })
+    let value = rest.get(colon + 1 + blank..)?;
+    named.then_some(Pair { key, at, value: content.len() - without_anchor(key, value).len() })
+}
+
+/// A YAML value without the `&name` before it. Alone, such a word is an anchor only above a collection; elsewhere it may be a secret.
+fn without_anchor<'a>(key: &str, value: &'a str) -> &'a str {
+    let (first, rest) = value.split_once(' ').unwrap_or((value, ""));
+    let is_anchor = first.strip_prefix('&').is_some_and(is_anchor_name) && (!rest.is_empty() || collection(key).is_some());
+    if is_anchor { rest.trim_start() } else { value }
+}
+
+fn is_anchor_name(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_alphabetic()) && word.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-'))
+}
+
+/// Whether a line of YAML only names or repeats another value: `- &name`, `- *name`, `<<: *name`.
+pub(super) fn is_yaml_reference(content: &str) -> bool {
+    let item = content.strip_prefix("- ");
+    let value = item.unwrap_or(content).strip_prefix("<<: ").or(item);
+    value.and_then(|it| it.strip_prefix(['*', '&'])).is_some_and(is_anchor_name)
+}
+
+/// Whether a line inside a wrapped string with escapes ends with the key of a secret, so that the next line begins with its value.
+pub(super) fn ends_with_secret_key(content: &str) -> bool {
+    let key = content.trim_end_matches(['\\', ' ']).strip_suffix(':').and_then(|it| it.rsplit_once("\\n")).map(|(_, key)| key.trim());
+    key.is_some_and(|it| !it.contains(' ') && secret_of_key(it).is_some())
 }
 
 /// The offset of a line's content, after indentation, quote marks, diff markers and a line number.

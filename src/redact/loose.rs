@@ -5,8 +5,8 @@ use memchr::{memchr, memchr2_iter};
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{ends_with_word, is_harmless_value, secret, secret_of_key};
-use crate::redact::words::{extent, is_prose_about_flag, position, starts_sentence, word_of};
-use crate::redact::{assignments, commands, directives, inline, labels, shapes};
+use crate::redact::words::{extent, is_cause, is_prose_about_flag, position, starts_sentence, word_of};
+use crate::redact::{assignments, commands, directives, echoed, inline, labels, shapes};
 
 /// State that carries over to the next line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -53,6 +53,7 @@ fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
     inline::find(text, finds);
     assignments::find(text, finds);
     directives::find(text, finds);
+    echoed::find(text, finds);
     let label = labels::find(text, finds);
     elements(text, finds);
     let flag = flags(text, finds);
@@ -89,7 +90,8 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     let is_assignment = from > begins || begins == at + 1;
     let value = text.get(from..to).unwrap_or_default();
     let kind = if literal { Some(Secret::SecretData).filter(|_| !is_harmless_value(value)) } else { secret(key, value) };
-    let kind = kind.filter(|_| is_assignment || !starts_sentence(value, text.get(to..).unwrap_or_default()))?;
+    let after = text.get(to..).unwrap_or_default();
+    let kind = kind.filter(|_| is_assignment || !starts_sentence(value, after) && !is_cause(value, after))?;
     let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };
     finds.push(from, to, kind);
     Some(to)

@@ -8,14 +8,16 @@ use crate::redact::columns::{Columns, has_named_columns};
 use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};
 use crate::redact::keys::{Collection, collection, secret, secret_of_key};
-use crate::redact::line::{Pair, base64, column, is_json, leading_pair, prints_collection, prints_secret, prints_variables, typed, whole};
+use crate::redact::line::{
+    Pair, base64, column, ends_with_secret_key, is_json, leading_pair, prints_collection, prints_secret, prints_variables, typed, whole,
+};
 use crate::redact::loose::{self, Open};
 use crate::redact::masked;
 use crate::redact::masker::area::Area;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::siblings::Siblings;
-use crate::redact::words::starts_sentence;
+use crate::redact::words::{extent, starts_sentence};
 
 /// Scans a text line by line and tracks the constructs that span lines.
 #[derive(Clone, Debug, Default)]
@@ -36,6 +38,8 @@ pub struct Masker {
     flag: bool,
     /// The previous line ended with a name whose value is a secret if it looks generated.
     label: bool,
+    /// The previous line was wrapped between the key of a secret and its value.
+    wrapped: bool,
     /// The `name` that belongs to the next `value`.
     siblings: Siblings,
     /// The collection that the command on the previous line prints.
@@ -46,6 +50,8 @@ pub struct Masker {
     heading: bool,
     /// The prompt of a command that prints a secret. Output is masked until the next prompt.
     output: Option<String>,
+    /// That output is a table with a Secret's data, so it continues below a header.
+    prints_table: bool,
     /// The previous line was a command without a prompt that passed a secret to `base64`.
     prints_base64: bool,
     /// A table with secrets in a column.
@@ -73,16 +79,18 @@ impl Masker {
             key,
             flag,
             label,
+            wrapped,
             siblings,
             expected,
             program,
             heading,
             output,
+            prints_table: _,
             prints_base64,
             columns,
             forced_lines,
         } = self;
-        !(*inside || *key || *flag || *label || siblings.is_open() || *heading || *prints_base64 || columns.open())
+        !(*inside || *key || *flag || *label || *wrapped || siblings.is_open() || *heading || *prints_base64 || columns.open())
             && *forced_lines == 0
             && !json.open()
             && expected.is_none()
@@ -140,6 +148,10 @@ impl Masker {
         if std::mem::take(&mut self.prints_base64) && base64(content) && content.bytes().any(|it| !it.is_ascii_lowercase()) {
             return finds.push(0, content.len(), Secret::Output);
         }
+        if std::mem::replace(&mut self.wrapped, ends_with_secret_key(content)) {
+            let (from, to) = extent(content, if content.starts_with("\\ ") { 2 } else { 0 });
+            finds.push(from, to, Secret::Password);
+        }
         if self.key && self.private_key(content, finds) || self.output.is_some() && self.printed(line, content, finds) {
             return;
         }
@@ -164,7 +176,7 @@ impl Masker {
                 let described = ["Type:  ", "Container ID:  ", "Image:  "].iter().any(|it| content.starts_with(it));
                 if matches!(area, Area::Data | Area::Secrets) && item || described {
                     self.area = None;
-                } else if !is_json(content) {
+                } else if !is_json(content) || area == Area::Environment {
                     return self.within(area, column, content, finds);
                 }
             }
@@ -183,6 +195,10 @@ impl Masker {
         self.json = Json::default();
         if std::mem::take(&mut self.flag) {
             let value = content.trim_start_matches("- ");
+            if value.starts_with(['|', '>']) && value.len() < 4 {
+                self.block = Some((column, Some(Secret::Password)));
+                return;
+            }
             if !value.starts_with('-') {
                 let (from, to) = whole(content, content.len() - value.len());
                 return finds.push(from, to, Secret::Password);
@@ -237,6 +253,7 @@ impl Masker {
         self.heading = matches!(content, "Data" | "BinaryData");
         if let Some(prompt) = prints_secret(content) {
             self.output = Some(prompt.to_owned());
+            self.prints_table = has_named_columns(content) && content.contains(".data");
         } else if prints_variables(content) {
             self.area = Some((column, Area::Printed));
         } else if content.contains("kubeadm") && content.contains("token") {
@@ -312,6 +329,9 @@ impl Masker {
         let prompt = self.output.as_deref().unwrap_or_default();
         // The value has no trailing newline, so the next prompt follows on the same line.
         let next = if prompt.is_empty() { None } else { content.find(prompt) };
+        if std::mem::take(&mut self.prints_table) && content.starts_with("NAME") {
+            return true;
+        }
         let is_message = ["Error", "error", "NAME", "No resources", "Unable", "Warning"].iter().any(|it| content.starts_with(it));
         if is_message || next.is_some() || line.contains("kubectl ") {
             self.output = None;

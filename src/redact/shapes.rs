@@ -52,6 +52,7 @@ const PREFIXES: &[(&str, usize)] = &[
 /// The start of a base64-encoded PEM block. A certificate continues with [`CERTIFICATE`].
 const PEM_IN_BASE64: &str = "LS0tLS1CRUdJTi";
 const CERTIFICATE: &str = "BDRVJUSUZJQ0FURS0";
+const GZIP_IN_BASE64: &str = "H4sIA";
 
 /// Records the secrets in a text. Returns whether a private key continues on the next line.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
@@ -87,6 +88,10 @@ fn token(rest: &str) -> Option<(usize, Secret)> {
     }
     if let Some(more) = rest.strip_prefix(PEM_IN_BASE64) {
         return (!more.starts_with(CERTIFICATE)).then(|| (run(b"+/="), Secret::PrivateKey));
+    }
+    // Controllers keep a compressed copy of an object, with its data, in an annotation.
+    if rest.starts_with(GZIP_IN_BASE64) {
+        return Some((run(b"+/="), Secret::Data));
     }
     if let Some((prefix, min_len)) = PREFIXES.iter().find(|(prefix, _)| rest.starts_with(prefix)) {
         let length = run(b".~");

@@ -27,6 +27,10 @@ const WORDS: &[&str] = &[
     "rabbitmqctl", "mc alias", "base64", "-stdin", "kinit", "256sum", "sha1sum", "md5sum", "sudo -s", "ey-cli",
     // Escapes: `\\u0070assword`, `postgres%3A%2F%2F`.
     "\\u00", "\\x40", "%3a%2f%2f", "&#64", "&#x40", "&commat",
+    // Errors that repeat their input, as in `echoed.rs`.
+    "invalid port", "header field", "header value", "literal source", "input_value",
+    // gzip in base64.
+    "h4sia",
     // The header of a table of keys and values.
     "\nkey ",
     // PEM, also in base64.

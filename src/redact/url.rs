@@ -106,5 +106,7 @@ fn mail(before: &str, after: &str) -> Option<(usize, usize)> {
     let prompt = opens == Some('[') || [":~", ":/", " ~", "#", "$"].iter().any(|it| rest.starts_with(it));
     // `git@github.com:group/project`, or an `@` inside a path.
     let place = before.ends_with("git") || opens == Some('/');
-    (local > 0 && named && !prompt && !place).then_some((from, domain.len()))
+    // Google's service accounts have names of this form.
+    let is_account = domain.ends_with(".gserviceaccount.com");
+    (local > 0 && named && !prompt && !place && !is_account).then_some((from, domain.len()))
 }

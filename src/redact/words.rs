@@ -45,6 +45,20 @@ pub(super) fn starts_sentence(value: &str, rest: &str) -> bool {
     let word = value.trim_end_matches([':', ',', '.']);
     let plain = word.bytes().skip(1).all(|it| it.is_ascii_lowercase() || matches!(it, b'-' | b'/' | b'\''));
     plain && rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('))
+        || plain && rest.starts_with(" \\\"")
+}
+
+/// Whether the word after `token:` or `password:` in a sentence says why something failed: a status code, an exception, a request, `EOF`, or MySQL's
+/// `(using password: NO)`.
+pub(super) fn is_cause(value: &str, rest: &str) -> bool {
+    let word = value.trim_end_matches([':', ',', '.', ')']);
+    let is_status = word.parse::<u16>().is_ok_and(|code| (400..600).contains(&code)) && word.len() == 3;
+    let is_class =
+        word.bytes().all(|it| it.is_ascii_alphabetic() || it == b'.') && ["Exception", "Error"].iter().any(|it| word.ends_with(it));
+    is_status
+        || is_class
+        || matches!(word, "EOF" | "GET" | "POST" | "PUT" | "oauth2")
+        || matches!(word, "YES" | "NO") && (value.contains(')') || rest.starts_with(')'))
 }
 
 /// Words that follow a flag in prose: `--token is required`.

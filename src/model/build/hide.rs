@@ -1,11 +1,14 @@
 //! Masks secrets before they enter the model, so that nothing made from it (findings, pictures, files, links) can contain them.
 
+use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::model::build::observed::Observation;
 use crate::model::masking::{fields, text};
 use crate::model::pod::{Condition, Container};
 use crate::redact::arguments::Arguments;
+
+const USUAL_COLUMNS: [&str; 7] = ["name", "namespace", "type", "data", "age", "labels", "annotations"];
 
 /// Masks all strings of an observation that may contain a secret.
 pub(super) fn hide(what: &mut Observation) {
@@ -22,7 +25,12 @@ pub(super) fn hide(what: &mut Observation) {
             named(&mut it.labels);
             named(&mut it.annotations);
         }
-        Observation::Other(it) => fields(&mut it.fields),
+        Observation::Other(it) => {
+            fields(&mut it.fields);
+            if it.id.kind == Kind::Secret {
+                custom_columns(&mut it.fields);
+            }
+        }
         Observation::Event(it) => text("", &mut it.message),
         Observation::Message(it) => text("", &mut it.text),
         Observation::Log(it) => text("", &mut it.message),
@@ -32,6 +40,14 @@ pub(super) fn hide(what: &mut Observation) {
         | Observation::ClientVersion(_)
         | Observation::ServerVersion(_)
         | Observation::Program(_) => {}
+    }
+}
+
+/// Masks the cells of a Secret's row that kubectl does not print by default, since they may be its data.
+fn custom_columns(all: &mut Map<String, Seen<String>>) {
+    let is_usual = |key: &str| key.contains('.') || USUAL_COLUMNS.iter().any(|it| key.eq_ignore_ascii_case(it));
+    for (_, cell) in all.iter_mut().filter(|(key, _)| !is_usual(key)) {
+        text("data.value", &mut cell.value);
     }
 }
 

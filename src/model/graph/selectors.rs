@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::strings::MASK;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::link::{Break, Link, Relation, State};
@@ -111,7 +112,12 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[Link]) -> Vec<Lin
         let loose = LooseEnds::new(cluster, graph, &queries, &members, &matched);
         for (query, targets) in queries.iter().zip(&matched) {
             let wanted = ObjectRef { kind: kind.clone(), namespace: query.holder.id.namespace.clone(), name: String::new() };
-            let state = if targets.is_empty() { loose.explain(query, &kind, &calls) } else { State::Resolved };
+            let state = match targets.as_slice() {
+                [] => loose.explain(query, &kind, &calls),
+                // Two masks look alike, whatever they hide.
+                _ if query.selector.pairs.iter().any(|it| it.text() == Some(MASK)) => State::Undecided,
+                _ => State::Resolved,
+            };
             let targets = targets.iter().map(|it| it.id().clone()).collect();
             links.push(Link { targets, state, ..Link::new(&query.holder.id, Relation::Selects, query.field, wanted) });
         }

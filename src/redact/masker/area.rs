@@ -2,7 +2,7 @@
 
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, entry, is_harmless_value, is_system_file, variable};
-use crate::redact::line::{Pair, leading_pair, whole};
+use crate::redact::line::{Pair, is_yaml_reference, leading_pair, whole};
 use crate::redact::masker::Masker;
 use crate::redact::{endpoints, inline};
 
@@ -45,7 +45,7 @@ impl Masker {
         let Some(Pair { key, at, value }) = found else {
             // A continuation line or a comment. A comment keeps its `#`, so that the YAML stays valid.
             let kind = if area == Area::Data { Secret::Data } else { Secret::Env };
-            if !is_harmless_value(content) {
+            if !is_harmless_value(content) && !is_yaml_reference(content) {
                 finds.push(usize::from(content.starts_with('#')), content.len(), kind);
             }
             return;
