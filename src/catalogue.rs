@@ -82,6 +82,11 @@ pub fn look_up(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
     finder().find(text, circumstances)
 }
 
+/// The meaning and the signal of a message that an application wrote.
+pub(crate) fn look_up_for_application(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
+    finder().find_among(text, circumstances, |entry| !entry.is_about_cluster())
+}
+
 /// The byte ranges of a text that match the literal parts of entries.
 pub(crate) fn fixed_words(text: &str) -> Vec<(&'static Entry, Range<usize>)> {
     finder().fixed_words(text)

@@ -39,6 +39,7 @@ pub mod finding;
 pub mod follow_up;
 pub mod glance;
 pub mod hanging;
+mod hazard;
 pub mod headline;
 pub mod incident;
 pub mod kubectl_errors;

@@ -5,6 +5,7 @@
 //! API paths: `Pod::has_finished`, `Other::replicas`, `Cluster::no_endpoints`. READY, STATUS and RESTARTS of a described pod and of an API
 //! object are computed by the same code.
 
+pub(crate) mod application;
 pub mod autoscaler;
 pub mod build;
 pub mod change;

@@ -29,7 +29,7 @@ mod volumes;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::command::fit;
+use crate::diagnose::command::fit_all;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -211,7 +211,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     pod::describe(&situation, &mut course);
     loss::keeps(&situation, &lost, &mut course);
     course.moments.sort_by_key(|it| (it.from, it.to));
-    let steps = course.moments.iter_mut().flat_map(|it| &mut it.run).chain(&mut course.ask);
-    steps.for_each(|step| fit(cluster, step));
+    let steps = course.moments.iter_mut().map(|it| &mut it.run).chain([&mut course.ask]);
+    steps.for_each(|steps| fit_all(cluster, steps));
     course
 }

@@ -27,6 +27,8 @@ pub(crate) struct Chain {
 pub(crate) struct Context<'a> {
     pub circumstances: Circumstances<'a>,
     pub speaker: Option<Speaker>,
+    /// Whether an application wrote it, and not a component of the cluster.
+    pub is_application: bool,
     /// Whether a fact of a variant's condition holds.
     pub holds: &'a dyn Fn(&str) -> bool,
 }
@@ -59,7 +61,8 @@ impl Chain {
 
 /// The chain in a message; `None` if no entry matches.
 pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
-    let (all, normalised) = finder().find_all(text, context.circumstances);
+    let (mut all, normalised) = finder().find_all(text, context.circumstances);
+    all.retain(|it| !(context.is_application && it.meaning.entry.is_about_cluster()));
     let fits = |it: &Match| it.meaning.entry.is_true_for(context.speaker);
     let (mut excluded, all): (Vec<Match>, Vec<Match>) = all.into_iter().partition(|it| it.is_excluded);
     // `unless` keeps a generic cause from explaining the lines of known programs on its own. It is still the cause inside their wrappers.

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use crate::catalogue::entry::{Command, Entry, EntryText, Harm};
-use crate::catalogue::schema::{Definition, Next, PullFailure, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When};
+use crate::catalogue::schema::{
+    Definition, Group, LastResort, Next, PullFailure, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When,
+};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::catalogue::read;
@@ -55,6 +57,23 @@ impl Entry {
             (Some(Speakers::Only(speakers)), Some(speaker)) => speaker == Speaker::Person || speakers.contains(&speaker),
             _ => true,
         }
+    }
+
+    /// Whether it is about a component of the cluster, and so is never the meaning of an application's message.
+    pub(crate) fn is_about_cluster(&self) -> bool {
+        // Entries without an id are the signals of the rules about the control plane.
+        self.id.is_empty()
+            || match self.definition().and_then(|it| it.speakers.as_ref()) {
+                Some(Speakers::Only(speakers)) => {
+                    [Speaker::Installer, Speaker::Node].iter().all(|it| speakers.contains(it)) && !speakers.contains(&Speaker::Pod)
+                }
+                speakers => matches!(speakers, Some(Speakers::Group(Group::Cluster))),
+            }
+    }
+
+    /// Its dangerous advice, which is not part of its fix.
+    pub(crate) fn last_resorts(&self) -> &'static [LastResort] {
+        self.definition().map_or(&[], |it| &it.last_resort)
     }
 
     pub(crate) fn has_tag(&self, tag: Tag) -> bool {

@@ -1,6 +1,7 @@
 //! An entry of the catalogue.
 
 use crate::base::i18n::{Lang, Phrase};
+use crate::base::strings::MASK;
 use crate::catalogue::pattern::is_chinese;
 
 /// How severe a matched message is for the cluster.
@@ -123,9 +124,9 @@ pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> Str
     out
 }
 
-/// Whether a value is more than stray punctuation. The root path, a wildcard and placeholders count.
+/// Whether a value is more than stray punctuation or a mask. The root path, a wildcard and placeholders count.
 fn has_content(value: &str) -> bool {
-    value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…' | '\u{1}'))
+    value != MASK && value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…' | '\u{1}'))
 }
 
 /// Removes spaces between Chinese characters. They appear when a slot meant for a Latin name is filled with Chinese text.

@@ -43,8 +43,14 @@ impl Finder {
 
     /// The best meaning and the best signal for a text. The heaviest match wins.
     pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
+        self.find_among(text, circumstances, |_| true)
+    }
+
+    /// Like [`Self::find`], with only some entries.
+    pub(crate) fn find_among(&self, text: &str, circumstances: Circumstances<'_>, is_wanted: fn(&Entry) -> bool) -> KnownSentence {
         let mut known = KnownSentence::default();
-        let patterns = self.candidates(text, circumstances.level);
+        let mut patterns = self.candidates(text, circumstances.level);
+        patterns.retain(|(entry, _)| is_wanted(entry));
         if !patterns.iter().any(|(entry, _)| fits(entry, circumstances)) {
             return known;
         }

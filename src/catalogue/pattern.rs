@@ -4,6 +4,8 @@
 
 use memchr::memmem;
 
+use crate::base::strings::MASK;
+
 /// What may appear between two literals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Gap {
@@ -223,7 +225,10 @@ fn until_closing_quote(text: &str) -> &str {
 
 /// Trims punctuation from a word. A closing bracket stays if the word contains the opening one.
 fn word(text: Option<&str>) -> &str {
-    let mut word = text.unwrap_or_default().trim_start_matches(PUNCTUATION);
+    let text = text.unwrap_or_default();
+    let mut word = text.trim_start_matches(PUNCTUATION);
+    // Without its brackets, a mask would pass for a name.
+    word = text.get((text.len() - word.len()).saturating_sub(1)..).filter(|it| it.starts_with(MASK)).unwrap_or(word);
     // `error:db.shop`, but not `::1`.
     word = word.strip_prefix(':').filter(|rest| !rest.starts_with(':')).unwrap_or(word);
     while let Some((rest, last)) = word.char_indices().last().and_then(|(at, last)| Some((word.get(..at)?, last))) {

@@ -43,6 +43,7 @@ pub(crate) struct Definition {
     pub unless: Vec<String>,
     pub en: Option<Texts>,
     pub zh: Option<Texts>,
+    pub last_resort: Vec<LastResort>,
     pub next: Vec<Next>,
     #[serde(alias = "sample", deserialize_with = "one_or_many")]
     pub samples: Vec<String>,
@@ -100,16 +101,47 @@ pub(crate) enum Speaker {
 
 /// The speakers for which an entry's texts are true.
 #[derive(Clone, Debug, Deserialize, Serialize)]
-#[serde(untagged, expecting = "`any`, or a list of pod, node, controller, tool, installer and person")]
+#[serde(untagged, expecting = "`any`, `cluster`, or a list of pod, node, controller, tool, installer and person")]
 pub(crate) enum Speakers {
-    Any(Any),
+    Group(Group),
     Only(Vec<Speaker>),
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Any {
+pub(crate) enum Group {
     Any,
+    /// Anyone but an application: the message is about a component of the cluster.
+    Cluster,
+}
+
+/// Advice that erases data, resets a node or forces a deletion, with what the text must show before it is given.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LastResort {
+    pub needs: Needs,
+    /// The names of the programs that the advice is for, separated by spaces.
+    #[serde(default)]
+    pub component: String,
+    /// The distribution that the advice is for; empty if it is the same on all.
+    #[serde(default)]
+    pub distribution: String,
+    pub en: String,
+    pub zh: String,
+}
+
+/// The state in which a last resort does no further harm.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Needs {
+    /// The component is down.
+    Down,
+    /// The installer failed while it set up a new node.
+    FailedInstall,
+    /// The node of the affected pod has stopped reporting.
+    NodeLost,
+    /// The user asked for the deletion, and the message names the option that confirms it.
+    Refusal,
 }
 
 /// A property of an entry that the diagnosis acts on.
@@ -132,6 +164,8 @@ pub(crate) enum Tag {
     BlocksKubectl,
     /// Every client of the API server is affected.
     BlocksApi,
+    /// The fix grants a permission to a service account.
+    Grants,
 }
 
 /// The class of an image pull error, by which rules compare the pulls of several pods.

@@ -24,7 +24,9 @@ pub fn is_command(text: &str) -> bool {
 #[deprecated(note = "the steps that the library returns are complete")]
 pub fn complete(cluster: &Cluster, step: &mut Step) {
     step.command = quote_name(&step.command, &cluster.odd_names);
-    fit(cluster, step);
+    if !fit(cluster, step) {
+        step.command = Command::parse(&step.command).outline();
+    }
 }
 
 /// A command on a control-plane node that only reads.

@@ -50,8 +50,15 @@ fn explains_any(cluster: &Cluster, cause: &Candidate, present: &[Candidate]) -> 
     })
 }
 
-fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, finding: Finding) -> Candidate {
-    Candidate { messages: messages.quoted_by(&finding), finding, depth, rule: Some(rule), reading: None }
+fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, mut finding: Finding) -> Candidate {
+    let quoted = messages.quoted_by(&finding);
+    let is_collected = |at: &usize| messages.get(*at).is_some_and(Message::is_collected);
+    let lead = finding.evidence.iter().next().map(|it| messages.on_line(it.span, &finding)).unwrap_or_default();
+    // A line in a bundle does not outweigh the state of the component that it is about.
+    if lead.first().is_some_and(is_collected) && finding.objects().all(|id| messages.cluster.health(id) == Health::Healthy) {
+        finding.severity = finding.severity.min(Severity::Warning);
+    }
+    Candidate { messages: quoted, finding, depth, rule: Some(rule), reading: None }
 }
 
 /// Why a rule's alarm no longer applies. That requires its strongest evidence to be a message, and every quoted message to be resolved.

@@ -8,6 +8,7 @@ mod argument;
 mod call;
 mod distribution;
 mod effect;
+mod harm;
 mod request;
 mod shell;
 
@@ -108,8 +109,14 @@ impl fmt::Display for Command {
     }
 }
 
-/// Adapts a step to the cluster's distribution, and adds the flags that select the pasted cluster. Call it only once per step.
-pub(crate) fn fit(cluster: &Cluster, step: &mut Step) {
+/// Drops the steps that are not safe to suggest, and fits the others to the cluster. Every step passes through here exactly once.
+pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
+    steps.retain_mut(|step| fit(cluster, step));
+}
+
+/// Adapts a step to the cluster's distribution, and adds the flags that select the pasted cluster. `false` if it must not be suggested.
+#[must_use]
+pub(crate) fn fit(cluster: &Cluster, step: &mut Step) -> bool {
     let mut command = Command::parse(&step.command);
     if let Place::Node(node) = step.place.clone() {
         if let Some(remote) = command.for_talos(cluster, &node) {
@@ -123,10 +130,12 @@ pub(crate) fn fit(cluster: &Cluster, step: &mut Step) {
             }
         }
     }
+    let is_safe = command.is_safe_to_suggest();
     if step.place == Place::Kubectl {
         command = command.with_access(&cluster.access);
     }
     (step.command, step.safe) = (command.render(), !command.is_mutating());
+    is_safe
 }
 
 #[cfg(test)]

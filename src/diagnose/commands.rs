@@ -5,11 +5,11 @@ use crate::base::i18n::Phrase;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::commands::complete;
-use crate::diagnose::command::{Command, fit};
+use crate::diagnose::command::{Command, fit, fit_all};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Place};
 use crate::diagnose::shell_quote::quote_name;
-use crate::model::cluster::{Cluster, is_plain};
+use crate::model::cluster::{Cluster, is_bare_value};
 use crate::text;
 
 /// The context for completing the commands in sentences.
@@ -26,26 +26,29 @@ pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let about = || findings().flat_map(Finding::objects).chain(diagnosis.unexplained.iter().map(|it| &it.subject));
     let own = about().flat_map(|id| [Some(id.name.as_str()), id.namespace.as_deref()]).flatten();
     // Kinds come from the text too, and commands may spell them in lower case.
-    let kinds = about().chain(cluster.others.keys()).map(|id| id.kind.name()).filter(|it| !is_plain(it));
-    let mut names: Vec<String> = own.filter(|it| !is_plain(it)).map(str::to_owned).chain(cluster.odd_names.iter().cloned()).collect();
+    let kinds = about().chain(cluster.others.keys()).map(|id| id.kind.name()).filter(|it| !is_bare_value(it));
+    let mut names: Vec<String> = own.filter(|it| !is_bare_value(it)).map(str::to_owned).chain(cluster.odd_names.iter().cloned()).collect();
     names.extend(kinds.flat_map(|it| [it.to_owned(), it.to_lowercase()]));
     names.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
     names.dedup();
     let pasted = Pasted { names: &names, cluster };
     for Finding { fix, next, .. } in diagnosis.findings.iter_mut().chain(diagnosis.dismissed.iter_mut().map(|it| &mut it.finding)) {
         next.retain(|step| !is_managed(&step.place));
-        for step in next {
-            fit(cluster, step);
-        }
+        fit_all(cluster, next);
         pasted.mark(fix);
     }
     for it in &mut diagnosis.incidents {
         it.settle.retain(|step| !is_managed(&step.place));
-        it.settle.iter_mut().for_each(|step| fit(cluster, step));
+        fit_all(cluster, &mut it.settle);
         it.alternatives.iter_mut().for_each(|it| pasted.mark(it));
     }
-    diagnosis.unexplained.iter_mut().flat_map(|it| &mut it.next).for_each(|step| fit(cluster, step));
-    diagnosis.not_judged.iter_mut().for_each(|gap| fit(cluster, &mut gap.step));
+    diagnosis.unexplained.iter_mut().for_each(|it| fit_all(cluster, &mut it.next));
+    for gap in &mut diagnosis.not_judged {
+        // The gap is real, whatever its command.
+        if !fit(cluster, &mut gap.step) {
+            gap.step.command = Command::parse(&gap.step.command).outline();
+        }
+    }
 }
 
 /// Whether a step would need a shell on a control plane that a cloud provider runs.
@@ -59,14 +62,15 @@ pub(crate) fn is_managed_host(host: &str) -> bool {
 }
 
 impl Pasted<'_> {
-    /// Completes the commands between backticks in a sentence, and marks those that make changes.
+    /// Completes the commands between backticks in a sentence, marks those that make changes, and cuts unsafe ones short.
     fn mark(&self, sentence: &mut Phrase) {
         let note = text!(" (makes changes)", "（会做出更改）");
         for (text, note) in [(&mut sentence.en, note.en()), (&mut sentence.zh, note.zh())] {
             replace(text, &|command| {
                 let command = Command::parse(&quote_name(command, self.names));
-                let command = command.for_node(self.cluster, None).with_access(&self.cluster.access);
-                (command.render(), if command.is_mutating() { note } else { "" })
+                let command = command.for_node(self.cluster, None);
+                let note = if command.is_mutating() { note } else { "" };
+                (if command.is_safe_to_suggest() { command.with_access(&self.cluster.access).render() } else { command.outline() }, note)
             });
         }
     }

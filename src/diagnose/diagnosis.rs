@@ -44,6 +44,9 @@ pub struct Diagnosis {
     pub reasoning: Vec<Phrase>,
     /// Why the absence of findings proves nothing, if so.
     pub limit: Option<Limit>,
+    /// The object or event that the limit is about, as a headline.
+    #[serde(default)]
+    pub doubt: Option<Phrase>,
 }
 
 /// A message that no longer describes a fault.
@@ -61,7 +64,7 @@ pub struct Resolved {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Limit {
-    /// It shows no live state that a check applies to.
+    /// It shows no state that is known to be good.
     NoState,
     /// Lines of its objects could not be read.
     PartlyRead,
@@ -71,6 +74,10 @@ pub enum Limit {
     Stopped,
     /// Commands of a collection timed out or were interrupted.
     NotCollected,
+    /// An object has more fields than are checked.
+    TooLarge,
+    /// A pod, node or workload is not known to be healthy, or a Warning event is not known to be over.
+    Unsettled,
 }
 
 /// Something that the text does not cover.

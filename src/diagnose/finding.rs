@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::edit::Edit;
+use crate::diagnose::hazard::{Hazard, LastResort};
 use crate::model::object_ref::{NODE, ObjectRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -69,12 +70,15 @@ pub struct Proof {
     first: Evidence,
     rest: Vec<Evidence>,
     edits: Vec<Edit>,
+    /// What the fix still needs proof for. Empty in a diagnosis.
+    #[serde(skip)]
+    pub(super) hazards: Vec<Hazard>,
 }
 
 impl Proof {
     /// A proof that starts with one line.
     pub fn new(span: Span, note: Phrase) -> Self {
-        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new() }
+        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new(), hazards: Vec::new() }
     }
 
     /// Adds a line, unless the proof already has it.
@@ -224,6 +228,18 @@ impl Draft {
         self
     }
 
+    /// Adds advice that erases data, resets a node or forces a deletion. Of several, the first that the text proves safe is given.
+    pub(crate) fn last_resort(mut self, advice: impl Into<Option<LastResort>>) -> Self {
+        self.0.evidence.hazards.extend(advice.into().map(Hazard::LastResort));
+        self
+    }
+
+    /// Marks the fix as a grant of permissions to a service account.
+    pub(crate) fn grants_to(mut self, account: Option<&str>) -> Self {
+        self.0.evidence.hazards.extend(account.map(|it| Hazard::Grant(Some(it.to_owned()))));
+        self
+    }
+
     /// Adds a command that confirms or fixes it.
     pub fn run(mut self, step: Step) -> Self {
         self.0.next.push(step);
@@ -238,7 +254,7 @@ impl Draft {
 
     /// Completes the finding with the lines that prove it.
     pub fn proof(mut self, evidence: Proof) -> Finding {
-        self.0.evidence = evidence;
+        self.0.evidence = Proof { hazards: self.0.evidence.hazards, ..evidence };
         self.0
     }
 }

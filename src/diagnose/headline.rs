@@ -32,8 +32,8 @@ pub const NOT_SHOWN_WHY: Text =
 
 const NO_STATE: Text = text!("This text does not show whether the cluster is healthy", "从这些文本看不出运行是否正常");
 const NO_STATE_WHY: Text = text!(
-    "The input has no live status for pods, nodes or workloads. Add the output of the commands below.",
-    "其中没有 Pod、节点或工作负载的实时状态。请添加下面命令的输出。"
+    "The input has no status that shows a working pod, node or workload. Add the output of the commands below.",
+    "其中没有任何状态表明 Pod、节点或工作负载工作正常。请添加下面命令的输出。"
 );
 const ONLY_MANIFESTS: Text =
     text!("No broken references or invalid fields found in these manifests", "这些清单中没有发现失效的引用或无效的字段");
@@ -49,6 +49,10 @@ const PARTLY_READ_WHY: Text = text!(
 );
 const STOPPED: Text = text!("Reading stopped early; the part that was read shows no fault", "读取提前停止；已读取的部分没有显示故障");
 const STOPPED_WHY: Text = text!("The unread part may contain a fault.", "故障可能就在未读取的部分中。");
+const UNSETTLED_WHY: Text = text!(
+    "No rule found a fault, but the input does not show that all is well. Run the same commands again in a few minutes.",
+    "没有规则发现故障，但从输入中也看不出一切正常。请过几分钟再执行同样的命令。"
+);
 const NOT_COLLECTED: Text = text!("The input is incomplete, so a fault cannot be ruled out", "输入不完整，无法排除故障");
 const NOT_COLLECTED_WHY: Text = text!(
     "Collect again. If a command timed out, check the connection to the API server, or raise `--timeout`.",
@@ -80,6 +84,13 @@ impl Diagnosis {
         }
         if let Some(error) = self.unexplained.first() {
             return quote(Severity::Warning, error.title(), Some(UNEXPLAINED_WHY));
+        }
+        if let Some(doubt) = self.doubt.clone().filter(|_| matches!(self.limit, Some(Limit::TooLarge | Limit::Unsettled))) {
+            let why = if self.limit == Some(Limit::TooLarge) { STOPPED_WHY } else { UNSETTLED_WHY };
+            return match self.findings.iter().find(|it| it.title == doubt) {
+                Some(note) => quote(note.severity, doubt, None),
+                None => Headline { verdict, severity: None, title: doubt, why: Some(why) },
+            };
         }
         match (verdict, self.first_note(), self.limit) {
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),

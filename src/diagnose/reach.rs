@@ -1,5 +1,6 @@
 //! "Can A reach B?": DNS, the Service, its pods and the `NetworkPolicies` of both ends, hop by hop.
 
+mod objections;
 mod path;
 mod target;
 pub(crate) mod wording;
@@ -131,7 +132,7 @@ pub fn reach(cluster: &Cluster, from: &str, to: &str) -> Result<Reach, Phrase> {
         Outcome::Fails => phrase!("{from} cannot reach {to}", "{from} 无法访问 {to}", from = from, to = to),
         Outcome::Unknown => {
             phrase!(
-                "Not enough information to determine whether {from} can reach {to}",
+                "Not enough information to determine whether {to} is reachable from {from}",
                 "根据文本无法判断 {from} 能否访问 {to}",
                 from = from,
                 to = to

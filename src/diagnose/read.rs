@@ -67,7 +67,7 @@ impl<'a> Messages<'a> {
             if let Record::Log(fact) = record {
                 statement.object = standing::object_of_log(cluster, fact).or(statement.object);
             }
-            let chain = chain_of(cluster, &statement, speaker);
+            let chain = chain_of(cluster, &statement, speaker, speaker::is_application(cluster, &statement, record));
             let standing = timeline.standing(&statement, record, chain.as_ref());
             Message { statement, record, origin, speaker, chain, standing }
         };
@@ -127,7 +127,7 @@ impl Message<'_> {
     }
 }
 
-fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speaker>) -> Option<Chain> {
+fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speaker>, is_application: bool) -> Option<Chain> {
     // Normal events may well matter, but log lines at level info seldom do.
     let level = if statement.carrier == Carrier::Log { statement.level } else { Level::Unknown };
     let circumstances = Circumstances { program: statement.program, reason: statement.reason, level };
@@ -135,7 +135,7 @@ fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speake
         Some((name, wanted)) => fact_about(cluster, statement.object.as_ref(), name).is_some_and(|value| value == wanted),
         None => fact_about(cluster, statement.object.as_ref(), fact).is_some(),
     };
-    chain::read(statement.text, chain::Context { circumstances, speaker, holds: &holds })
+    chain::read(statement.text, chain::Context { circumstances, speaker, is_application, holds: &holds })
 }
 
 /// What the rest of the text shows about a message's object. Variants of entries ask for these facts, and use them as slots.

@@ -1,6 +1,8 @@
-//! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its text and commands. This stage makes no decisions.
+//! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its text and commands. It only decides what needs proof before it is
+//! said: an all-clear, and dangerous advice.
 
 mod advice;
+mod all_clear;
 mod checked_links;
 mod coverage;
 mod dependents;
@@ -14,6 +16,7 @@ mod missing_input;
 mod placeholders;
 pub(crate) mod quote;
 mod reasoning;
+mod safety;
 pub(crate) mod title;
 
 use crate::base::i18n::Phrase;
@@ -72,6 +75,14 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     defer_to_causes(&mut findings, candidates, causes);
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let reports_trouble = messages.all.iter().any(|it| it.speaker == Some(Speaker::Person) && it.is_open());
+    let (limit, doubt) = all_clear::limit(reasoned, &findings);
+    let mut not_judged = missing_input::gaps(cluster);
+    if reasoned.incidents.is_empty()
+        && let Some(gap) = all_clear::not_understood(cluster)
+    {
+        not_judged.retain(|it| it.step.command != gap.step.command);
+        not_judged.insert(0, gap);
+    }
     let mut diagnosis = Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),
         findings,
@@ -81,8 +92,9 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: finding(messages, it), by: by.clone() }).collect(),
         rules_run: u32::try_from(RULES.len()).unwrap_or(u32::MAX),
         looked_at: coverage::coverage(cluster),
-        limit: coverage::limit(messages),
-        not_judged: missing_input::gaps(cluster),
+        limit,
+        doubt,
+        not_judged,
         wider_search: follow_up::wider_search(cluster),
         shell_commands: follow_up::shell_commands(cluster),
         unexplained,
@@ -105,6 +117,12 @@ fn starts_with_wait(messages: &Messages<'_>, candidates: &[Candidate]) -> bool {
 }
 
 fn finding(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
+    let mut finding = with_text(messages, candidate);
+    safety::settle(messages, candidate, &mut finding);
+    finding
+}
+
+fn with_text(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
     if let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) {
         return entry::finding(messages, candidate, reading, message);
     }

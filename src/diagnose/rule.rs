@@ -15,6 +15,7 @@ pub mod prelude {
     pub(crate) use crate::diagnose::depth::Depth;
     pub(crate) use crate::diagnose::edit::Edit;
     pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
+    pub(crate) use crate::diagnose::hazard::LastResort;
     pub use crate::diagnose::rule::{Because, Link, Rule, Story};
     pub use crate::model::cluster::{Cluster, Other};
     pub use crate::model::object_ref::ObjectRef;

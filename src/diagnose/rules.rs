@@ -173,6 +173,7 @@ rules! {
     sts_service_name,
     deleted_still_there,
     deletion_waits,
+    resource_not_reconciled,
     workload_unavailable,
     image_same_registry_many,
     image_pull_one_node,

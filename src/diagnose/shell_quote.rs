@@ -2,15 +2,24 @@
 
 use crate::model::cluster::is_plain;
 
-/// A value as one shell word.
-pub fn quote_word(value: &str) -> String {
-    if is_plain(value) && !value.is_empty() { value.to_owned() } else { format!("'{}'", value.replace('\'', "'\\''")) }
+/// A text as one shell word.
+pub fn quote_word(word: &str) -> String {
+    if is_plain(word) && !word.is_empty() { word.to_owned() } else { quoted(word) }
+}
+
+/// A value from the input as one shell word. One that looks like an option gets quotes too, by which its command is later refused.
+pub(crate) fn quote_value(value: &str) -> String {
+    if value.starts_with('-') { quoted(value) } else { quote_word(value) }
+}
+
+fn quoted(word: &str) -> String {
+    format!("'{}'", word.replace('\'', "'\\''"))
 }
 
 /// A file path as one shell word, with a leading `~` left for the shell to expand.
 pub fn quote_path(value: &str) -> String {
     let in_home = ["~/", "$HOME/", "${HOME}/"].iter().find_map(|home| value.strip_prefix(home));
-    in_home.map_or_else(|| quote_word(value), |rest| format!("~/{}", quote_word(rest)))
+    in_home.map_or_else(|| quote_value(value), |rest| format!("~/{}", quote_word(rest)))
 }
 
 /// Quotes all `names` in a command that are not quoted yet. The longest must come first: one can be part of another.
@@ -19,7 +28,7 @@ pub fn quote_name(command: &str, names: &[String]) -> String {
         return command.to_owned();
     }
     let mut out = String::with_capacity(command.len() + 2);
-    let quoted: Vec<String> = names.iter().map(|name| quote_word(name)).collect();
+    let quoted: Vec<String> = names.iter().map(|name| quote_value(name)).collect();
     let (mut rest, mut open) = (command, false);
     while let Some(c) = rest.chars().next() {
         let name =
@@ -32,7 +41,7 @@ pub fn quote_name(command: &str, names: &[String]) -> String {
         let name = name.map(|(name, _)| name);
         let mut used = name.map_or(c.len_utf8(), |it| it.len());
         match (name, open) {
-            (Some(name), false) => out += &quote_word(name),
+            (Some(name), false) => out += &quote_value(name),
             (Some(name), true) => out += &name.replace('\'', "'\\''"),
             (None, false) if c == '\\' => {
                 used += rest.chars().nth(1).map_or(0, char::len_utf8);

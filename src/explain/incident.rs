@@ -102,8 +102,9 @@ impl Item {
 
     /// Adds a command that would reveal the state.
     fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
-        fit(cluster, &mut step);
-        self.run.push(step);
+        if fit(cluster, &mut step) {
+            self.run.push(step);
+        }
         self
     }
 }

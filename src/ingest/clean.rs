@@ -81,8 +81,13 @@ fn shown(line: &str) -> String {
             '‘' | '’' => out.push('\''),
             '—' => out.push_str("--"),
             '–' => out.push('-'),
-            // k9s marks the column by which it sorts.
-            '↑' | '↓' if out.ends_with(|before: char| before.is_ascii_uppercase()) => out.push(' '),
+            // k9s marks the column by which it sorts, and the cells that have just changed.
+            '↑' | '↓' | 'Δ'
+                if out.ends_with(|it: char| it.is_ascii_alphanumeric() || matches!(it, ')' | '%' | '>'))
+                    && chars.peek().is_none_or(|next| !next.is_alphanumeric()) =>
+            {
+                out.push(' ');
+            }
             c if c.is_control() => {}
             c => out.push(c),
         }

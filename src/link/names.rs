@@ -1,6 +1,7 @@
 //! Names that identify a cluster, for [`Aliases`](crate::redact::aliases::Aliases), without those of known products.
 
 use crate::base::kind::Kind;
+use crate::model::application::is_system_namespace;
 use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::parse::cell::is_name;
@@ -23,9 +24,6 @@ const PUBLIC: [&str; 14] = [
     "registry.gitlab.com",
     "docker.elastic.co",
 ];
-
-/// Prefixes of namespaces that come with a distribution.
-const SYSTEM: [&str; 9] = ["kube-", "openshift", "cattle-", "tigera-", "istio-", "gke-", "aws-", "azure-", "calico-"];
 
 impl Names {
     /// The names of a cluster.
@@ -77,7 +75,7 @@ fn is_address(host: &str) -> bool {
 
 /// Whether a namespace belongs to a product or is named after one, so that its pods can be recognised.
 fn known(namespace: &str) -> bool {
-    SYSTEM.iter().any(|it| namespace.starts_with(it))
+    is_system_namespace(namespace)
         || products::by_namespace(namespace).is_some()
         || products::by_prefix(namespace).is_some()
         || products::all_products().any(|it| it.id == namespace || it.images.contains(&namespace))

@@ -94,6 +94,11 @@ pub fn is_plain(text: &str) -> bool {
     text.bytes().filter(|byte| matches!(byte, b'-'..=b':' | b'@'..=b'Z' | b'_' | b'a'..=b'z')).count() == text.len()
 }
 
+/// Whether a program takes a text as a single value: a word that is not an option.
+pub(crate) fn is_bare_value(text: &str) -> bool {
+    is_plain(text) && !text.starts_with('-')
+}
+
 impl Cluster {
     /// The pods known to run on that node, in order.
     pub fn pods_on<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
@@ -132,7 +137,7 @@ impl Cluster {
         let mut of_role: Map<Role, Vec<usize>> = Map::new();
         let (mut noteworthy, mut odd) = (Vec::new(), Vec::new());
         let mut see = |name: &str| {
-            if !is_plain(name) {
+            if !is_bare_value(name) {
                 odd.push(name.to_owned());
             }
         };

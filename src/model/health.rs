@@ -55,7 +55,7 @@ impl Cluster {
             Kind::PersistentVolumeClaim => it.field(&["STATUS", "Status", "status.phase"]).map(|phase| phase.value == "Bound"),
             Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
             Kind::Service if self.no_endpoints(it).is_some() => Some(false),
-            Kind::Service if it.field_text(&["TYPE", "Type", "spec.type"]) == "LoadBalancer" => has_address(&[
+            Kind::Service if it.load_balancer_sign().is_some() => has_address(&[
                 "EXTERNAL-IP",
                 "LoadBalancer Ingress",
                 "status.loadBalancer.ingress.0.ip",

@@ -38,7 +38,7 @@ impl Other {
 
     /// For a Service of type `LoadBalancer`: whether it has an address. `None` for other types, manifests and cut descriptions.
     pub(crate) fn has_load_balancer_address(&self) -> Option<bool> {
-        self.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer")?;
+        self.load_balancer_sign()?;
         if let Some(cell) = self.fields.get("EXTERNAL-IP") {
             return Some(cell.value != "<pending>");
         }
@@ -46,6 +46,12 @@ impl Other {
             return Some(true);
         }
         self.field(&["metadata.creationTimestamp", "Session Affinity"]).map(|_| false)
+    }
+
+    /// For a Service: the field that shows that it is a load balancer. No other type is ever `<pending>`.
+    pub(crate) fn load_balancer_sign(&self) -> Option<&Seen<String>> {
+        let by_type = self.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer");
+        by_type.or(self.fields.get("EXTERNAL-IP").filter(|it| it.value == "<pending>"))
     }
 
     /// For a Service: a port without endpoints, if others have some.

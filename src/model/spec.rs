@@ -25,6 +25,8 @@ pub(crate) struct Spec {
     pub span: Span,
     /// Whether fields may be absent that the applied object has: it is a patch, a template, or was not read completely.
     pub is_partial: bool,
+    /// Whether it is larger than the limit, so that some of its fields were never checked.
+    pub is_cut: bool,
 }
 
 /// How an object was pasted, the least informative first.

@@ -237,7 +237,12 @@ fn of_state<'a>(id: &ObjectRef, text: &'a str, span: Span) -> Statement<'a> {
 
 fn event(it: &Event) -> Statement<'_> {
     Statement {
-        text: &it.message,
+        // OpenShift's operators report `… changed from "OLD" to "NEW"`. Only the new text is true.
+        text: it
+            .message
+            .split_once(" changed from \"")
+            .and_then(|(_, both)| both.rsplit_once("\" to \""))
+            .map_or(&it.message, |(_, new)| new.trim_end_matches('"')),
         program: it.source.as_deref().and_then(|it| it.split([',', ' ']).next()),
         reason: Some(it.reason.as_str()).filter(|it| !it.is_empty()),
         state: None,

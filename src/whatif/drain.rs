@@ -9,7 +9,7 @@ mod pods;
 mod simulation;
 mod timeline;
 
-use crate::diagnose::command::fit;
+use crate::diagnose::command::fit_all;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::whatif::Course;
@@ -38,9 +38,7 @@ pub fn drain_verdict(cluster: &Cluster, node: &str) -> DrainVerdict {
     let situation = Situation::new(&known, &failures);
     let mut verdict = if situation.control.is_usable() { Plan::new(&situation).verdict() } else { DrainVerdict::Fails };
     if let DrainVerdict::CannotTell(steps) = &mut verdict {
-        for step in steps {
-            fit(cluster, step);
-        }
+        fit_all(cluster, steps);
     }
     verdict
 }

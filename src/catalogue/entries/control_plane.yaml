@@ -38,7 +38,7 @@
   source: etcd-io/etcd server/etcdserver/raft.go; etcd-io/etcd server/storage/wal/wal.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-slow-fsync
   superseded_by: [etcd-slow-fsync, kernel-disk-full-node]
@@ -67,7 +67,7 @@
   source: etcd-io/etcd server/etcdserver/txn/util.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-slow-fsync
   programs: [etcd]
@@ -96,7 +96,7 @@
   source: etcd-io/etcd server/etcdserver/read/read.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-readindex-slow
   patterns:
@@ -122,7 +122,7 @@
   source: etcd-io/etcd server/etcdserver/api/etcdhttp/health.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: etcd-quorum-lost
   patterns:
@@ -164,7 +164,7 @@
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: etcd-leader-changes
   matches_info: true
@@ -225,7 +225,7 @@
   source: etcd-io/etcd server/etcdserver/api/rafthttp/probing_status.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [connection-refused]
   superseded_by: etcd-cert-expired
@@ -256,7 +256,7 @@
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
@@ -266,11 +266,16 @@
   en:
     title: this etcd member has no data but is already registered in the cluster
     why: Its data directory is empty or new, and it is trying to bootstrap under an existing member's identity.
-    fix: Check that --data-dir and its volume are correct. If the data is lost, run `etcdctl member remove` for the old member against a healthy one, add the host again with `member add`, and start it with --initial-cluster-state=existing.
+    fix: Check that --data-dir and its volume are correct.
   zh:
     title: 该 etcd 成员没有数据，但已在集群中注册
     why: 它的数据目录为空或是新建的，却试图以现有成员的身份引导。
-    fix: 确认 --data-dir 及其卷正确。如果数据已丢失，在健康的成员上用 `etcdctl member remove` 移除旧成员，再用 `member add` 重新添加该主机，并以 --initial-cluster-state=existing 启动。
+    fix: 确认 --data-dir 及其卷正确。
+  last_resort:
+    - needs: down
+      component: etcd
+      en: If the data is lost, run `etcdctl member remove` for the old member against a healthy one, add the host again with `member add`, and start it with --initial-cluster-state=existing.
+      zh: 如果数据已丢失，在健康的成员上用 `etcdctl member remove` 移除旧成员，再用 `member add` 重新添加该主机，并以 --initial-cluster-state=existing 启动。
   next:
     - node: 'ls -la /var/lib/etcd/member'
       en: whether the member's data exists
@@ -282,7 +287,7 @@
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
@@ -300,7 +305,7 @@
     why: 该参数必须包含本成员的 --name 和 --initial-advertise-peer-urls。加入集群时，它还必须与 `etcdctl member list` 一致，且其中的主机名能够解析。
     fix: 对比这些值并修正参数。要加入的成员须先用 `etcdctl member add` 注册。
   next:
-    - node: 'grep -e initial -e ''--name'' /etc/kubernetes/manifests/etcd.yaml'
+    - node: 'grep -E ''initial|--name'' /etc/kubernetes/manifests/etcd.yaml'
       en: the name and initial-cluster flags
       zh: name 和 initial-cluster 参数
   samples:
@@ -310,7 +315,7 @@
   source: etcd-io/etcd server/etcdserver/api/rafthttp/stream.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
@@ -321,11 +326,16 @@
   en:
     title: two etcd members belong to different clusters
     why: Usually one member was bootstrapped as a separate cluster, with --initial-cluster-state=new or from a restored snapshot. An old cluster may also still list this host's address as a peer.
-    fix: Decide which member has the correct data. If the other belongs in this cluster, back up its data directory, then join it as a new member with an empty one.
+    fix: Compare the cluster ID of each member with `etcdctl endpoint status -w json` to find the one that does not belong.
   zh:
     title: 两个 etcd 成员属于不同的集群
     why: 通常是某个成员因使用 --initial-cluster-state=new 或从快照恢复，被引导成了独立的集群。也可能是旧集群仍把本机地址列为对端。
-    fix: 确定哪个成员的数据正确。如果另一个成员应属于该集群，先备份其数据目录，再以空目录作为新成员加入。
+    fix: 用 `etcdctl endpoint status -w json` 比较各成员的集群 ID，找出不属于该集群的那个。
+  last_resort:
+    - needs: down
+      component: etcd
+      en: If it should be a member and the others have quorum, back up its data directory, then add it as a new member with an empty one.
+      zh: 如果它应当是成员且其他成员满足法定人数，先备份其数据目录，再以空目录作为新成员加入。
   samples:
     - 'request sent was ignored by remote peer due to cluster ID mismatch'
 
@@ -333,29 +343,52 @@
   source: etcd-io/etcd server/etcdserver/api/rafthttp/transport.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-member-removed
   patterns:
     - 'the member has been permanently removed from the cluster'
-    - 'rejected stream from remote peer because it was removed'
     - 'data-dir used by this member must be removed'
   en:
     title: an etcd member was removed from the cluster and cannot rejoin with its old data
     why: Usually an administrator, an operator or `kubeadm reset` removed the member.
-    fix: If the member is still needed, add it as a new member with an empty data directory.
+    fix: If the member is no longer needed, stop it.
   zh:
     title: 某个 etcd 成员已被移出集群，不能用旧数据重新加入
     why: 通常是管理员、Operator 或 `kubeadm reset` 移除了该成员。
-    fix: 如果仍需要它，以空数据目录作为新成员重新添加。
+    fix: 如果不再需要该成员，将其停止。
+  last_resort:
+    - needs: down
+      component: etcd
+      en: If it should be a member and the others have quorum, back up its data directory, then add it as a new member with an empty one.
+      zh: 如果它应当是成员且其他成员满足法定人数，先备份其数据目录，再以空目录作为新成员加入。
   samples:
     - 'the member has been permanently removed from the cluster'
+
+- id: etcd-removed-peer-calls
+  source: etcd-io/etcd server/etcdserver/api/rafthttp/http.go
+  severity: info
+  role: cause
+  speakers: cluster
+  patterns:
+    - 'rejected stream from remote peer because it was removed'
+    - 'rejected the stream from peer {peer} since it was removed'
+  en:
+    title: a removed etcd member keeps trying to connect
+    why: The member that wrote this is working, and correctly refuses a peer that was removed from the cluster.
+    fix: Stop etcd on the host that was removed. Leave the remaining members as they are.
+  zh:
+    title: 已被移除的 etcd 成员仍在尝试连接
+    why: 写下这条日志的成员工作正常，它拒绝了一个已被移出集群的对端，这是正确的。
+    fix: 在被移除的主机上停止 etcd。其余成员不要改动。
+  samples:
+    - 'rejected stream from remote peer because it was removed'
 
 - id: etcd-damaged
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-data-corrupt
   superseded_by: etcd-data-corrupt
@@ -365,7 +398,9 @@
     - 'alarm raised … CORRUPT'
     - 'alarm:CORRUPT'
     - 'found data inconsistency with peers'
-    - 'crc mismatch'
+    - 'walpb: crc mismatch'
+    - 'wal: crc mismatch'
+    - 'snap: crc mismatch'
     - 'freepages: failed to get all reachable pages'
     - 'failed to find database snapshot file'
     - 'failed to recover v3 backend from snapshot'
@@ -376,11 +411,16 @@
   en:
     title: stored data is corrupt or inconsistent, usually an etcd member's
     why: The usual causes are a power failure, a full disk or a failing disk. Other programs that use bbolt or Raft, such as containerd, print some of the same errors about their own data.
-    fix: If the error comes from etcd, identify the member (`etcdctl alarm list` shows a CORRUPT alarm's member) and back up its data directory. If the others have quorum, remove it and add it again with an empty directory. Otherwise restore the latest snapshot; later changes are lost.
+    fix: If the error comes from etcd, identify the member (`etcdctl alarm list` shows the member of a CORRUPT alarm) and back up its data directory.
   zh:
     title: 存储的数据已损坏或不一致，通常是某个 etcd 成员的数据
     why: 常见原因是断电、磁盘写满或磁盘故障。containerd 等使用 bbolt 或 Raft 的程序在自身数据损坏时，也会输出其中一些错误。
-    fix: 如果错误来自 etcd，确定受影响的成员（`etcdctl alarm list` 会显示 CORRUPT 告警对应的成员），并备份其数据目录。如果其他成员仍构成多数派，移除该成员，再以空目录重新加入；否则从最近的快照恢复，快照之后的变更会丢失。
+    fix: 如果错误来自 etcd，确定受影响的成员（`etcdctl alarm list` 会显示 CORRUPT 告警对应的成员），并备份其数据目录。
+  last_resort:
+    - needs: down
+      component: etcd
+      en: If the others have quorum, remove it and add it again with an empty directory. Otherwise restore the latest snapshot; later changes are lost.
+      zh: 如果其他成员仍构成多数派，移除该成员，再以空目录重新加入；否则从最近的快照恢复，快照之后的变更会丢失。
   next:
     - run: 'kubectl get pods -n kube-system -l component=etcd'
       en: whether other members are healthy
@@ -392,7 +432,7 @@
   source: etcd-io/etcd server/etcdserver/api/rafthttp/probing_status.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: etcd-clock-drift
   superseded_by: etcd-clock-drift
@@ -418,7 +458,7 @@
   source: etcd-io/etcd server/embed/config_logging.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: etcd-cert-expired
   patterns:
@@ -492,7 +532,7 @@
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'can only promote a learner member which is in sync with leader'
@@ -502,11 +542,11 @@
   en:
     title: a new etcd member is still a learner and cannot vote yet
     why: A learner must catch up with the leader before it is promoted. With a large database or a slow disk, this takes minutes. By default, a cluster allows only one learner at a time.
-    fix: Wait and retry. If an earlier attempt left a learner behind, remove it with `etcdctl member remove`.
+    fix: Wait and retry. `etcdctl member list` shows whether an earlier attempt left a learner behind; etcd allows only one by default.
   zh:
     title: 新的 etcd 成员仍是学习者，尚不能参与投票
     why: 学习者必须追上领导者才能被提升；数据量大或磁盘慢时需要数分钟。默认情况下，集群同时只允许一个学习者。
-    fix: 稍后重试；如果先前的尝试遗留了学习者，用 `etcdctl member remove` 将其移除。
+    fix: 稍后重试。`etcdctl member list` 可以显示先前的尝试是否遗留了学习者；etcd 默认只允许一个。
   variants:
     - when: {contains: ['rpc not supported for learner']}
       en:
@@ -524,7 +564,7 @@
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 're-configuration failed due to not enough started members'
@@ -553,7 +593,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [time-limit-passed]
   signal: apiserver-etcd-unreachable
@@ -587,7 +627,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
@@ -614,7 +654,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go; kubernetes/kubernetes pkg/serviceaccount/claims.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'Unable to authenticate the request … service account token has expired'
@@ -636,7 +676,7 @@
   source: kubernetes/kubernetes pkg/serviceaccount/claims.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'go-jose: error in cryptographic primitive'
@@ -667,7 +707,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   signal: client-cert-expired
   superseded_by: client-cert-expired
@@ -691,7 +731,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/hooks.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns: 'PostStartHook "{hook}" failed: {reason...}'
   en:
@@ -709,7 +749,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns: 'Unable to authenticate the request … x509: certificate signed by unknown authority'
   en:
@@ -737,7 +777,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [connection-refused]
   superseded_by: apiservice-unavailable
@@ -766,7 +806,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kube-aggregator/pkg/controllers/openapi/controller.go
   severity: info
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: apiservice-unavailable
   patterns:
@@ -861,7 +901,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/admission.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - '-admission-plugins plugin "{plugin}" is unknown'
@@ -885,7 +925,7 @@
   source: kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'service-account-issuer is a required flag'
@@ -905,7 +945,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/serving.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'failed to create listener: failed to listen on {address}: listen tcp {again}: bind: address already in use'
@@ -929,7 +969,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/server_run_options.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'Unable to find suitable network address'
@@ -955,7 +995,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: apiserver-flag-file-not-mounted
   patterns:
@@ -980,7 +1020,7 @@
   source: kubernetes/kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns: 'no relationship found between node ''{node}'' and this object'
   en:
     title: 'harmless if brief: the API server sees no pod on the kubelet''s node that uses the requested object'
@@ -997,7 +1037,7 @@
   source: kubernetes/kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   event_reasons: [FailedMount]
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : {what...} is forbidden: User "system:node:{machine}" … no relationship found between node'
   en:
@@ -1043,7 +1083,7 @@
   source: kubernetes/kubernetes pkg/controlplane/reconcilers/instancecount.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   matches_info: true
   unless: ['Handler timeout']
   patterns:
@@ -1092,7 +1132,7 @@
   source: kubernetes/kubernetes pkg/registry/core/rest/storage_core.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [connection-timed-out, time-limit-passed]
   patterns:
@@ -1117,7 +1157,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   superseded_by: readyz-check-failed
   patterns: '[-]{check} failed: reason withheld'
@@ -1138,7 +1178,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'informers not started yet: [{types...}]'
@@ -1174,7 +1214,6 @@
     - 'leader election lost'
     - 'failed to renew lease {lease}: {reason...}'
     - 'Failed to renew lease'
-    - 'stopped leading'
     - 'failed election to renew leadership on lease'
   en:
     title: the controller lost its leader lease
@@ -1196,6 +1235,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [grants]
   covers: [answer-too-late, time-limit-passed]
   superseded_by: leader-election-churn
   patterns:
@@ -1232,6 +1272,7 @@
     - 'successfully acquired lease'
     - 'lock is held by {holder} and has not yet expired'
     - 'became leader'
+    - 'stopped leading'
     - 'new leader elected'
   en:
     title: 'harmless: routine leader election'
@@ -1248,7 +1289,7 @@
   source: kubernetes/kubernetes pkg/controller/nodeipam/ipam/cidrset/cidr_set.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: node-pod-cidr-missing
   patterns:
     - 'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range'
@@ -1273,7 +1314,7 @@
   source: kubernetes/kubernetes pkg/controller/nodeipam/ipam/range_allocator.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: node-pod-cidr-missing
   patterns:
     - 'status is now: CIDRAssignmentFailed'
@@ -1292,7 +1333,7 @@
   source: kubernetes/kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: node-all-notready-same-time
   matches_info: true
   patterns:
@@ -1317,7 +1358,7 @@
   source: kubernetes/kubernetes pkg/controller/certificates/signer/ca_provider.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'failed to start certificate controller: {reason...}'
     - 'error reading CA cert file "{file}": {reason...}'
@@ -1342,7 +1383,7 @@
   source: kubernetes/kubernetes pkg/controller/garbagecollector/garbagecollector.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'unable to sync caches for garbage collector'
     - 'timed out waiting for dependency graph builder sync during GC sync'
@@ -1366,7 +1407,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Error syncing load balancer: failed to ensure load balancer: {reason...}'
     - 'error processing service {service} (will retry): failed to ensure load balancer: {reason...}'
@@ -1393,7 +1434,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Error syncing load balancer: failed to delete load balancer: {reason...}'
     - 'Error deleting load balancer (will retry): {reason...}'
@@ -1413,7 +1454,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'There are no available nodes for LoadBalancer'
   en:
     title: the service controller found no eligible nodes for the load balancer
@@ -1434,7 +1475,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/nodelifecycle/node_lifecycle_controller.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'because it does not exist in the cloud provider'
     - 'Deleting Node {node} because it''s not present according to cloud provider'
@@ -1457,7 +1498,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/node/node_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'failed to initialize node {node} at cloudprovider: {reason...}'
     - 'error syncing ''{node}'': failed to get provider ID for node'
@@ -1486,7 +1527,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/route/route_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Could not create route {route} {cidr} for node {node} after {time}: {reason...}'
     - 'Node created without a route'
@@ -1511,7 +1552,7 @@
   source: kubernetes/kubernetes pkg/proxy/iptables/proxier.go; kubernetes/kubernetes pkg/proxy/nftables/proxier.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Failed to execute iptables-restore … err="{reason...}'
     - 'Failed to execute iptables-restore: {reason...}'
@@ -1621,7 +1662,7 @@
   source: kubernetes/kubernetes cmd/kube-proxy/app/server_linux.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [access-refused, file-not-permitted]
   patterns:
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
@@ -1646,7 +1687,7 @@
   source: kubernetes/kubernetes cmd/kube-proxy/app/server_linux.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'IPVS proxier will not be used because the following required kernel modules are not loaded: {modules...}'
     - 'can''t use the IPVS proxier: {modules...}'
@@ -1674,7 +1715,7 @@
   source: kube-vip/kube-vip pkg/loadbalancer/ipvs.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'querying backends … file does not exist'
     - 'ensure IPVS kernel modules are loaded'
@@ -1698,7 +1739,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   programs: [kube-proxy]
   patterns:
     - 'Failed to retrieve node info: nodes "{node}" not found'
@@ -1724,7 +1765,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Missing br-netfilter module or unset sysctl br-nf-call-iptables, proxy may not work as intended'
     - 'Missing br-netfilter module or unset sysctl'
@@ -1768,7 +1809,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   programs: [kube-proxy]
   patterns:
     - 'can''t open port, skipping it … port="{port...}'
@@ -1827,7 +1868,7 @@
   source: coredns/coredns plugin/loop/loop.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   signal: coredns-loop
   superseded_by: coredns-loop
   patterns:
@@ -1853,7 +1894,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: i/o timeout'
     - 'plugin/errors: {code} {name_asked} {type}: dial tcp {upstream}: i/o timeout'
@@ -1880,7 +1921,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: coredns-upstream-timeout
   patterns:
     - 'plugin/errors: {code} {name_asked} HINFO: read udp {pod_address}->{upstream}: i/o timeout'
@@ -1904,7 +1945,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: coredns-upstream-timeout
   patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: read: connection refused'
@@ -1930,7 +1971,7 @@
   source: coredns/coredns plugin/pkg/parse/host.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'plugin/forward: no nameservers found'
     - 'plugin/forward: no valid upstream addresses found'
@@ -1953,7 +1994,7 @@
   source: coredns/coredns plugin/plugin.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'no next plugin found'
   en:
@@ -1975,7 +2016,7 @@
   source: coredns/coredns plugin/reload/reload.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Corefile:{line} - Error during parsing: {reason...}'
     - 'Error during parsing: Unknown directive ''{reason...}'''
@@ -2001,7 +2042,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns: 'Maximum number of concurrent DNS queries reached (max: {max})'
   en:
@@ -2021,7 +2062,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   signal: coredns-api-unreachable
   patterns: 'plugin/kubernetes: Failed to watch … Get "https://{server}/api … dial tcp {reason...}'
   en:
@@ -2043,7 +2084,7 @@
   source: coredns/coredns plugin/kubernetes/kubernetes.go
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: coredns-api-unreachable
   matches_info: true
   patterns:
@@ -2070,7 +2111,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'log: exiting because of error: log: cannot create log: {reason...}'
   en:
     title: the process exited because it could not create a log file
@@ -2136,7 +2177,7 @@
   source: coredns/coredns plugin/health/overloaded.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Local health request to "{url}" took more than 1s'
     - 'Local health request to "{url}" failed: {reason...}'
@@ -2197,11 +2238,11 @@
   en:
     title: 'port {port} is already in use'
     why: Usually another process is listening on it. With kubeadm, an earlier `init` or `join` often left components running, or another cluster runs on this host.
-    fix: Find the process on the port and stop it if it is not needed. For an old kubeadm cluster that you no longer need, run `kubeadm reset`, which deletes its data on this host.
+    fix: Find the process on the port, and stop it if it is not needed. If it is a Kubernetes component, this node is already part of a cluster.
   zh:
     title: '端口 {port} 已被占用'
     why: 通常是其他进程正在监听该端口。对于 kubeadm，常见原因是先前的 `init` 或 `join` 留下了仍在运行的组件，或本机运行着另一个集群。
-    fix: 找出占用端口的进程，如果不再需要就将其停止。如果是不再需要的旧 kubeadm 集群，执行 `kubeadm reset`（会删除本机上的集群数据）。
+    fix: 找出占用端口的进程，如果不再需要就将其停止。如果它是 Kubernetes 组件，说明该节点已属于某个集群。
   next:
     - node: 'ss -ltnp'
       en: which process is listening on the port
@@ -2213,7 +2254,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR FileAvailable-{check}]: {file} already exists'
     - '[ERROR DirAvailable-{check}]: {file} is not empty'
@@ -2221,11 +2262,11 @@
   en:
     title: 'kubeadm found existing content at {file}'
     why: Usually it is left over from a previous `init` or `join`. Any entry in /var/lib/etcd fails the check, including lost+found on a new disk.
-    fix: Check whether this node is already part of a cluster. If that cluster is not needed, run `kubeadm reset`, which deletes its data on this host, and retry. If there is only an empty lost+found, remove it.
+    fix: 'Check whether this node is already part of a cluster: these files may be its data. If there is only an empty lost+found, remove it.'
   zh:
     title: 'kubeadm 发现 {file} 已有内容'
     why: 通常是先前的 `init` 或 `join` 遗留的。/var/lib/etcd 中有任何条目都会使检查失败，包括新磁盘上的 lost+found。
-    fix: 检查该节点是否已属于某个集群。如果不再需要那个集群，执行 `kubeadm reset`（会删除本机上的集群数据）后重试。如果只有空的 lost+found，将其删除。
+    fix: 检查该节点是否已属于某个集群：这些文件可能是它的数据。如果只有空的 lost+found，将其删除。
   next:
     - node: 'ls -la /etc/kubernetes /var/lib/etcd'
       en: which files exist
@@ -2237,7 +2278,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR FileContent--proc-sys-{check}]: {file} contents are not set to {value}'
     - '[ERROR FileContent--proc-sys-{check}]: {file} does not exist'
@@ -2262,7 +2303,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR FileExisting-{program}]: {program_again} not found in system path'
     - '{program} not found in system path'
@@ -2282,7 +2323,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR Swap]: running with swap on is not supported'
     - '[ERROR Swap]: {reason...}'
@@ -2306,7 +2347,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR NumCPU]: the number of available CPUs {have} is less than the required {need}'
     - '[ERROR Mem]: the system RAM ({have} MB) is less than the minimum {need} MB'
@@ -2325,7 +2366,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/runtime/runtime.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [file-missing]
   patterns:
     - '[ERROR CRI]: container runtime is not running: {reason...}'
@@ -2351,7 +2392,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/runtime/runtime.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'Found multiple CRI endpoints on the host'
   en:
     title: kubeadm found more than one container runtime
@@ -2368,7 +2409,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks_unix.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR IsPrivilegedUser]: user is not running as root'
     - 'user is not running as root'
@@ -2387,7 +2428,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [connection-timed-out, time-limit-passed]
   patterns:
     - '[ERROR ImagePull]: failed to pull image {image}: output: {reason...}'
@@ -2412,7 +2453,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[ERROR KubeletVersion]: {reason...}'
     - 'the kubelet version is higher than the control plane version'
@@ -2456,7 +2497,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/preflight.go; kubernetes/kubernetes cmd/kubeadm/app/phases/addons/dns/dns.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'there are unsupported plugins in the CoreDNS Corefile'
     - 'CoreDNSUnsupportedPlugins'
@@ -2496,7 +2537,7 @@
 
 - id: kubeadm-warnings
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go; kubernetes/kubernetes cmd/kubeadm/app/util/version.go
-  severity: harmless
+  severity: info
   role: noise
   speakers: [node, tool, installer]
   patterns:
@@ -2509,13 +2550,13 @@
     - 'falling back to the local client version'
     - 'Using dockershim is deprecated'
   en:
-    title: 'harmless for now: kubeadm printed a warning and continued'
+    title: kubeadm printed a warning and continued
     why: 'Some warnings matter later: by default, swap prevents the kubelet from starting, and a disabled kubelet service does not start after a reboot. A hostname warning means that the name does not resolve.'
-    fix: Fix warnings about swap or disabled services. Add the hostname to DNS or /etc/hosts if other hosts need it. Most other warnings need no action if the command succeeds.
+    fix: Fix warnings about swap, disabled services and kernel settings, and any error that --ignore-preflight-errors turned into a warning. Add the hostname to DNS or /etc/hosts if other hosts need it. Most other warnings need no action if the command succeeds.
   zh:
-    title: 暂时无害：kubeadm 输出警告后继续执行
+    title: kubeadm 输出警告后继续执行
     why: 有些警告之后会产生影响：默认情况下 swap 会使 kubelet 无法启动，未启用的 kubelet 服务在重启后不会启动。主机名警告表示该名称无法解析。
-    fix: 处理有关 swap 或服务未启用的警告。如果其他主机需要使用该主机名，将其加入 DNS 或 /etc/hosts。只要命令成功，其他警告大多无需处理。
+    fix: 处理有关 swap、服务未启用和内核参数的警告，以及被 --ignore-preflight-errors 降级为警告的错误。如果其他主机需要使用该主机名，将其加入 DNS 或 /etc/hosts。只要命令成功，其他警告大多无需处理。
   samples:
     - '[WARNING Hostname]: hostname "cp-1" could not be reached'
 
@@ -2525,7 +2566,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/apiclient/wait.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [kubeadm-failed, kubeadm-check-etcd]
   patterns:
     - '[kubelet-check] The kubelet is not healthy after {time}'
@@ -2536,11 +2577,16 @@
   en:
     title: the kubelet or its static pods did not become healthy while kubeadm was waiting
     why: Common causes are enabled swap, mismatched cgroup drivers or a stopped container runtime. "Initial timeout of 40s passed" alone can also mean a slow or failing control plane.
-    fix: Fix the last error in the kubelet's log. After a failed `init` or `join`, run `kubeadm reset`, which deletes this node's cluster data, and retry.
+    fix: Fix the last error in the kubelet's log.
   zh:
     title: kubeadm 等待期间，kubelet 或其静态 Pod 未能进入健康状态
     why: 常见原因是启用了 swap、cgroup 驱动不一致，或容器运行时已停止。如果只有“Initial timeout of 40s passed”，也可能是控制平面启动缓慢或失败。
-    fix: 修复 kubelet 日志中的最后一个错误。`init` 或 `join` 失败后，执行 `kubeadm reset`（会删除本节点的集群数据）再重试。
+    fix: 修复 kubelet 日志中的最后一个错误。
+  last_resort:
+    - needs: failed-install
+      component: kubeadm
+      en: Before you retry `init` or `join`, run `kubeadm reset`, which deletes this node's cluster data.
+      zh: 重试 `init` 或 `join` 之前，先执行 `kubeadm reset`，这会删除本节点的集群数据。
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: the last error before the service exited
@@ -2552,7 +2598,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/apiclient/wait.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: kubeadm-failed
   patterns:
     - '[control-plane-check] {component} is not healthy after {time}'
@@ -2580,7 +2626,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/discovery/token/token.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'token id "{token}" is invalid for this cluster or it has expired'
     - 'there is no JWS signed token in the cluster-info ConfigMap'
@@ -2605,7 +2651,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/staticpods.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [file-missing]
   patterns:
     - 'failed to create etcd client for external etcd: open {file}'
@@ -2627,7 +2673,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/pubkeypin/pubkeypin.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'none of the public keys "{hash}" are pinned'
     - 'none of the public keys … are pinned'
@@ -2647,7 +2693,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/discovery/discovery.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'couldn''t validate the identity of the API Server: … dial tcp {server}: {reason...}'
     - 'failed to request the cluster-info ConfigMap: … dial tcp {server}: {reason...}'
@@ -2674,7 +2720,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/copycerts/copycerts.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Secret "kubeadm-certs" was not found in the "kube-system" Namespace'
     - 'error downloading certs: {reason...}'
@@ -2693,7 +2739,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/join/preflight.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
   en:
     title: 'a control-plane node cannot join: the cluster has no controlPlaneEndpoint'
@@ -2714,7 +2760,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/etcd/local.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [time-limit-passed]
   patterns:
     - 'error execution phase check-etcd: {reason...}'
@@ -2740,7 +2786,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/join/kubelet.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'a Node with name "{node}" and status "{status}" already exists in the cluster'
   en:
     title: 'a node named {node} already exists in the cluster'
@@ -2761,18 +2807,23 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns:
     - 'error uploading crisocket: {reason...}'
     - 'Error writing Crisocket information for the control-plane node: {reason...}'
   en:
     title: kubeadm cannot record the CRI socket on the Node object
     why: 'Usually the kubelet did not register the node in time: {reason}.'
-    fix: Fix the error in the kubelet's log. After a failed `init` or `join`, run `kubeadm reset`, which deletes this node's cluster data, and retry. Do not reset after a failed upgrade.
+    fix: Fix the error in the kubelet's log.
   zh:
     title: kubeadm 无法在 Node 对象上记录 CRI 套接字
     why: '通常是 kubelet 未能及时注册节点：{reason}。'
-    fix: 修复 kubelet 日志中的错误。`init` 或 `join` 失败后，执行 `kubeadm reset`（会删除本节点的集群数据）再重试；升级失败后不要执行 reset。
+    fix: 修复 kubelet 日志中的错误。
+  last_resort:
+    - needs: failed-install
+      component: kubeadm
+      en: Before you retry `init` or `join`, run `kubeadm reset`, which deletes this node's cluster data.
+      zh: 重试 `init` 或 `join` 之前，先执行 `kubeadm reset`，这会删除本节点的集群数据。
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: why the node did not register
@@ -2784,7 +2835,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/policy.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Specified version to upgrade to "{version}" {reason...}'
     - 'FATAL: the --version argument is invalid due to these fatal errors'
@@ -2807,7 +2858,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/health.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'there are NotReady control-planes in the cluster: [{node}'
     - 'there are NotReady Nodes in the cluster: [{node}'
@@ -2830,7 +2881,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/health.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns: 'Job "upgrade-health-check-{end}" in the namespace "kube-system" did not complete in {time}'
   en:
     title: 'kubeadm''s pre-upgrade health check Job did not complete within {time}'
@@ -2851,7 +2902,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/apiclient/wait.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns:
     - 'static Pod hash for component {component} on Node {node} did not change after {time}'
     - 'couldn''t upgrade control plane. kubeadm has tried to recover everything into the earlier state'
@@ -2874,7 +2925,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/config/common.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'your configuration file uses an old API spec: "{version}"'
     - 'your configuration file uses a deprecated API spec: "{version}"'
@@ -2893,7 +2944,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/workflow/runner.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: kubeadm-failed
   patterns:
     - 'error execution phase {phase}: {reason...}'
@@ -2901,11 +2952,16 @@
   en:
     title: 'kubeadm failed in phase {phase}'
     why: 'The error is: {reason}.'
-    fix: Fix the error and rerun the command. A failed `init` or `join` may need `kubeadm reset` first, which deletes this node's cluster data. Do not reset after a failed upgrade.
+    fix: Fix the error and rerun the command.
   zh:
     title: 'kubeadm 在 {phase} 阶段失败'
     why: '错误为：{reason}。'
-    fix: 修复错误后重新执行命令。`init` 或 `join` 失败后可能需要先执行 `kubeadm reset`（会删除本节点的集群数据）；升级失败后不要执行 reset。
+    fix: 修复错误后重新执行命令。
+  last_resort:
+    - needs: failed-install
+      component: kubeadm
+      en: Before you retry `init` or `join`, run `kubeadm reset`, which deletes this node's cluster data.
+      zh: 重试 `init` 或 `join` 之前，先执行 `kubeadm reset`，这会删除本节点的集群数据。
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: recent kubelet errors
@@ -2919,7 +2975,7 @@
   source: https://gitlab.com/sylva-projects/sylva-core/-/issues/1443
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   matches_info: true
   patterns:
@@ -2953,7 +3009,7 @@
   source: https://github.com/k3s-io/k3s/issues/4640
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'bootstrap data already found and encrypted with different token'
@@ -2973,7 +3029,7 @@
   source: https://github.com/k3s-io/k3s/pull/7389
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'failed to normalize server token; must be in format'
@@ -2993,7 +3049,7 @@
   source: k3s-io/k3s pkg/clientaccess/token.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'token CA hash does not match the Cluster CA certificate hash'
@@ -3016,7 +3072,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'open cluster.yaml node store: {reason...}'
     - 'open cluster.yaml node store: error converting YAML to JSON: {reason...}'
@@ -3039,7 +3095,7 @@
   source: https://github.com/canonical/microk8s/issues/2144
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'raft_start(): io: {reason...}'
     - 'raft_start(): {reason...}'
@@ -3047,11 +3103,16 @@
   en:
     title: the dqlite datastore cannot start
     why: 'MicroK8s needs dqlite for its API server; LXD also uses it. Usually the data was corrupted by a power failure, a hard shutdown or a full disk: {reason|its log is unreadable}.'
-    fix: On MicroK8s, back up /var/snap/microk8s/current/var/kubernetes/backend. If other control-plane nodes are healthy, remove this node and rejoin it. Otherwise, if the message names a corrupt segment, move it out of that directory and restart MicroK8s; recent changes may be lost.
+    fix: On MicroK8s, back up /var/snap/microk8s/current/var/kubernetes/backend.
   zh:
     title: dqlite 数据存储无法启动
     why: 'MicroK8s 的 API 服务器依赖 dqlite，LXD 也使用它。通常是断电、强制关机或磁盘写满后数据损坏：{reason|无法读取其日志}。'
-    fix: 在 MicroK8s 上，先备份 /var/snap/microk8s/current/var/kubernetes/backend。如果其他控制平面节点健康，移除本节点后重新加入。否则，如果消息指出了损坏的段文件，把它移出该目录并重启 MicroK8s；最近的变更可能丢失。
+    fix: 在 MicroK8s 上，先备份 /var/snap/microk8s/current/var/kubernetes/backend。
+  last_resort:
+    - needs: down
+      component: microk8s dqlite
+      en: If other control-plane nodes are healthy, remove this node and rejoin it. Otherwise, if the message names a corrupt segment, move it out of that directory and restart MicroK8s; recent changes may be lost.
+      zh: 如果其他控制平面节点健康，移除本节点后重新加入。否则，如果消息指出了损坏的段文件，把它移出该目录并重启 MicroK8s；最近的变更可能丢失。
   next:
     - node: ls -l /var/snap/microk8s/current/var/kubernetes/backend
       en: the segment file named in the error
@@ -3063,7 +3124,7 @@
   source: k3s-io/k3s pkg/clientaccess/token.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [connection-refused]
   fatal: true
   matches_info: true
@@ -3092,7 +3153,7 @@
   source: unconfirmed
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'Waiting to retrieve agent configuration; server is not ready: {reason...}'
@@ -3122,7 +3183,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'etcd cluster join failed: duplicate node name found, please use a unique name for this node'
     - 'duplicate node name found, please use a unique name for this node'
@@ -3145,7 +3206,7 @@
   source: https://docs.k3s.io/cli/server
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'critical configuration value mismatch between servers: {values...}'
     - 'critical configuration mismatched: {values...}'
@@ -3164,7 +3225,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'failed to find memory cgroup, you may need to add'
@@ -3214,7 +3275,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Remotedialer proxy error; reconnecting… to {server}: {reason...}'
     - 'Remotedialer proxy error; reconnecting... {reason...}'
@@ -3237,7 +3298,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'kubelet exited: {reason...}'
@@ -3267,7 +3328,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [connection-refused]
   patterns:
     - 'Failed to test data store connection: {reason...}'
@@ -3294,7 +3355,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Unable to read /etc/rancher/k3s/k3s.yaml, please start server with --write-kubeconfig-mode'
     - 'open /etc/rancher/k3s/k3s.yaml: permission denied'
@@ -3314,7 +3375,7 @@
   source: canonical/microk8s scripts/wrappers/status.py; canonical/microk8s scripts/inspect.sh
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'microk8s is not running. Use microk8s inspect for a deeper inspection'
     - 'microk8s is not running, try microk8s start'
@@ -3352,7 +3413,7 @@
   source: https://github.com/canonical/microk8s/issues/5266; https://github.com/trifectatechfoundation/sudo-rs/issues/1299
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'preserving the entire environment is not supported'
   en:
     title: sudo ignored `-E`, so the command ran without your environment variables
@@ -3369,7 +3430,7 @@
   source: canonical/microk8s microk8s-resources/actions/common/utils.sh
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'Insufficient permissions to access MicroK8s'
   en:
     title: this user lacks permission to access MicroK8s
@@ -3386,7 +3447,7 @@
   source: canonical/microk8s scripts/inspect.sh
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'IPtables FORWARD policy is DROP. Consider enabling traffic forwarding'
   en:
     title: the host firewall may be dropping pod traffic
@@ -3407,7 +3468,7 @@
   source: canonical/microk8s scripts/wrappers/join.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Connection failed. Invalid token'
     - 'Connection failed. The hostname ({host}) of the joining node does not resolve to the IP'
@@ -3431,11 +3492,11 @@
   en:
     title: 'a kind cluster named {cluster} already exists'
     why: An earlier cluster was not deleted, possibly after a failed attempt.
-    fix: 'Use the existing cluster, choose another name with `--name`, or run `kind delete cluster --name {cluster}` if it is no longer needed.'
+    fix: Use the existing cluster, or choose another name with `--name`.
   zh:
     title: 已存在名为 {cluster} 的 kind 集群
     why: 先前的集群没有删除，可能是上次创建失败后遗留的。
-    fix: '直接使用现有集群，用 `--name` 另取名称，或在不再需要时执行 `kind delete cluster --name {cluster}`。'
+    fix: 直接使用现有集群，或用 `--name` 另取名称。
   samples:
     - 'ERROR: failed to create cluster: node(s) already exist for a cluster with the name "kind"'
 
@@ -3746,7 +3807,7 @@
   source: siderolabs/talos internal/app/machined/pkg/system/services/etcd.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'etcd is waiting to join the cluster'
@@ -3771,7 +3832,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'method Bootstrap not implemented'
     - 'method Kubeconfig not implemented'
@@ -3792,7 +3853,7 @@
   source: siderolabs/talos pkg/machinery/client/client.go; siderolabs/talos cmd/talosctl/pkg/talos/global/factory.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'error constructing client: failed to determine endpoints'
     - 'nodes are not set for the command: please use `--nodes` flag'
@@ -3815,7 +3876,7 @@
   source: siderolabs/talos pkg/machinery/constants/constants.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'dial tcp 127.0.0.1:7445: connect: connection refused'
     - 'dial tcp [::1]:7445: connect: connection refused'
@@ -3838,7 +3899,7 @@
   source: siderolabs/talos internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go; siderolabs/talos internal/app/machined/pkg/controllers/block/internal/volumes/locate.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'no disks matched the expression: {expression...}'
     - 'no disks matched selector for volume'
@@ -3859,16 +3920,16 @@
   source: siderolabs/talos internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'etcd data directory is not empty'
   en:
     title: this Talos node already has etcd data and cannot be bootstrapped again
     why: '`talosctl bootstrap` is needed only once per cluster, on one node.'
-    fix: Nothing to do if the cluster is running. To start over, reset the node, which erases its data.
+    fix: 'Nothing to do if the cluster is running: a cluster is bootstrapped only once. Otherwise, check `talosctl service etcd`.'
   zh:
     title: 该 Talos 节点已有 etcd 数据，不能再次引导
     why: 每个集群只需在一个节点上执行一次 `talosctl bootstrap`。
-    fix: 如果集群正常运行，无需处理；要重新开始，先重置节点（会清除其数据）。
+    fix: 如果集群正常运行，无需处理：集群只需引导一次。否则查看 `talosctl service etcd`。
   samples:
     - 'rpc error: code = AlreadyExists desc = etcd data directory is not empty'
 
@@ -3876,16 +3937,16 @@
   source: siderolabs/talos internal/pkg/etcd/etcd.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'etcd member {member} is not started, all members must be running to perform an upgrade'
   en:
     title: Talos cannot upgrade a control-plane node while an etcd member has not started
     why: The member was added to etcd but has not finished joining. The upgrade could break etcd quorum.
-    fix: 'Wait for member {member} to join, or fix etcd on its host. Remove the member if its host no longer exists.'
+    fix: Wait for member {member} to join, or fix etcd on its host. `talosctl etcd members` shows which host that is.
   zh:
     title: 有 etcd 成员尚未启动时，Talos 无法升级控制平面节点
     why: 该成员已添加到 etcd，但尚未完成加入。升级可能使 etcd 失去多数派。
-    fix: '等待成员 {member} 加入，或修复其主机上的 etcd。如果其主机已不存在，则移除该成员。'
+    fix: 等待成员 {member} 加入，或修复其主机上的 etcd。`talosctl etcd members` 可以显示是哪台主机。
   samples:
     - 'etcd member 9c1d2e is not started, all members must be running to perform an upgrade'
 
@@ -3893,7 +3954,7 @@
   source: siderolabs/talos internal/app/machined/pkg/system/runner/restart/restart.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns: 'Error running {runner}({unit}), going to restart forever: {reason...}'
   en:
@@ -3915,7 +3976,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'failed to decode join token: {reason...}'
     - 'failed to load join token: {reason...}'
@@ -3938,6 +3999,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns:
     - 'unable to validate against any security context constraint'
     - 'security context constraint: [provider'
@@ -3960,7 +4022,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'route is not available at canonical host {host}'
@@ -3986,7 +4048,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: [openshift-operator-degraded, etcd-quorum-lost]
   patterns:
     - 'EtcdMembersDegraded: {reason...}'
@@ -4011,7 +4073,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: [openshift-operator-degraded, node-not-ready]
   patterns:
     - 'NodeControllerDegraded: The master nodes not ready: node "{node}" not ready since {reason...}'
@@ -4038,7 +4100,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'StaticPodsDegraded: {reason...}'
@@ -4064,7 +4126,7 @@
   source: openshift/machine-config-operator pkg/daemon/on_disk_validation.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-node-config-degraded
   patterns:
     - 'unexpected on-disk state validating against {config}: content mismatch for file "{file}"'
@@ -4092,7 +4154,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'machineconfig.machineconfiguration.openshift.io "{config}" not found'
     - 'machineconfigs.machineconfiguration.openshift.io "{config}" not found'
@@ -4115,7 +4177,7 @@
   source: openshift/machine-config-operator pkg/operator/sync.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   covers: [time-limit-passed]
   superseded_by: [openshift-operator-degraded, openshift-node-config-degraded]
   patterns:
@@ -4142,7 +4204,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'unable to sync storage configuration: exactly one storage type should be configured'
@@ -4167,7 +4229,7 @@
   source: openshift/cluster-ingress-operator pkg/operator/controller/canary/controller.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Canary route checks for the default ingress controller are failing'
@@ -4192,7 +4254,7 @@
   source: openshift/cluster-version-operator pkg/risk/adminack/adminack.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'remove several APIs which require admin consideration'
     - 'requires an administrator acknowledgement'
@@ -4216,7 +4278,7 @@
   source: openshift/cluster-version-operator pkg/payload/task.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Cluster operator {operator} is not available'
@@ -4244,7 +4306,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fallback: true
   superseded_by: openshift-operator-degraded
   patterns:
@@ -4269,7 +4331,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [openshift-ingress-degraded, openshift-operator-reports, openshift-static-pod, openshift-etcd-members]
   patterns:
     - 'Bootstrap failed to complete:'
@@ -4359,7 +4421,7 @@
   source: etcd-io/etcd etcdctl/ctlv3/command/printer.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'etcdctl lists the member at «{peer}» as unstarted'
   en:
@@ -4377,7 +4439,7 @@
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [access-refused, file-not-permitted]
   programs: [etcd]
@@ -4405,7 +4467,7 @@
   source: etcd-io/etcd server/storage/backend.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   matches_info: true
   patterns:
@@ -4428,7 +4490,7 @@
   source: etcd-io/etcd etcdutl/snapshot/v3_snapshot.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'data-dir "{directory}" not empty or could not be read'
@@ -4449,7 +4511,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   programs: [etcd, etcdctl]
   patterns: 'flag provided but not defined: {flag}'
@@ -4462,7 +4524,7 @@
     why: 该参数拼写有误、已被移除，或属于更新的版本或 etcdctl 的另一个 API 版本。etcd 3.6 移除了 --enable-v2，3.7 移除了已弃用的 --experimental-… 参数。
     fix: 从 etcd 的清单或命令中删除该参数，或改用取代它的参数或特性门控。使用 etcdctl 3.3 及更早版本时，设置 ETCDCTL_API=3。
   next:
-    - node: 'grep -n -e ''--'' /etc/kubernetes/manifests/etcd.yaml'
+    - node: 'grep -n -e -- /etc/kubernetes/manifests/etcd.yaml'
       en: the flags in use
       zh: 当前使用的参数
   samples:
@@ -4472,7 +4534,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [connection-refused]
   patterns:
@@ -4495,7 +4557,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/audit/metrics.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   covers: [connection-timed-out, time-limit-passed]
   patterns: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
@@ -4514,7 +4576,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/filters/wrap.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   matches_info: true
   patterns:
@@ -4543,7 +4605,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/runtime/error.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'couldn''t get or decode the kube-scheduler config: {reason...}'
     - 'strict decoding error: unknown field "{field}" … KubeSchedulerConfiguration'
@@ -4575,7 +4637,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/loader.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'stat /etc/kubernetes/{file}: no such file or directory'
     - 'open /etc/kubernetes/{file}: no such file or directory'
@@ -4600,7 +4662,7 @@
   source: kubernetes/kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'Node {node} event: Removing Node {node_again} from Controller'
@@ -4627,7 +4689,7 @@
   aliases: cloud-provider-built-in
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'unknown cloud provider "{provider}"'
     - 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
@@ -4669,7 +4731,7 @@
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'etcdserver: Peer URLs already exists'
@@ -4690,7 +4752,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/certs/certs.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'is not signed by corresponding CA'
     - 'certificate {certificate} is not signed by corresponding CA'
@@ -4714,7 +4776,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/pkiutil/pki_helpers.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'the certificate is not valid yet'
   en:
     title: a certificate is not valid yet
@@ -4735,7 +4797,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/init/showjoincommand.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'Your Kubernetes control-plane has initialized successfully'
@@ -4748,7 +4810,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'forbidden: User "system:kube-{component}" cannot {verb} resource "{resource}"'
   en:
     title: 'kube-{component} is being denied access to the API'
@@ -4778,7 +4840,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'failed to find interface with specified node ip'
     - 'failed to find the interface'
@@ -4802,7 +4864,7 @@
   source: rancher/rke cluster/cluster.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [connection-refused]
   patterns:
     - 'Failed to bring up Control Plane: {reason...}'
@@ -4825,7 +4887,7 @@
   source: rancher/rke cluster/hosts.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Failed to set up SSH tunneling for host [{host}]: {reason...}'
     - 'Unable to access node with address [{host}] using SSH. {reason...}'
@@ -4845,7 +4907,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'machine "{machine}" has not yet joined cluster'
@@ -4869,7 +4931,7 @@
   source: rancher/rancher pkg/ref/parse.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'can not build dialer to [{node}]'
     - 'Failed to set up SSH tunneling for host [{host}]: … can not build dialer to [{node}]'
@@ -4888,7 +4950,7 @@
   source: rancher/rancher package/run.sh
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'https://{server}/ping is not accessible ({reason...})'
     - 'Failed to connect to proxy. Response status: {status...}'
@@ -4909,7 +4971,7 @@
   source: rancher/rancher pkg/capr/planner/store.go; rancher/rancher pkg/controllers/capr/plansecret/plansecret.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: rancher-ca-checksum
   matches_info: true
   patterns:
@@ -4936,7 +4998,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns: 'Either cluster is not ready for registering'
   en:
@@ -4968,7 +5030,7 @@
   source: rancher/rancher cmd/agent/main.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'Strict CA verification is enabled but encountered error finding root CA'
   en:
     title: the Rancher agent has no CA certificate to verify the server
@@ -5052,7 +5114,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [installer-command-failed, kubeadm-failed]
   patterns:
     - 'Applied to cluster error: {step...}, error: exit status'
@@ -5119,7 +5181,7 @@
   source: kubernetes-sigs/kubespray roles/kubernetes/preinstall/tasks/0040-verify-settings.yml
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'Kubespray does not support ''--limit'' without a populated facts cache'
   en:
     title: Kubespray has no cached facts for the hosts excluded by `--limit`
@@ -5136,7 +5198,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'get KubeBinary key {program} by pipeline cache failed'
   en:
     title: 'KubeKey cannot find the {program} binary to install'
@@ -5153,16 +5215,16 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns: 'etcd health check failed: Failed to exec command'
   en:
     title: KubeKey's etcd health check failed
     why: Usually data or certificates remain from an earlier attempt, port 2379 or 2380 is blocked, or the hosts' clocks differ.
-    fix: Read the etcd log on each host. After a failed first installation only, run `kk delete cluster` with the same configuration and retry; this deletes all cluster data.
+    fix: Read the etcd log on each host, fix its error, and run the same command again.
   zh:
     title: KubeKey 的 etcd 健康检查未通过
     why: 通常是残留着上次安装的数据或证书、2379 或 2380 端口被拦截，或各主机的时钟不一致。
-    fix: 在每台主机上查看 etcd 的日志。仅在首次安装失败后，才用同一配置执行 `kk delete cluster` 再重试；这会删除全部集群数据。
+    fix: 在每台主机上查看 etcd 的日志，修复其中的错误，再重新执行同一条命令。
   next:
     - node: journalctl -u etcd -n 50 --no-pager
       en: why etcd is unhealthy
@@ -5174,7 +5236,7 @@
   source: rancher/rancher package/run.sh
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Initial connection to Kubernetes cluster failed with error … certificate signed by unknown authority'
     - 'error while connecting to Kubernetes cluster with nullified CA data'
@@ -5218,7 +5280,7 @@
   source: openshift/cluster-ingress-operator pkg/operator/controller/status/controller.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'ingresscontroller "{controller}" is degraded: {reason...}'
@@ -5270,7 +5332,7 @@
   source: openshift/cluster-version-operator pkg/cvo/sync_worker.go; openshift/cluster-version-operator pkg/cvo/status.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Unable to apply {version}: {reason...}'
@@ -5299,7 +5361,7 @@
   source: etcd-io/etcd server/etcdserver/api/rafthttp/stream.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   patterns:
     - 'request sent was ignored by remote peer due to server version incompatibility'
@@ -5309,11 +5371,11 @@
   en:
     title: the etcd members run incompatible versions
     why: Members can differ by at most one minor version, and an upgraded cluster rejects older members.
-    fix: Run the same version on all members, upgrading one minor version at a time. To roll back, use `etcdctl downgrade` (3.6 and later) or restore a snapshot, which loses later changes.
+    fix: Run the same version on all members, upgrading one minor version at a time. To roll back, use `etcdctl downgrade` (3.6 and later).
   zh:
     title: etcd 成员运行的版本不兼容
     why: 成员之间最多只能相差一个次要版本，已升级的集群会拒绝旧版本的成员。
-    fix: 在所有成员上运行相同版本，每次只升一个次要版本。如需回退，使用 `etcdctl downgrade`（3.6 起），或恢复快照（之后的变更会丢失）。
+    fix: 在所有成员上运行相同版本，每次只升一个次要版本。如需回退，使用 `etcdctl downgrade`（3.6 起）。
   next:
     - run: 'kubectl get pods -n kube-system -l component=etcd -o custom-columns=''NAME:.metadata.name,IMAGE:.spec.containers[0].image'''
       en: the version of each member
@@ -5325,7 +5387,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'listen tcp :10257: bind: address already in use'
     - 'listen tcp :10259: bind: address already in use'
@@ -5353,7 +5415,7 @@
   source: kubernetes/kubernetes pkg/util/node/node.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'no preferred addresses found; known addresses: [{addresses...}]'
     - 'no preferred addresses found; known addresses: []'

@@ -368,7 +368,10 @@
     - 'sorry, too many clients already'
     - 'remaining connection slots are reserved for'
     - 'too many connections for role "{user}"'
-    - 'Too many connections'
+    - '1040 … Too many connections'
+    - 'sql … Too many connections'
+    - 'mariadb … Too many connections'
+    - 'database … Too many connections'
     - 'has exceeded the ''max_user_connections'' resource'
     - 'max number of clients reached'
     - 'no more connections allowed (max_client_conn)'
@@ -891,11 +894,16 @@
   en:
     title: the database files appear to be corrupted or unreadable
     why: Common causes are a node crash, a disk failure, a full volume, or two servers writing to the same volume. An error that only says a file cannot be opened or loaded may be due to permissions. An InnoDB assertion failure can also come from a server bug or stalled I/O.
-    fix: Rule out wrong permissions and a full volume, and snapshot the volume. Then restore from a backup or re-clone from a healthy replica. Repair tools such as pg_resetwal can lose data; use them as a last resort.
+    fix: Rule out wrong permissions and a full volume, and snapshot the volume.
   zh:
     title: 数据库文件可能已损坏或无法读取
     why: 常见原因是节点崩溃、磁盘故障、卷写满，或两个服务器写入同一个卷。如果错误只是说文件无法打开或加载，也可能是权限问题。InnoDB 断言失败也可能由服务器缺陷或 I/O 停滞引起。
-    fix: 先排除权限错误和卷写满，并为卷创建快照。然后从备份恢复，或从健康副本重新克隆。pg_resetwal 等修复工具可能丢失数据，只应作为最后手段。
+    fix: 先排除权限错误和卷写满，并为卷创建快照。
+  last_resort:
+    - needs: down
+      component: postgres postgis patroni spilo timescale mysql mariadb percona mongo
+      en: Then restore from a backup or re-clone from a healthy replica. Repair tools such as pg_resetwal can lose data; use them as a last resort.
+      zh: 然后从备份恢复，或从健康副本重新克隆。pg_resetwal 等修复工具可能丢失数据，只应作为最后手段。
   next:
     - run: kubectl get pvc,volumesnapshots{all}
       en: which volumes have a snapshot
@@ -918,11 +926,16 @@
   en:
     title: Redis cannot load its append-only file (AOF) or RDB snapshot
     why: The file is usually truncated or corrupted after a crash or a full disk. "Fatal error loading the DB" can also report another error, such as denied permission.
-    fix: Back up /data first. For an AOF, run `redis-check-aof --fix` in a pod that mounts the volume; this discards all writes after the corruption. Restore a corrupted RDB file from a backup or replica.
+    fix: Back up /data first. `redis-check-aof` and `redis-check-rdb` show where a file is corrupted.
   zh:
     title: Redis 无法加载 AOF 文件或 RDB 快照
     why: 通常是崩溃或磁盘写满导致文件被截断或损坏。“Fatal error loading the DB”也可能报告其他错误，如权限不足。
-    fix: 先备份 /data。对于 AOF，在挂载该卷的 Pod 中运行 `redis-check-aof --fix`，这会丢弃损坏位置之后的所有写入。RDB 文件损坏时，从备份或副本恢复。
+    fix: 先备份 /data。`redis-check-aof` 和 `redis-check-rdb` 可以显示文件损坏的位置。
+  last_resort:
+    - needs: down
+      component: redis valkey keydb
+      en: For an AOF, run `redis-check-aof --fix` in a pod that mounts the volume; this discards all writes after the corruption. Restore a corrupted RDB file from a backup or replica.
+      zh: 对于 AOF，在挂载该卷的 Pod 中运行 `redis-check-aof --fix`，这会丢弃损坏位置之后的所有写入。RDB 文件损坏时，从备份或副本恢复。
   samples:
     - 'Bad file format reading the append only file appendonly.aof.27.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
 
@@ -1487,11 +1500,11 @@
   en:
     title: the identity stored on the volume conflicts with the cluster or member configuration
     why: Usually one side was recreated while the other kept its data, for example ZooKeeper without a volume, or a PVC reused by a different member. A configured ID, cluster name or data center may also have changed.
-    fix: If an ID or name was changed, restore it. Otherwise, identify which side has the data you need, and keep it. Wipe a member to resync it only if its data also exists elsewhere.
+    fix: If an ID or name was changed, restore it. Otherwise, identify which side has the data you need, and keep it.
   zh:
     title: 卷上保存的身份与集群或成员配置冲突
     why: 通常是一方被重建，而另一方保留了数据，例如 ZooKeeper 没有使用卷，或 PVC 被其他成员复用。也可能是配置的 ID、集群名称或数据中心变了。
-    fix: 如果改过 ID 或名称，请恢复原值。否则确认哪一方保存着所需的数据并保留它。只有数据在别处也有副本时，才可清空成员让其重新同步。
+    fix: 如果改过 ID 或名称，请恢复原值。否则确认哪一方保存着所需的数据并保留它。
   next:
     - kubectl get pvc{all}
   variants:
@@ -1581,11 +1594,16 @@
   en:
     title: 'a replica cannot catch up: it is too far behind, or its data has diverged'
     why: Usually the primary has already deleted the WAL, binlog or oplog that the replica needs, or the replica has writes that the current primary never received. PostgreSQL can still catch up if restore_command finds the WAL in an archive. MySQL error 1236 also has other causes, which its text names.
-    fix: Check that the primary is healthy, and save any writes that exist only on this replica. Then re-clone it; most operators do so when you delete its pod and PVC. To prevent a repeat, retain more log on the primary or use replication slots.
+    fix: Check that the primary is healthy, and save any writes that exist only on this replica. It needs a new copy of the data from the primary. To prevent a repeat, retain more log on the primary or use replication slots.
   zh:
     title: 某个副本无法追上：落后过多，或数据已分叉
     why: 通常是主库已删除该副本需要的 WAL、binlog 或 oplog，或副本上有当前主库从未收到的写入。如果 restore_command 能在归档中找到该 WAL，PostgreSQL 仍可追上。MySQL 的 1236 错误还有其他原因，见其错误文本。
-    fix: 确认主库健康，并保存仅存于该副本的写入。然后重新克隆副本；多数 Operator 会在删除其 Pod 和 PVC 后自动进行。为避免再次发生，在主库保留更多日志，或使用复制槽。
+    fix: 确认主库健康，并保存仅存于该副本的写入。该副本需要从主库重新获取一份数据。为避免再次发生，在主库保留更多日志，或使用复制槽。
+  last_resort:
+    - needs: down
+      component: postgres postgis patroni spilo timescale mysql mariadb percona mongo
+      en: Most operators re-clone a replica when you delete its pod and PVC, which erases the replica's data.
+      zh: 删除副本的 Pod 和 PVC 后，多数 Operator 会自动重新克隆；该副本的数据会被清除。
   next:
     - kubectl get pods{all}
   samples:
@@ -1684,11 +1702,11 @@
   en:
     title: Patroni is waiting for a leader to bootstrap the cluster
     why: This is normal while the first member initializes. If all members keep waiting, usually their data directories are empty but Patroni still has the old cluster state.
-    fix: Check the logs of the other members. If all are waiting and the data is lost, restore a backup into a new cluster, or run `patronictl remove` to start an empty one.
+    fix: Check the logs of the other members. If all are waiting and the data is lost, restore a backup into a new cluster.
   zh:
     title: Patroni 正在等待主节点引导集群
     why: 第一个成员初始化期间属于正常。如果所有成员一直在等待，通常是它们的数据目录为空，而 Patroni 仍保存着旧的集群状态。
-    fix: 查看其他成员的日志。如果都在等待且数据已丢失，请把备份恢复到新集群，或执行 `patronictl remove` 以空集群启动。
+    fix: 查看其他成员的日志。如果都在等待且数据已丢失，请把备份恢复到新集群。
   next:
     - kubectl get pods{all}
   samples:
@@ -2306,11 +2324,16 @@
   en:
     title: RabbitMQ is waiting for its metadata store or other cluster members
     why: 'After a full shutdown, a node waits for its peers before it becomes ready. With podManagementPolicy: OrderedReady, those peers may never start. A short wait is normal: with Mnesia, even a single node logs "Waiting for Mnesia tables" on every start.'
-    fix: 'If the wait persists, check that the peers are running and reachable. Set podManagementPolicy: Parallel, which requires recreating the StatefulSet. With Mnesia, `rabbitmqctl force_boot` starts one node alone, but can lose data from the others.'
+    fix: 'If the wait persists, check that the peers are running and reachable. Set podManagementPolicy: Parallel, which requires recreating the StatefulSet.'
   zh:
     title: RabbitMQ 正在等待元数据存储或集群的其他成员
     why: 全部停止后，节点要等到其他成员上线才会就绪。podManagementPolicy 为 OrderedReady 时，其他成员可能永远不会启动。短暂等待属于正常：使用 Mnesia 时，即使是单节点，每次启动也会记录“Waiting for Mnesia tables”。
-    fix: '如果一直等待，确认其他成员正在运行且可达。设置 podManagementPolicy: Parallel（需要重建 StatefulSet）。使用 Mnesia 时，`rabbitmqctl force_boot` 可单独启动一个节点，但可能丢失其他节点的数据。'
+    fix: '如果一直等待，确认其他成员正在运行且可达。设置 podManagementPolicy: Parallel（需要重建 StatefulSet）。'
+  last_resort:
+    - needs: down
+      component: rabbit
+      en: With Mnesia, `rabbitmqctl force_boot` starts one node alone, but can lose data from the others.
+      zh: 使用 Mnesia 时，`rabbitmqctl force_boot` 可单独启动一个节点，但可能丢失其他节点的数据。
   next:
     - kubectl get pods{all}
   samples:
@@ -2382,6 +2405,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [grants]
   patterns:
     - 'Failed to fetch a list of nodes from Kubernetes API: {reason...}'
     - 'Failed to get nodes from k8s - {reason...}'
@@ -2821,11 +2845,16 @@
   en:
     title: Prometheus cannot open its storage
     why: Common causes are blocks corrupted by a crash or a full disk, wrong volume permissions, or a lock held by another Prometheus process.
-    fix: Check the volume's free space and permissions. If the message names a corrupted block or file, move it out of the data directory and restart; its samples are lost.
+    fix: Check the volume's free space and permissions.
   zh:
     title: Prometheus 无法打开其存储
     why: 常见原因是崩溃或磁盘写满导致数据块损坏、卷权限错误，或锁被另一个 Prometheus 进程持有。
-    fix: 检查卷的剩余空间和权限。如果消息指出某个块或文件损坏，把它移出数据目录并重启，其中的样本会丢失。
+    fix: 检查卷的剩余空间和权限。
+  last_resort:
+    - needs: down
+      component: prometheus
+      en: If the message names a corrupted block or file, move it out of the data directory and restart; its samples are lost.
+      zh: 如果消息指出某个块或文件损坏，把它移出数据目录并重启，其中的样本会丢失。
   next:
     - kubectl logs {pod} --previous
   samples:
@@ -2843,11 +2872,16 @@
   en:
     title: the Prometheus write-ahead log (WAL) is corrupted or unreadable
     why: This usually follows a crash or a full disk. Prometheus tries to repair the WAL by discarding everything after the corruption, typically up to a few hours of samples.
-    fix: Check the volume's free space and permissions. If Prometheus still exits with a corruption error, move `wal` out of the data directory; this loses the last few hours of samples.
+    fix: Check the volume's free space and permissions.
   zh:
     title: Prometheus 的预写日志（WAL）已损坏或无法读取
     why: 通常发生在崩溃或磁盘写满之后。Prometheus 会尝试修复 WAL，丢弃损坏处之后的所有内容，一般最多为几小时的样本。
-    fix: 检查卷的剩余空间和权限。如果 Prometheus 仍因数据损坏而退出，请将 `wal` 移出其数据目录，最近几小时的数据会因此丢失。
+    fix: 检查卷的剩余空间和权限。
+  last_resort:
+    - needs: down
+      component: prometheus
+      en: If Prometheus still exits with a corruption error, move `wal` out of the data directory; this loses the last few hours of samples.
+      zh: 如果 Prometheus 仍因数据损坏而退出，请将 `wal` 移出其数据目录，最近几小时的数据会因此丢失。
   next:
     - kubectl logs {pod} --previous
   samples:
@@ -3219,11 +3253,11 @@
   en:
     title: 'CloudNativePG will not create a new primary: it finds none of the cluster''s previous PVCs'
     why: Usually the PVCs were deleted, or the initial bootstrap was interrupted. A single message can also come from the operator's stale cache.
-    fix: Check whether the PVCs are really gone. If the volumes still exist, recreate their PVCs. Otherwise, create a new Cluster that recovers from a backup. If the Cluster never held data, delete and recreate it.
+    fix: Check whether the PVCs are really gone. If the volumes still exist, recreate their PVCs. Otherwise, create a new Cluster, and recover it from a backup if the old one held data.
   zh:
     title: CloudNativePG 不会创建新的主库：找不到该集群之前的任何 PVC
     why: 通常是 PVC 被删除，或首次引导中断。只出现一次时，也可能是 Operator 的缓存过期。
-    fix: 确认 PVC 是否确实不存在。如果卷仍存在，重建其 PVC。否则新建从备份恢复的 Cluster。如果该 Cluster 从未存有数据，删除并重新创建它。
+    fix: 确认 PVC 是否确实不存在。如果卷仍存在，重建其 PVC。否则新建一个 Cluster；旧 Cluster 存有数据时，从备份恢复。
   next:
     - kubectl get pvc{all}
   samples:

@@ -741,6 +741,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns: 'verify serviceaccount {account} has necessary privileges'
   en:
     title: 'the workflow''s service account {account} lacks a permission'
@@ -2494,11 +2495,11 @@
   en:
     title: 'the pod is pinned to node {machine}, which Karpenter cannot provision'
     why: A local volume, nodeSelector or affinity pins the pod to that node. Usually the node is full, cordoned, not ready or gone.
-    fix: Remove the node name from the pod spec, or make that node schedulable with enough free capacity. If a local volume's node is permanently gone, delete the PVC, which discards its data, and restore from a backup.
+    fix: Remove the node name from the pod spec, or make that node schedulable with enough free capacity. If a local volume's node is permanently gone, restore a backup to a new PVC.
   zh:
     title: Pod 只能在节点 {machine} 上运行，而 Karpenter 无法创建该节点
     why: 本地卷、nodeSelector 或亲和性把 Pod 固定在了该节点上。通常是该节点已满、已被封锁（cordon）、未就绪或已不存在。
-    fix: 从 Pod 规约中去掉该节点名，或让该节点恢复可调度并留出足够资源。如果本地卷所在的节点已永久丢失，删除 PVC（其数据随之丢弃）并从备份恢复。
+    fix: 从 Pod 规约中去掉该节点名，或让该节点恢复可调度并留出足够资源。如果本地卷所在的节点已永久丢失，把备份恢复到新的 PVC。
   next:
     - kubectl get nodes,pv
   samples:
@@ -2879,6 +2880,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns:
     - 'Timed out waiting for websocket connection'
     - 'Expected HTTP 101 response but was ''{answer...}'''
@@ -3969,6 +3971,7 @@
   severity: warning
   role: outcome
   speakers: any
+  tags: [grants]
   patterns:
     - 'could not get meta for POD'
     - 'kube api upstream connection error'

@@ -581,6 +581,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   signal: rbac-forbidden-app
   superseded_by: [rbac-forbidden-app, scope-forbidden]
   patterns:
@@ -607,6 +608,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns:
     - 'Failure executing: … Message: Forbidden'
     - 'Exec Failure: HTTP 403, Status: 403'
@@ -1210,7 +1212,7 @@
     why: '`create` 不会覆盖已有对象。该对象先前已被创建，或仍在删除中。'
     fix: 先查看现有对象，再用 `kubectl apply` 更新它，或换一个名称。
   next:
-    - run: 'kubectl get {resource} {found}{in} -o yaml'
+    - run: 'kubectl get {resource} {found}{in} --show-labels'
       en: the existing object, and whether it has a deletionTimestamp
       zh: 已存在的对象，以及它是否带有 deletionTimestamp
   samples:
@@ -3635,11 +3637,15 @@
   en:
     title: drain stopped because evicting the pods would delete their emptyDir data
     why: 'Affected pods: {pods}.'
-    fix: Confirm that the data can be discarded (it is often a cache), then rerun with `--delete-emptydir-data` (`--delete-local-data` before kubectl 1.20).
+    fix: Check whether the data can be discarded; it is often a cache.
   zh:
     title: drain 已停止：驱逐这些 Pod 会删除其 emptyDir 数据
     why: '受影响的 Pod：{pods}。'
-    fix: 确认这些数据可以丢弃（往往是缓存），然后加上 `--delete-emptydir-data` 重新执行（kubectl 1.20 之前为 `--delete-local-data`）。
+    fix: 确认这些数据是否可以丢弃，它往往只是缓存。
+  last_resort:
+    - needs: refusal
+      en: If so, rerun with `--delete-emptydir-data` (`--delete-local-data` before kubectl 1.20).
+      zh: 如果可以，加上 `--delete-emptydir-data` 重新执行（kubectl 1.20 之前为 `--delete-local-data`）。
   samples:
     - 'error: unable to drain node "node-1" due to error: cannot delete Pods with local storage (use --delete-emptydir-data to override): shop/web-7d4b9c6f5-x2x4z, continuing command...'
 
@@ -3657,11 +3663,15 @@
   en:
     title: drain stopped because pods without a controller would not be recreated
     why: 'Affected pods: {pods|those that no workload owns}.'
-    fix: Save their manifests if you need them, then rerun with `--force`, which deletes these pods permanently.
+    fix: Save their manifests if you need them.
   zh:
     title: drain 已停止：没有控制器的 Pod 删除后不会重建
     why: '受影响的 Pod：{pods|不属于任何工作负载的 Pod}。'
-    fix: 如有需要，先保存它们的清单，再加上 `--force` 重新执行，这会永久删除这些 Pod。
+    fix: 如有需要，先保存它们的清单。
+  last_resort:
+    - needs: refusal
+      en: Then rerun with `--force`, which deletes these pods permanently.
+      zh: 然后加上 `--force` 重新执行，这会永久删除这些 Pod。
   samples:
     - 'error: unable to drain node "node-1" due to error: cannot delete Pods that declare no controller (use --force to override): shop/debug, continuing command...'
 
@@ -3909,6 +3919,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   signal: rbac-forbidden-app
   superseded_by: rbac-forbidden-app
   patterns:
@@ -4725,11 +4736,11 @@
   en:
     title: 'kubectl was interrupted while waiting for {item} to be deleted'
     why: kubectl prints "deleted" immediately, then waits until the object is gone. A long wait usually means that a finalizer's controller is missing or cannot finish.
-    fix: 'Check which finalizers are left, and restore their controller. Remove a finalizer by hand only if that controller is permanently gone: its cleanup is then skipped.'
+    fix: Check which finalizers are left, and restore their controller. Removing a finalizer by hand skips its cleanup.
   zh:
     title: 'kubectl 在等待 {item} 删除完成时被中断'
     why: kubectl 会立即输出“deleted”，然后等待对象真正消失。长时间等待通常表示某个 finalizer 的控制器不存在，或无法完成清理。
-    fix: 查看还剩哪些 finalizer，并恢复对应的控制器。只有该控制器已永久移除时，才手动移除 finalizer：其清理工作将被跳过。
+    fix: 查看还剩哪些 finalizer，并恢复对应的控制器。手动移除 finalizer 会跳过其清理工作。
   next:
     - run: 'kubectl get {type} {item} -n {place|default} -o jsonpath=''{.metadata.finalizers}'''
       en: 'whether it still exists, and its finalizers'

@@ -7,7 +7,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'running with swap on is not supported'
   en:
@@ -29,7 +29,7 @@
   source: Mirantis/cri-dockerd core/docker_service.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'misconfiguration: kubelet cgroup driver: "{own}" is different from docker cgroup driver: "{other}"'
@@ -49,7 +49,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - failed to load kubelet config file … no such file
@@ -79,7 +79,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'failed to load kubelet config file, path: {file}, error: {reason...}'
   unless: [no such file, failed to read, '>']
@@ -98,7 +98,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'failed to load kubelet config file'
   en:
@@ -118,7 +118,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'failed to parse kubelet flag: unknown flag: {flag}'
   en:
@@ -140,7 +140,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/component-base/logs/api/v1/options.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   programs: [kubelet]
   requires_program: true
@@ -170,7 +170,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'the container runtime endpoint address was not specified or empty'
   en:
@@ -192,7 +192,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/component-base/featuregate/feature_gate.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'unrecognized feature gate: {gate}'
@@ -212,7 +212,7 @@
   source: kubernetes/kubernetes pkg/kubelet/certificate/bootstrap/bootstrap.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'since a valid client cert was found'
@@ -241,7 +241,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/remote_runtime.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -269,7 +269,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/remote_image.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -305,7 +305,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -326,7 +326,7 @@
   source: kubernetes/kubernetes pkg/kubelet/apis/config/validation/validation_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'kubelet is configured to not run on a host using cgroup v1'
@@ -350,7 +350,7 @@
   source: unconfirmed
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns: 'cgroup v1 support is in maintenance mode'
   en:
@@ -372,7 +372,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'cgroup mountpoint does not exist'
     - 'cannot find cgroup mount destination'
@@ -399,7 +399,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'Following Cgroup subsystem not mounted: {missing...}'
@@ -420,7 +420,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'invalid kernel flag: {flag}, expected value: {value}, actual value: {actual}'
   en:
@@ -460,7 +460,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server_others.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'kubelet needs to run as uid'
   en:
     title: 'the kubelet is not running as root'
@@ -477,7 +477,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'node IP: "{ip}" not found in the host''s network interfaces'
   en:
@@ -499,7 +499,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fatal: true
   superseded_by: [node-service-ends, kubelet-swap-on, kubelet-config-missing, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
   patterns:
@@ -526,7 +526,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/noderestriction/admission.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'node "{own}" is not allowed to modify node "{other}"'
@@ -536,11 +536,11 @@
   en:
     title: 'the kubelet authenticates as {own|one node} but registers as {other|another}'
     why: 'The hostname changed after the node joined, --hostname-override does not match the credentials, or the disk was cloned from {own|another node}.'
-    fix: Restore the original hostname, or reset the node and rejoin it under the new name.
+    fix: Restore the original hostname, or set the kubelet's --hostname-override to it.
   zh:
     title: 'kubelet 以 {own|某个节点} 的身份认证，却注册为 {other|另一个节点}'
     why: '节点加入后更改了主机名、--hostname-override 与凭据不符，或者磁盘克隆自 {own|其他节点}。'
-    fix: 恢复原来的主机名，或重置该节点并以新名称重新加入。
+    fix: 恢复原来的主机名，或把 kubelet 的 --hostname-override 设为该名称。
   next:
     - run: 'kubectl get nodes'
       en: which names are registered
@@ -552,7 +552,7 @@
   source: kubernetes/kubernetes cmd/kubelet/app/options/options.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'is not allowed to set the following labels: {labels...}'
@@ -573,7 +573,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [connection-refused]
   fatal: true
   signal: kubelet-api-unreachable
@@ -601,7 +601,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Unable to register node … API server … Unauthorized'
     - 'ensure lease exists, will retry … Unauthorized'
@@ -737,7 +737,7 @@
   source: kubernetes/kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: [node-unknown-lost-heartbeat, node-not-ready, node-all-notready-same-time]
   patterns:
     - 'Kubelet stopped posting node status'
@@ -761,7 +761,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: csr-pending
   matches_info: true
   patterns:
@@ -787,7 +787,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/util/certificate/certificate_manager.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: csr-pending
   patterns:
     - 'certificate request was not signed: {reason...}'
@@ -815,7 +815,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/util/certificate/csr/csr.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'cannot create certificate signing request: User "{user}'
@@ -840,7 +840,7 @@
   source: kubernetes/kubernetes pkg/controller/certificates/approver/sarapprove.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: csr-pending
   patterns: 'recognized csr "{csr}" as {kinds...} but subject access review was not approved'
   en:
@@ -862,7 +862,7 @@
   source: kubernetes/kubernetes pkg/kubelet/config/file.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Could not process manifest file … path="{file}" … err="{reason...}'
     - 'Can''t process manifest file "{file}": {reason...}'
@@ -882,7 +882,7 @@
   source: kubernetes/kubernetes pkg/kubelet/config/file.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns: 'Unable to read config path … path does not exist, ignoring'
   en:
     title: 'harmless: this node has no static pods'
@@ -901,7 +901,7 @@
   source: kubernetes/kubernetes pkg/kubelet/pleg/generic.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   signal: node-runtime-down
   superseded_by: node-runtime-down
   patterns: 'PLEG is not healthy: pleg was last seen active {ago} ago'
@@ -928,7 +928,7 @@
   source: moby/moby daemon/kill.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: node-runtime-down
   patterns:
     - 'from runtime service failed … code = DeadlineExceeded'
@@ -973,7 +973,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   signal: node-runtime-down
   superseded_by: node-runtime-down
   patterns:
@@ -1002,7 +1002,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [no-pod-network]
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast]
@@ -1033,7 +1033,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns:
     - 'container runtime status check may not have completed yet'
     - 'pleg has yet to be successful'
@@ -1064,7 +1064,7 @@
   source: kubernetes/kubernetes pkg/kubelet/certificate/transport.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Failed to retrieve checkpoint for sandbox'
     - 'Failed to get system container stats'
@@ -1124,7 +1124,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_volumes.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'orphaned pod "{uid}" found, but volume paths are still present on disk'
     - 'orphaned pod "{uid}" found, but volume subpaths are still present on disk'
@@ -1151,7 +1151,7 @@
   source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   signal: node-disk-pressure
   superseded_by: node-disk-pressure
   matches_info: true
@@ -1202,7 +1202,7 @@
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   signal: node-memory-pressure
   superseded_by: node-memory-pressure
   matches_info: true
@@ -1233,7 +1233,7 @@
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   signal: node-pid-pressure
   superseded_by: node-pid-pressure
   matches_info: true
@@ -1261,7 +1261,7 @@
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: node-image-gc-failing
   patterns:
     - 'Failed to free sufficient space by deleting unused images'
@@ -1286,7 +1286,7 @@
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: [node-image-gc, node-image-gc-failing]
   patterns:
     - 'Disk usage on image filesystem is at {percent}% which is over the high threshold'
@@ -1306,7 +1306,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: node-image-gc-failing
   patterns:
     - 'Image garbage collection failed multiple times in a row … err="{reason...}'
@@ -1331,7 +1331,7 @@
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: node-image-gc-failing
   patterns:
     - 'wanted to free {bytes} bytes, but freed {freed} bytes space with errors in image deletion: {reason...}'
@@ -1356,7 +1356,7 @@
   aliases: kernel-oom-node
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   signal: oom-killed-node
   superseded_by: exit-137-node-oom
   patterns:
@@ -1386,7 +1386,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/node_container_manager_linux.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [errno-busy]
   patterns:
     - 'Failed to update Node Allocatable Limits {reason...}'
@@ -1406,7 +1406,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns: 'The tmpfs noswap option is not supported'
   en:
@@ -1424,7 +1424,7 @@
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'has been rebooted, boot id: {boot}'
   en:
     title: the node rebooted, which restarted its containers
@@ -1445,7 +1445,7 @@
   source: kubernetes/kubernetes pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Shutdown manager detected new shutdown event'
     - 'Pod was terminated in response to imminent node shutdown'
@@ -1470,7 +1470,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/node_container_manager_linux.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns:
     - 'status is now: NodeReady'
     - 'status is now: NodeHasSufficientMemory'
@@ -1491,7 +1491,7 @@
   source: kubernetes/kubernetes pkg/controller/util/node/controller_utils.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: [node-not-ready, node-unknown-lost-heartbeat, node-all-notready-same-time, pod-terminating-node-lost]
   event_reasons: [NodeNotReady]
   patterns: 'Node is not ready'
@@ -1515,7 +1515,7 @@
   source: kubernetes/kubernetes pkg/kubelet/events/event.go
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   patterns: 'status is now: NodeNotSchedulable'
   en:
     title: the node is cordoned, so ordinary pods are no longer scheduled on it
@@ -1536,7 +1536,7 @@
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   superseded_by: [node-all-notready-same-time, node-not-ready, node-unknown-lost-heartbeat, node-runtime-down, node-cni-not-initialised]
   patterns: 'status is now: NodeNotReady'
   en:
@@ -1556,7 +1556,7 @@
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {servers...}'
     - 'Nameserver limits exceeded'
@@ -1577,7 +1577,7 @@
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Search Line limits were exceeded, some search paths have been omitted'
     - 'Resolv.conf file ''{file}'' contains search line consisting of more than'
@@ -1596,7 +1596,7 @@
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'kubelet does not have ClusterDNS IP configured'
     - 'MissingClusterDNS'
@@ -1621,7 +1621,7 @@
   source: containerd/containerd plugins/cri/runtime/plugin.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: node-runtime-down
   patterns:
     - 'failed to load plugin io.containerd.grpc.v1.cri" error="{reason...}'
@@ -1648,7 +1648,7 @@
   source: containerd/containerd cmd/containerd/server/config/config.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'containerd: failed to load TOML'
     - 'failed to unmarshal TOML: {reason...}'
@@ -1675,7 +1675,7 @@
   source: containerd/containerd internal/cri/server/cni_conf_syncer.go
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
   en:
     title: containerd found no usable CNI configuration at startup
@@ -1734,7 +1734,7 @@
   source: moby/moby daemon/internal/containerd/server/supervisor/remote_daemon.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   superseded_by: node-runtime-down
   patterns:
     - 'containerd: timeout waiting for containerd to start'
@@ -1763,7 +1763,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'panic: invalid page type: {page}'
     - 'panic: page {page} already freed'
@@ -1773,39 +1773,52 @@
   en:
     title: a local bbolt database is corrupt, so the process that uses it crashes on startup
     why: Usually a power failure or a full disk interrupted a write.
-    fix: For containerd or Docker, move the corrupt meta.db or local-kv.db aside and restart; the container, image or network records in it are lost. For etcd, restore the member from its peers or a snapshot instead.
+    fix: Find out which program crashed, and keep a copy of its data directory.
   zh:
     title: 本地 bbolt 数据库已损坏，使用它的进程启动时崩溃
     why: 通常是断电或磁盘写满中断了一次写入。
-    fix: 对于 containerd 或 Docker，移走损坏的 meta.db 或 local-kv.db 后重启；其中的容器、镜像或网络记录会丢失。对于 etcd，请改为从其他成员或快照恢复该成员。
+    fix: 确认崩溃的是哪个程序，并备份其数据目录。
   variants:
     - when: {programs: [etcd]}
       en:
         title: this etcd member's database is corrupt, so etcd crashes on startup
         why: Usually a power failure or a full disk interrupted a write.
-        fix: Keep a copy of the data directory. If the other members have quorum, remove this member and add it again; otherwise restore a snapshot, which loses all later changes.
+        fix: Keep a copy of the data directory.
       zh:
         title: '该 etcd 成员的数据库已损坏，etcd 每次启动都会崩溃'
         why: '通常是断电或磁盘写满中断了一次写入。'
-        fix: 先备份数据目录。如果其他成员仍满足法定人数，移除该成员后重新加入；否则从快照恢复，快照之后的更改会全部丢失。
+        fix: 先备份数据目录。
     - when: {programs: [containerd]}
       en:
         title: containerd's metadata database is corrupt, so containerd crashes on startup
         why: Usually a power failure or a full disk interrupted a write.
-        fix: Drain the node, stop containerd, move the corrupt meta.db under /var/lib/containerd aside, and start containerd. Its container records are lost, and images must be pulled again.
+        fix: Drain the node.
       zh:
         title: 'containerd 的元数据库已损坏，每次启动都会崩溃'
         why: '通常是断电或磁盘写满中断了一次写入。'
-        fix: 排空节点，停止 containerd，移走 /var/lib/containerd 下损坏的 meta.db，再启动 containerd。容器记录会丢失，镜像需要重新拉取。
+        fix: 先排空节点。
     - when: {programs: [docker]}
       en:
         title: a local Docker database is corrupt, so Docker crashes on startup
         why: Usually a power failure or a full disk interrupted a write.
-        fix: Stop Docker, move the corrupt file under /var/lib/docker aside (usually network/files/local-kv.db), and start Docker. Custom networks must then be recreated.
+        fix: Keep a copy of /var/lib/docker/network.
       zh:
         title: 'Docker 的本地数据库已损坏，每次启动都会崩溃'
         why: '通常是断电或磁盘写满中断了一次写入。'
-        fix: 停止 Docker，移走 /var/lib/docker 下损坏的文件（通常是 network/files/local-kv.db），再启动 Docker。之后需要重新创建自定义网络。
+        fix: 先备份 /var/lib/docker/network。
+  last_resort:
+    - needs: down
+      component: etcd
+      en: If the other members have quorum, remove this member and add it again; otherwise restore a snapshot, which loses all later changes.
+      zh: 如果其他成员仍满足法定人数，移除该成员后重新加入；否则从快照恢复，快照之后的更改会全部丢失。
+    - needs: down
+      component: containerd
+      en: Then stop containerd, move the corrupt meta.db under /var/lib/containerd aside, and start containerd. Its container records are lost, and images must be pulled again.
+      zh: 然后停止 containerd，移走 /var/lib/containerd 下损坏的 meta.db，再启动 containerd。容器记录会丢失，镜像需要重新拉取。
+    - needs: down
+      component: docker
+      en: Then stop Docker, move the corrupt file under /var/lib/docker aside (usually network/files/local-kv.db), and start Docker. Custom networks must then be recreated.
+      zh: 然后停止 Docker，移走 /var/lib/docker 下损坏的文件（通常是 network/files/local-kv.db），再启动 Docker。之后需要重新创建自定义网络。
   samples:
     - 'panic: invalid page type: 0: 4'
 
@@ -1813,7 +1826,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'the runtime lists container «{container}» ({id}) as {fault}'
   en:
@@ -1849,7 +1862,7 @@
   source: containerd/containerd pkg/rootfs/apply.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [file-missing, file-not-permitted, errno-access-denied]
   patterns:
     - 'layer not known'
@@ -1880,7 +1893,7 @@
   source: cri-o/cri-o pkg/config/config.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [file-missing]
   patterns:
     - 'invalid conmon path: {reason...}'
@@ -1908,7 +1921,7 @@
   source: cri-o/cri-o internal/criocli/check.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   covers: [file-missing]
   patterns:
     - 'creating read-write layer with ID "{layer}": {reason...}'
@@ -1916,11 +1929,16 @@
   en:
     title: CRI-O or Podman cannot use its image store
     why: 'Usually the store is damaged: layers are missing in /var/lib/containers/storage after a power failure or a full disk.'
-    fix: If layers are missing on a CRI-O node, drain it, stop CRI-O, run `crio wipe -f` and start CRI-O. This deletes the node's containers and images. With Podman or Buildah, remove the image and pull it again.
+    fix: Remove the affected image and pull it again.
   zh:
     title: CRI-O 或 Podman 无法使用其镜像存储
     why: 通常是存储已损坏：断电或磁盘写满后，/var/lib/containers/storage 中缺少某些层。
-    fix: 如果 CRI-O 节点上缺少镜像层，请排空节点、停止 CRI-O、运行 `crio wipe -f`，再启动 CRI-O。这会删除节点上的容器和镜像。使用 Podman 或 Buildah 时，请删除该镜像并重新拉取。
+    fix: 删除受影响的镜像并重新拉取。
+  last_resort:
+    - needs: down
+      component: crio
+      en: If CRI-O still fails, drain the node, stop CRI-O, run `crio wipe -f` and start CRI-O. This deletes the node's containers and images.
+      zh: 如果 CRI-O 仍然失败，请排空节点、停止 CRI-O、运行 `crio wipe -f`，再启动 CRI-O。这会删除节点上的容器和镜像。
   samples:
     - 'creating container storage: creating read-write layer with ID "9c1d": Stat /var/lib/containers/storage/overlay/77aa: no such file or directory'
 
@@ -1928,7 +1946,7 @@
   source: Mirantis/cri-dockerd network/cni/cni.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Error validating CNI config file {file}: {reason...}'
     - 'error loading CNI config file {file}: {reason...}'
@@ -2084,7 +2102,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'opening tap interface: no such file or directory'
     - 'creating tap device {device} failed: no such file or directory'
@@ -2148,7 +2166,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: node-service-ends
   patterns:
     - 'Failed at step EXEC spawning {program}: No such file or directory'
@@ -2169,7 +2187,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Unit {unit} could not be found'
     - 'Unit {unit} not found'
@@ -2195,7 +2213,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Unit {unit} is masked'
     - 'Failed to start {unit}: Unit {unit_again} is masked'
@@ -2215,7 +2233,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '{unit}: Failed with result ''oom-kill'''
     - '{unit}: A process of this unit has been killed by the OOM killer'
@@ -2239,7 +2257,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [node-service-ends, service-stopped]
   patterns:
     - '{unit}: Start request repeated too quickly'
@@ -2274,7 +2292,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns:
     - '{unit}: start operation timed out. Terminating'
     - '{unit}: Failed with result ''timeout'''
@@ -2298,7 +2316,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [node-service-ends, service-stopped]
   patterns:
     - 'Job for {unit} failed because {reason...}'
@@ -2323,7 +2341,7 @@
   source: unconfirmed
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   patterns: 'changed on disk. Run ''systemctl daemon-reload'' to reload units'
   en:
     title: the unit file has changed, but systemd has not reloaded it
@@ -2362,7 +2380,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   superseded_by: exit-137-oom
   patterns:
     - 'Memory cgroup out of memory: Killed process {pid} ({process})'
@@ -2387,7 +2405,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [exit-137-oom, exit-137-node-oom]
   patterns: '{process} invoked oom-killer'
   en:
@@ -2405,7 +2423,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: cluster
   superseded_by: [node-oom-event, kernel-oom-container]
   patterns: 'oom_reaper: reaped process {pid} ({process})'
   en:
@@ -2423,7 +2441,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'soft lockup - CPU#{cpu} stuck for {time}'
     - 'Watchdog detected hard LOCKUP on cpu {cpu}'
@@ -2449,7 +2467,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
   role: state
-  speakers: any
+  speakers: cluster
   patterns: 'task {task} blocked for more than {seconds} seconds'
   en:
     title: processes on the node are hung, usually on disk or network storage
@@ -2470,7 +2488,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'page allocation failure: order:{order}'
     - 'SLUB: Unable to allocate memory on node'
@@ -2493,7 +2511,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'Kernel panic - not syncing: {reason...}'
   en:
     title: 'the machine crashed with a kernel panic: {reason}'
@@ -2514,7 +2532,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'BUG: unable to handle kernel NULL pointer dereference'
     - 'BUG: unable to handle page fault for address'
@@ -2536,7 +2554,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '[Hardware Error]: {reason...}'
     - 'mce: [Hardware Error]'
@@ -2562,7 +2580,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Core temperature above threshold, cpu clock throttled'
     - 'Package temperature above threshold, cpu clock throttled'
@@ -2581,7 +2599,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'VFS: file-max limit {limit} reached'
   en:
     title: 'the node has reached its system-wide limit of open files ({limit})'
@@ -2602,7 +2620,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'NVRM: Xid (PCI:{device}): {code}, {reason...}'
     - 'NVRM: Xid (PCI:{device}): {code}'
@@ -2628,7 +2646,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
   role: generic
-  speakers: any
+  speakers: cluster
   patterns:
     - 'I/O error, dev {device}, sector {sector}'
     - 'Buffer I/O error on dev {device}, logical block {block}'
@@ -2662,7 +2680,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'EXT4-fs ({device}): Remounting filesystem read-only'
     - 'Remounting filesystem read-only'
@@ -2690,7 +2708,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'EXT4-fs error (device {device}): {reason...}'
     - 'XFS ({device}): Metadata corruption detected'
@@ -2718,7 +2736,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '{device}: I/O {tag} QID {queue} timeout'
     - '{device}: controller is down; will reset'
@@ -2745,7 +2763,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'nfs: server {server} not responding, still trying'
     - 'nfs: server {server} not responding, timed out'
@@ -2772,7 +2790,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'nf_conntrack: table full, dropping packet'
     - 'table full, dropping packet'
@@ -2795,7 +2813,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'neighbor table overflow'
     - 'neighbour table overflow'
@@ -2819,7 +2837,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Possible SYN flooding on port {port}. Sending cookies'
     - 'Possible SYN flooding on port {port}. Dropping request'
@@ -2838,7 +2856,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'TCP: out of memory -- consider tuning tcp_mem'
     - 'TCP: too many orphaned sockets'
@@ -2861,7 +2879,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - '{device}: Link is Down'
     - '{device}: NIC Link is Down'
@@ -2888,7 +2906,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'NETDEV WATCHDOG: {device} {rest...} transmit queue'
     - 'Detected Tx Unit Hang'
@@ -2912,7 +2930,7 @@
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns: 'unregister_netdevice: waiting for {device} to become free'
   en:
     title: the kernel cannot release a network interface, usually that of a deleted pod
@@ -2964,7 +2982,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Can''t synchronise: no selectable sources'
     - 'Can''t synchronise: no majority'
@@ -3048,7 +3066,7 @@
   source: kubernetes/kubernetes pkg/util/node/node.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'host IP unknown; known addresses: [{addresses...}]'
     - 'host IP unknown; known addresses: []'
@@ -3071,7 +3089,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/qos_container_manager_linux.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns: 'root container [{group}] doesn''t exist'
   en:
@@ -3092,7 +3110,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   tags: [exit]
   fatal: true
   signal: systemd-unit-failed
@@ -3124,7 +3142,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'segfault at {address} ip {ip} sp {sp} error {code} in {library}'
     - 'segfault at {address} ip'
@@ -3148,7 +3166,7 @@
   source: unconfirmed
   severity: critical
   role: generic
-  speakers: any
+  speakers: cluster
   pull_failure: disk
   superseded_by: etcd-nospace-alarm
   programs: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
@@ -3197,7 +3215,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   tags: [blocks-api]
   programs: [ls]
   requires_program: true
@@ -3222,7 +3240,7 @@
   source: kubernetes/node-problem-detector pkg/util/helpers.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Node condition {condition} is now: True, reason: {reason}, message: "{message...}"'
     - 'Node condition {condition} is now: True, reason: {reason}'
@@ -3245,7 +3263,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'Fast updating node status as it just became ready'
@@ -3259,7 +3277,7 @@
   source: Mirantis/cri-dockerd core/docker_service.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast, api-asked-at-localhost]
   patterns:
@@ -3284,7 +3302,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Failed to start transient scope unit: {reason...}'
     - 'failed to create cgroup: {reason...}'
@@ -3306,7 +3324,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'mkdir /sys/fs/cgroup/{path}: no space left on device'
     - 'mkdir /sys/fs/cgroup/memory/{path}: cannot allocate memory'
@@ -3332,7 +3350,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/cpumanager/state/state_checkpoint.go; kubernetes/kubernetes pkg/kubelet/allocation/state/state_checkpoint.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   fatal: true
   patterns:
     - 'start cpu manager error: could not restore state from checkpoint: {reason...}'
@@ -3379,7 +3397,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/devicemanager/plugin/v1beta1/client.go
   severity: info
   role: state
-  speakers: any
+  speakers: cluster
   patterns:
     - 'no registered device plugin'
     - 'Unable to register device plugin'
@@ -3433,7 +3451,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: cluster
   fatal: true
   superseded_by: [kubelet-swap-on, kubelet-cgroup-driver-mismatch]
   patterns:
@@ -3459,7 +3477,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: warning
   role: state
-  speakers: any
+  speakers: cluster
   patterns: 'Node not becoming ready in time after startup'
   en:
     title: the node is still not Ready minutes after its kubelet started
@@ -3503,7 +3521,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Disk failure on {device}, disabling device'
     - 'md/raid1:{array}: Disk failure on {device}, disabling device'
@@ -3527,7 +3545,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'device-mapper: thin: {device}: switching pool to out-of-data-space'
     - 'device-mapper: thin: {device}: no free data space available'
@@ -3551,7 +3569,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'apparmor="DENIED" operation="{operation}" … name="{file}"'
@@ -3571,7 +3589,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: cluster
   matches_info: true
   patterns:
     - 'avc: denied { {access...} } for'
@@ -3595,7 +3613,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns:
     - 'Instances failed to join the kubernetes cluster'
     - 'NodeCreationFailure: {reason...}'
@@ -3647,7 +3665,7 @@
   source: Azure/AgentBaker parts/linux/cloud-init/artifacts/cse_helpers.sh
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'processing extension ''vmssCSE'' … exit status=50'
     - 'OutboundConnFailVMExtensionError'
@@ -3666,7 +3684,7 @@
   source: Azure/AgentBaker parts/linux/cloud-init/artifacts/cse_helpers.sh
   severity: critical
   role: cause
-  speakers: any
+  speakers: cluster
   patterns:
     - 'processing extension ''vmssCSE'' … exit status=51'
     - 'processing extension ''vmssCSE'' … exit status=52'
@@ -3688,7 +3706,7 @@
   source: Azure/AgentBaker parts/linux/cloud-init/artifacts/cse_helpers.sh
   severity: critical
   role: outcome
-  speakers: any
+  speakers: cluster
   patterns:
     - 'processing extension ''vmssCSE'' … exit status={status}'
     - 'Provisioning of VM extension vmssCSE has timed out'

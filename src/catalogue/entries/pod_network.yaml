@@ -481,11 +481,11 @@
   en:
     title: 'the CNI plugin {plugin|on this node} cannot verify the API server''s certificate'
     why: 'For "unknown authority", the plugin''s kubeconfig usually comes from a previous cluster or CA. The certificate may also have expired or not cover the address. The error is: {reason}.'
-    fix: For an outdated CA, restart the plugin's agent pod on this node. After `kubeadm reset`, remove old files from /etc/cni/net.d manually.
+    fix: For an outdated CA, restart the plugin's agent pod on this node. If the node was reset earlier, remove old files from /etc/cni/net.d manually.
   zh:
     title: 'CNI 插件 {plugin|在该节点上} 无法验证 API 服务器的证书'
     why: '如果是“unknown authority”，通常是插件的 kubeconfig 来自旧集群或旧 CA。也可能是证书已过期或不包含该地址。错误为：{reason}。'
-    fix: 如果是 CA 过时，请重启该节点上此插件的代理 Pod。执行 `kubeadm reset` 后，需要手动删除 /etc/cni/net.d 中的旧文件。
+    fix: 如果是 CA 过时，请重启该节点上此插件的代理 Pod。如果该节点之前被重置过，需要手动删除 /etc/cni/net.d 中的旧文件。
   next:
     - node: ls -l /etc/cni/net.d
       en: files that predate the current cluster

@@ -893,6 +893,7 @@
   speakers: any
   patterns:
     - 'checksum mismatch'
+    - 'crc mismatch'
     - 'checksum does not match'
     - 'data corruption'
     - 'is corrupted'
@@ -2882,6 +2883,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [grants]
   patterns:
     - 'KubernetesClientException: Operation: [{verb}] for kind: [{kind}]'
     - 'KubernetesClientException'

@@ -625,6 +625,7 @@
   severity: warning
   role: hearsay
   speakers: any
+  tags: [grants]
   patterns:
     - 'forbidden'
     - '没有权限'

@@ -671,11 +671,11 @@
   en:
     title: 'the RBD image {image} is still in use by another client'
     why: Usually a pod on another node is still using it, or that node went down without releasing it. Until it is released, the volume cannot be mounted elsewhere or deleted.
-    fix: Stop the other pod. If its node has failed, confirm that it is powered off, then add the node.kubernetes.io/out-of-service taint. Tainting a running node risks data corruption.
+    fix: Find the other pod that uses the volume, and stop it. If its node has failed, paste the description of that node and its pods.
   zh:
     title: 'RBD 镜像 {image} 仍被另一个客户端使用'
     why: 通常是另一节点上的 Pod 仍在使用它，或该节点宕机时没有释放它。释放之前，该卷无法在别处挂载，也无法删除。
-    fix: 停止另一个 Pod。如果其节点已故障，先确认它已关机，再添加 node.kubernetes.io/out-of-service 污点。给运行中的节点加此污点可能损坏数据。
+    fix: 找到使用该卷的另一个 Pod 并将其停止。如果其节点已故障，请粘贴该节点的描述及其上的 Pod。
   next:
     - kubectl get volumeattachments
   samples:
@@ -852,11 +852,11 @@
   en:
     title: 'Rook found no usable disk on {node|the node} and created no OSD'
     why: Rook uses only raw devices or partitions that have no file system and match the CephCluster's storage settings.
-    fix: Check the preceding log lines for why each disk was skipped. Wipe a disk only if you no longer need its data.
+    fix: Check the preceding log lines for why each disk was skipped. Rook uses only empty disks, without partitions or a file system.
   zh:
     title: 'Rook 在 {node|节点} 上没有找到可用的磁盘，未创建 OSD'
     why: Rook 只使用没有文件系统、且符合 CephCluster 存储设置的裸设备或分区。
-    fix: 在前面的日志中查看每个磁盘被跳过的原因。只有不再需要其数据时，才能擦除磁盘。
+    fix: 在前面的日志中查看每个磁盘被跳过的原因。Rook 只使用没有分区和文件系统的空磁盘。
   next:
     - run: kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare --tail=100
       en: why each disk was skipped
@@ -875,11 +875,11 @@
   en:
     title: Rook failed to provision an OSD
     why: 'Common causes are old data on the disk, a disk in use, or unreachable Ceph monitors. The prepare job reports: {reason}'
-    fix: Fix the reported error, then restart the operator. Wipe the disk only if you no longer need its data.
+    fix: Fix the reported error, then restart the operator.
   zh:
     title: Rook 制备 OSD 失败
     why: '常见原因是磁盘上有旧数据、磁盘正在使用，或 Ceph 监视器不可达。prepare Job 报告：{reason}'
-    fix: 修复报告的错误，然后重启 Operator。仅当不再需要磁盘上的数据时，才清空磁盘。
+    fix: 修复报告的错误，然后重启 Operator。
   next:
     - kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare
   samples:
@@ -895,11 +895,11 @@
   en:
     title: 'Rook skipped the disk {device} because it contains a file system'
     why: Rook creates OSDs only on empty devices. The type ceph_bluestore means that the disk already holds an OSD, possibly of this cluster.
-    fix: Wipe the disk only if it is meant for Ceph and you no longer need its data.
+    fix: Nothing to do unless the disk is meant for Ceph. Rook uses only empty disks, so check what this one holds with `lsblk -f`.
   zh:
     title: 'Rook 跳过了磁盘 {device}，因为其中已有文件系统'
     why: Rook 只在空设备上创建 OSD。类型为 ceph_bluestore 表示该磁盘上已有 OSD，且可能属于本集群。
-    fix: 只有在该磁盘应交给 Ceph 且数据不再需要时，才清空磁盘。
+    fix: 除非该磁盘应交给 Ceph，否则无需处理。Rook 只使用空磁盘，可用 `lsblk -f` 查看其上有什么。
   samples:
     - 'skipping device "sdb" because it contains a filesystem "ext4"'
 
@@ -914,11 +914,11 @@
   en:
     title: Rook cannot start the Ceph monitors
     why: Usually the mon pods cannot be scheduled or started, or they run but cannot form a quorum. Common causes of a missing quorum are blocked ports 3300 and 6789, or data of an earlier cluster in /var/lib/rook.
-    fix: 'Check the events and logs of the rook-ceph-mon pods. By default, each needs its own node. If they run, check the pod network. Remove /var/lib/rook only if their logs show data of an earlier cluster that you no longer need: this destroys that cluster.'
+    fix: Check the events and logs of the rook-ceph-mon pods. By default, each needs its own node. If they run, check the pod network. If their logs show data of an earlier cluster in /var/lib/rook, give the new cluster another dataDirHostPath.
   zh:
     title: Rook 无法启动 Ceph 监视器
     why: 通常是 mon Pod 无法调度或启动，或者已运行但达不到法定人数。后者的常见原因是 3300 和 6789 端口不通，或 /var/lib/rook 中有旧集群的数据。
-    fix: 查看 rook-ceph-mon Pod 的事件和日志。默认每个 mon 需要单独的节点。如果它们已运行，请检查 Pod 网络。只有日志表明存在不再需要的旧集群数据时，才能删除 /var/lib/rook，这会销毁该集群。
+    fix: 查看 rook-ceph-mon Pod 的事件和日志。默认每个 mon 需要单独的节点。如果它们已运行，请检查 Pod 网络。如果日志表明 /var/lib/rook 中有旧集群的数据，请为新集群另设 dataDirHostPath。
   next:
     - kubectl get pods -n rook-ceph -l app=rook-ceph-mon -o wide
   samples:

@@ -903,11 +903,11 @@
   en:
     title: 'the volume {volume|of this pod} is still attached to another node'
     why: The volume must be detached first. If the old node is down, Kubernetes by default force-detaches it six minutes after the old pod is deleted.
-    fix: Wait a few minutes if the old node is healthy. Otherwise confirm that it is powered off, since two writers can corrupt the data. Then add the node.kubernetes.io/out-of-service taint or delete the Node object; both force-delete the node's pods.
+    fix: 'Wait a few minutes if the old node is healthy. Otherwise bring it back, or paste its description and its pods. Do not detach the volume while that node may be running: two writers can corrupt the data.'
   zh:
     title: '{volume|该 Pod 的卷} 仍挂接在另一节点上'
     why: 该卷必须先分离。如果旧节点已宕机，Kubernetes 默认在旧 Pod 删除六分钟后强制分离。
-    fix: 旧节点正常时请等待几分钟。否则先确认它已关机（两个节点同时写入会损坏数据），再添加污点 node.kubernetes.io/out-of-service 或删除其 Node 对象；两者都会强制删除该节点上的 Pod。
+    fix: 旧节点正常时请等待几分钟。否则恢复该节点，或粘贴它的描述及其上的 Pod。该节点可能仍在运行时不要强行分离卷：两个节点同时写入会损坏数据。
   next:
     - run: kubectl get volumeattachments
       en: which node the volume is attached to
@@ -1015,11 +1015,11 @@
   en:
     title: 'the PersistentVolume {volume} is marked for deletion and cannot be attached'
     why: A finalizer keeps the PersistentVolume while its PVC exists, but the deletion cannot be undone.
-    fix: To keep the data, set the reclaim policy to Retain before you delete the PVC. Then recreate the PersistentVolume and PVC for the same disk.
+    fix: 'Set the reclaim policy to Retain now: otherwise the data is deleted as soon as the PVC is. Then recreate the PersistentVolume and PVC for the same disk.'
   zh:
     title: 'PersistentVolume {volume} 已标记为删除，无法挂接'
     why: 只要 PVC 还在，finalizer 就会保留该 PersistentVolume，但删除无法撤销。
-    fix: 要保留数据，请先将其回收策略改为 Retain，再删除 PVC，然后为同一磁盘重新创建卷和 PVC。
+    fix: 请立即把回收策略改为 Retain，否则 PVC 一旦删除，数据就会随之删除。然后为同一磁盘重新创建卷和 PVC。
   next:
     - kubectl describe pv {volume}
   samples:
@@ -1409,11 +1409,11 @@
   en:
     title: 'the volume cannot be mounted as {wanted} because it already contains {found}'
     why: To prevent data loss, Kubernetes does not reformat a disk on which it detects a file system or partition table.
-    fix: 'If {found} is the file system that holds your data, set the PersistentVolume''s reclaim policy to Retain and recreate it with that fsType. If the data is not needed, delete and recreate the PVC, which can permanently delete the volume''s contents.'
+    fix: If {found} is the file system that holds your data, set the PersistentVolume's reclaim policy to Retain and recreate it with that fsType. If the data is not needed, use a new PVC.
   zh:
     title: '卷中已有 {found}，无法以 {wanted} 挂载'
     why: 为避免丢失数据，Kubernetes 检测到磁盘上有文件系统或分区表时，不会重新格式化。
-    fix: '如果 {found} 是存有数据的文件系统，请把 PersistentVolume 的回收策略设为 Retain，再以该 fsType 重建它。如果不需要这些数据，可删除并重建 PVC，这可能永久删除卷中的内容。'
+    fix: 如果 {found} 是存有数据的文件系统，请把 PersistentVolume 的回收策略设为 Retain，再以该 fsType 重建它。如果不需要这些数据，改用新的 PVC。
   next:
     - kubectl describe pv
   samples:
@@ -1951,11 +1951,11 @@
   en:
     title: Kubernetes cannot delete the volume's storage, so the PersistentVolume stays Failed
     why: The reclaim policy is Delete, but no plugin can delete this volume. Usually it was created manually.
-    fix: Back up or delete the data yourself, then delete the PersistentVolume. Use the Retain policy for manually created volumes.
+    fix: The data is still on the storage, and only you can decide what happens to it. Use the Retain policy for manually created volumes.
   zh:
     title: Kubernetes 无法删除该卷的存储，PersistentVolume 停留在 Failed 状态
     why: 回收策略为 Delete，但没有插件能删除该卷。它通常是手动创建的。
-    fix: 自行备份或删除数据，再删除该 PersistentVolume。人工创建的卷应使用 Retain 策略。
+    fix: 数据仍在存储上，如何处置只能由你决定。人工创建的卷应使用 Retain 策略。
   next:
     - kubectl get pv
   samples:

@@ -463,6 +463,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns:
     - 'PodSecurityPolicy: unable to admit pod: {reason...}'
     - 'unable to validate against any pod security policy: {reason...}'
@@ -1702,6 +1703,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [grants]
   patterns:
     - "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on"
   en:

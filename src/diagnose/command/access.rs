@@ -1,12 +1,18 @@
 //! Points a command at the cluster that the text came from. Without the flags of the pasted command, it would use the current context.
 
+use crate::base::strings::MASK;
 use crate::diagnose::command::{Command, FilePath, Program, command};
 
 impl Command {
     /// Inserts the `access` flags after each `kubectl`, except those that the command already sets.
     pub(crate) fn with_access(mut self, access: &[(String, String)]) -> Self {
         let wanted = access.iter().filter(|(flag, value)| !self.sets(flag) && !(flag == "--as" && self.grants_to(value)));
-        let flags = wanted.fold(Self::default(), |all, (flag, value)| command!("{all} {flag} {value}", all, flag, value = FilePath(value)));
+        let flags = wanted.fold(Self::default(), |all, (flag, value)| {
+            // Without the flag, the command would go to another cluster. So a masked value becomes a placeholder.
+            let value =
+                if value.contains(MASK) { flag.replace("--as", "user").trim_start_matches('-').to_uppercase() } else { value.clone() };
+            command!("{all} {flag} {value}", all, flag = Self::parse(flag), value = FilePath(&value))
+        });
         for call in self.calls.iter_mut().filter(|call| call.program() == Program::Kubectl) {
             let at = call.program_at();
             let with_flags = command!("{program}{flags}", program = call.texts().nth(at).unwrap_or_default(), flags);
@@ -39,6 +45,7 @@ mod tests {
             (as_bob, "kubectl auth can-i get po --as=x", "kubectl --kubeconfig ~/'my files/b.yaml' auth can-i get po --as=x"),
             (as_bob, "kubectl create rolebinding a --user=bob", "kubectl --kubeconfig ~/'my files/b.yaml' create rolebinding a --user=bob"),
             (as_bob, "df -h", "df -h"),
+            (&[("--as", "<redacted>")], "kubectl get po", "kubectl --as USER get po"),
             (context, "oc get po && kubectl get no", "oc --context a get po && kubectl --context a get no"),
             (context, "echo $(kubectl get ns) | xargs -n1 oc get", "echo $(kubectl --context a get ns) | xargs -n1 oc --context a get"),
             (context, "kubectl describe pod kubectl", "kubectl --context a describe pod kubectl"),

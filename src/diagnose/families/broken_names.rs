@@ -24,10 +24,21 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
     let is_listed = cluster.scope.covering(&link.wanted.kind, link.wanted.namespace.as_deref()).is_some();
     let confidence = if is_listed { Confidence::Certain } else { Confidence::Likely };
     let proof = Proof::new(link.field.span, phrase!("the referenced name", "它引用的名称"));
+    // A similar name is no reason to change who has a permission.
+    let is_about_access = matches!(kind, "ServiceAccount" | "Role" | "ClusterRole");
     Some(match link.broken()? {
         Break::NearMiss(id) => Misnamed {
             but: phrase!("but the {kind} here is called {other}", "但这里的 {kind} 名为 {other}", kind = kind, other = id.name),
-            fix: if is_listed {
+            fix: if is_about_access {
+                phrase!(
+                    "Check which {kind} was meant, and create {name} if it is missing. Use {other} only if you know that it is the one: \
+                    that changes who has which permissions.",
+                    "确认原本要引用哪个 {kind}；如果缺少 {name}，请创建它。只有确定应当是 {other} 时才改用它：这会改变权限的归属。",
+                    name = name,
+                    other = id.name,
+                    kind = kind
+                )
+            } else if is_listed {
                 phrase!("Change {name} to {other}.", "把 {name} 改为 {other}。", name = name, other = id.name)
             } else {
                 phrase!(
@@ -40,12 +51,9 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
             },
             also: vec![id.clone()],
             confidence,
-            proof: proof.and(cluster.graph.spec(id)?.span, phrase!("the name that exists", "实际存在的名称")).with_edit(Edit::replace(
-                holder,
-                &link.field,
-                name,
-                &id.name,
-            )),
+            proof: proof
+                .and(cluster.graph.spec(id)?.span, phrase!("the name that exists", "实际存在的名称"))
+                .with_edit(Edit::replace(holder, &link.field, name, &id.name).filter(|_| !is_about_access)),
         },
         Break::OtherNamespace(id) => {
             let (own, other) = (link.wanted.namespace.as_deref()?, id.namespace.as_deref()?);

@@ -41,7 +41,7 @@ impl<'a> Right<'a> {
     pub fn refused(message: &'a str) -> Option<Self> {
         let verb = between(message, "\" cannot ", " ")?;
         // Up to release 1.11: `cannot list deployments.extensions at the cluster scope`.
-        let old = || between(message, "\" cannot ", " in the namespace").and_then(|it| it.split(' ').nth(1)).unwrap_or_default();
+        let old = || message.split_once("\" cannot ").map(|(_, rest)| rest).and_then(|it| it.split(' ').nth(1)).unwrap_or_default();
         let (resource, group) =
             between(message, " resource \"", "\"").map_or_else(|| old().split_once('.').unwrap_or((old(), "")), |it| (it, ""));
         let object = || message.split_once("\" is forbidden: User ")?.0.rsplit_once('"').map(|(_, name)| name);
@@ -50,8 +50,8 @@ impl<'a> Right<'a> {
             verb,
             resource,
             group: between(message, "in API group \"", "\"").unwrap_or(group),
-            // `list` and `create` have no name, and a generated one is different the next time.
-            name: object().filter(|name| matches!(verb, "get" | "update" | "patch" | "delete") && !has_generated_part(name)),
+            // `create` cannot be limited to a name, and a generated one is different the next time. A list has a name if it selects by it.
+            name: object().filter(|name| verb != "create" && !has_generated_part(name)),
             namespace: between(message, "in the namespace \"", "\""),
         })
     }
@@ -91,6 +91,12 @@ impl<'a> Right<'a> {
         if self.is_master_key() {
             return None;
         }
+        // Source: kubernetes/kubernetes plugin/pkg/auth/authorizer/rbac/bootstrappolicy/namespace_policy.go.
+        if self.name == Some("extension-apiserver-authentication") && matches!(self.verb, "get" | "list" | "watch") {
+            let binding = format!("{}-auth-reader", self.user.rsplit(':').next().unwrap_or_default());
+            let role = "extension-apiserver-authentication-reader";
+            return Some(command!("kubectl create rolebinding {binding} -n kube-system --role={role} {to}", binding, role, to));
+        }
         let (kind, place) = match self.namespace {
             Some(namespace) => ("role", command!(" -n {namespace}", namespace)),
             None => ("clusterrole", Command::default()),
@@ -99,7 +105,9 @@ impl<'a> Right<'a> {
         // The name of a role cannot contain a slash.
         let role = format!("{owner}{}-{}", self.verb, self.resource.replace('/', "-"));
         let only = self.name.map(|name| command!(" --resource-name={name}", name)).unwrap_or_default();
-        let (verb, resource) = (self.verb, self.resource());
+        // A program that lists objects goes on to watch them.
+        let is_informer = matches!((self.verb, self.user_kind()), ("list" | "watch", UserKind::Account(..)));
+        let (verb, resource) = (if is_informer { command!("list,watch") } else { command!("{verb}", verb = self.verb) }, self.resource());
         Some(command!(
             "kubectl create {kind} {role}{place} --verb={verb} --resource={resource}{only} && kubectl create \
             {kind}binding {role}{place} --{kind}={role} {to}",

@@ -2,9 +2,11 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::strings::truncate;
+use crate::catalogue::schema::Tag;
 use crate::diagnose::entry_fix::fix;
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::finding::Finding;
+use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
 use crate::model::pod::{Container, Pod};
 use crate::model::query::pods::pod_reason;
@@ -146,8 +148,10 @@ pub fn failing(pod: &Pod) -> bool {
 }
 
 /// The fix for what a program logs before it exits.
-pub fn fix_for_log(log: &LogFact) -> Phrase {
-    log.meaning().map(|it| fix(&it, &|slot| it.slot(slot))).filter(|it| !it.en.is_empty()).unwrap_or_else(|| {
+pub fn fix_for_log(cluster: &Cluster, log: &LogFact) -> Phrase {
+    // A grant needs its own finding, which checks the account.
+    let meaning = log.known(cluster).meaning.filter(|it| !it.entry.has_tag(Tag::Grants));
+    meaning.map(|it| fix(&it, &|slot| it.slot(slot))).filter(|it| !it.en.is_empty()).unwrap_or_else(|| {
         phrase!("Fix the error in the log. The preceding lines may have more detail.", "修复日志中的错误；前面几行可能有更多说明。")
     })
 }

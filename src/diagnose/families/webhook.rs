@@ -98,7 +98,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
             slot.spans.push(span);
         }
     }
-    res.into_values().collect()
+    res.into_values().map(|it| Failing { ignored: it.ignored || policy_of(cluster, it.name) == Some("Ignore"), ..it }).collect()
 }
 
 /// The Service that a call went to.
@@ -111,6 +111,12 @@ pub fn configuration<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a Obje
     let kinds = [Kind::ValidatingWebhookConfiguration, Kind::MutatingWebhookConfiguration];
     let mut all = cluster.others.values().filter(|it| kinds.contains(&it.id.kind));
     all.find(|it| it.fields.iter().any(|(path, value)| path.starts_with("webhooks.") && value.value == webhook)).map(|it| &it.id)
+}
+
+/// The `failurePolicy` of a webhook, if the text shows its configuration.
+fn policy_of<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a str> {
+    let webhooks = cluster.graph.spec(configuration(cluster, webhook)?)?.root.select("webhooks.*");
+    webhooks.into_iter().find(|it| it.text_at("name") == Some(webhook))?.text_at("failurePolicy")
 }
 
 /// The finding for one failing webhook.
@@ -127,9 +133,9 @@ pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase,
         )
     } else {
         phrase!(
-            "The webhook's failurePolicy is Fail, so every request that matches its rules is rejected until it recovers. This can \
+            "Unless the webhook's failurePolicy is Ignore, every request that matches its rules is rejected until it recovers. This can \
             include new pods.",
-            "其 failurePolicy 为 Fail：在它恢复响应之前，匹配其规则的请求都会被拒绝，可能包括新建的 Pod。",
+            "除非其 failurePolicy 为 Ignore，否则在它恢复响应之前，匹配其规则的请求都会被拒绝，可能包括新建的 Pod。",
         )
     };
     let mut next = Vec::new();

@@ -6,7 +6,7 @@ use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::target::Target;
-use crate::diagnose::reach::{Hop, Outcome, Stage, wording};
+use crate::diagnose::reach::{Hop, Outcome, Stage, objections, wording};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Direction, End, Policies, Port, State, Verdict};
 use crate::model::object_ref::ObjectRef;
@@ -33,6 +33,9 @@ pub(super) fn follow<'a>(cluster: &'a Cluster, caller: &'a ObjectRef, target: &'
         (Some(service), _) => path.through_service(service)?,
         (None, Some(id)) => path.directly(id)?,
         (None, None) => path.unknown_host(),
+    }
+    if path.hops.iter().all(|it| it.outcome == Outcome::Passes) {
+        path.hops.extend(objections::other_policy(cluster, caller, target.object));
     }
     if cluster.scope.covering(&Kind::NetworkPolicy, caller.namespace.as_deref()).is_none() || path.crosses_namespaces() {
         path.assume(phrase!("The input contains all NetworkPolicies.", "除文本中的之外，没有其他 NetworkPolicy。"));
@@ -143,6 +146,7 @@ impl<'a> Path<'a> {
             "The client connects directly to a pod IP, not through a Service.",
             "调用方直接连接 Pod 的 IP 地址，不经过 Service。"
         ));
+        self.hops.extend(objections::no_replicas([&callee].into_iter()));
         self.arrive(&callee, port);
         Ok(())
     }
@@ -154,6 +158,14 @@ impl<'a> Path<'a> {
         let host = if target.is_ip { target.host } else { host.as_str() };
         let what = phrase!("{host} resolves to Service {own}.", "{host} 指向 Service {own}。", host = host, own = own);
         self.hop(Stage::Name, Outcome::Passes, what, Some(service.span));
+        if target.host == own && host != own {
+            self.assume(phrase!(
+                "The client uses the name {host}: {own} alone does not resolve from another namespace.",
+                "调用方使用域名 {host}：在其他命名空间中，单独的 {own} 无法解析。",
+                host = host,
+                own = own
+            ));
+        }
         if service.is_external_name() {
             let host = service.root.text_at("spec.externalName").unwrap_or(own);
             let what = phrase!(
@@ -202,7 +214,12 @@ impl<'a> Path<'a> {
         let backends = End::all_selected(cluster, &service.id);
         self.selector(service, &backends);
         let pods: Vec<&Pod> = cluster.graph.selected_pods(cluster, &service.id).collect();
-        self.endpoints(service, &pods);
+        match objections::no_replicas(backends.iter()) {
+            Some(hop) => self.hops.push(hop),
+            None => self.endpoints(service, &pods),
+        }
+        self.hops
+            .extend(objections::local_traffic(service, &self.from, &backends).into_iter().chain(objections::other_port(cluster, service)));
         let port_of = |it: &End<'a>| chosen.map_or_else(|| self.written_port(it), |port| it.port_behind(service, port));
         let mut backends: Vec<(Port<'a>, &End<'a>)> = backends.iter().map(|it| (port_of(it), it)).collect();
         // A pod that lacks a named port is not an endpoint for it, which is harmless if another pod has it.
@@ -302,7 +319,17 @@ impl<'a> Path<'a> {
                 (Outcome::Passes, what, None)
             }
             Verdict::Allowed(policy, rule) => {
-                if stage != Stage::Dns && !rule.select("from|to.*.ipBlock").is_empty() && self.target.object.is_some() {
+                let is_by_address = stage != Stage::Dns && !rule.select("from|to.*.ipBlock").is_empty() && self.target.object.is_some();
+                if is_by_address && self.cluster.cni.as_ref().is_some_and(|it| it.value == "cilium") {
+                    let what = phrase!(
+                        "NetworkPolicy {policy} may allow traffic {traffic} only by an ipBlock, which Cilium does not apply to pods.",
+                        "NetworkPolicy {policy} 可能只通过 ipBlock 放行{traffic}的流量，而 Cilium 不会把它应用于 Pod。",
+                        policy = policy.name(),
+                        traffic = traffic
+                    );
+                    return self.hop(stage, Outcome::Unknown, what, Some(rule.span));
+                }
+                if is_by_address {
                     self.assume(phrase!(
                         "The network plugin applies ipBlock to pod addresses; Cilium does not.",
                         "网络插件会把 ipBlock 应用于 Pod 地址；Cilium 不会。"

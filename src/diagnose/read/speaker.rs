@@ -51,6 +51,15 @@ pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record
     }
 }
 
+/// Whether an application wrote a statement, in its log or as its termination message.
+pub(super) fn is_application(cluster: &Cluster, statement: &Statement<'_>, record: Record<'_>) -> bool {
+    match (record, &statement.object) {
+        (Record::Log(fact), _) => fact.is_of_application(cluster),
+        (Record::Other, Some(id)) if id.kind == Kind::Pod && statement.reason == Some("Error") => cluster.is_application(id, None),
+        _ => false,
+    }
+}
+
 fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<Speaker> {
     let program = fact.program.as_deref().unwrap_or_default();
     if program == PEOPLE {

@@ -6,7 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::{described, manifests};
-use crate::model::cluster::{Cluster, is_plain};
+use crate::model::cluster::{Cluster, is_bare_value};
 use crate::model::graph::{Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
@@ -37,7 +37,7 @@ pub(super) fn checked(cluster: &Cluster) -> Option<Phrase> {
 pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
     let is_needed =
         |it: &&Link| it.state == State::NotPasted && !it.is_optional && !matches!(it.relation, Relation::Selects | Relation::Calls);
-    let is_askable = |id: &&ObjectRef| [id.kind.name(), &id.name].into_iter().chain(id.namespace.as_deref()).all(is_word);
+    let is_askable = |id: &&ObjectRef| [id.kind.name(), &id.name].into_iter().chain(id.namespace.as_deref()).all(is_bare_value);
     let wanted: BTreeSet<&ObjectRef> = links(cluster).filter(is_needed).map(|it| &it.wanted).filter(is_askable).collect();
     let wanted: Vec<&ObjectRef> = wanted.into_iter().collect();
     let gap = |group: &[&ObjectRef]| {
@@ -54,8 +54,4 @@ pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
         })
     };
     wanted.chunk_by(|a, b| (&a.kind, &a.namespace) == (&b.kind, &b.namespace)).filter_map(gap).take(MAX_NAMED).collect()
-}
-
-fn is_word(text: &str) -> bool {
-    is_plain(text) && !text.starts_with('-')
 }

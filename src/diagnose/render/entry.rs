@@ -9,7 +9,7 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::entry::{EntryText, fill_slots};
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Reading, workload_key};
-use crate::diagnose::entry_fix::fix;
+use crate::diagnose::entry_fix::{fix, hazards};
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::innermost_error::outermost;
@@ -41,12 +41,14 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
         // A rule that supersedes an entry has read more than the line.
         if !chain.cause().entry.rule.split_whitespace().any(|id| id == finding.rule) {
             (finding.why, finding.fix) = (advisor.entry.phrase(|text| text.why, &value), fix(advisor, &value));
+            finding.evidence.hazards = hazards(advisor, &value);
         }
         return finding;
     }
     finding.title = title::with_subject(core, &who(messages, candidate, message, chain), chain);
     finding.why = advisor.entry.phrase(|text| text.why, &value);
     finding.fix = fix(advisor, &value);
+    finding.evidence.hazards = hazards(advisor, &value);
     finding.next = Advice { cluster, message, subject, value: &value }.steps(chain);
     if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic())
         && !has_matched(&chain.outer, action)
@@ -55,6 +57,7 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
             join_sentences(&finding.why, &phrase!("The error starts with “{action}”.", "报错的开头是：“{action}”。", action = action));
     }
     if let Some(secs) = reading.overdue_secs {
+        finding.evidence.hazards.clear();
         finding.title = phrase!("{title} (for {n} ‹minute|minutes›)", "{title}，已持续 {n} 分钟", title = finding.title, n = secs / 60);
         finding.why = phrase!(
             "This message is normal for a short time, but it has been repeating for {age}, so a dependency is stuck.",

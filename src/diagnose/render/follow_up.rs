@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::diagnose::command::{command, fit};
+use crate::diagnose::command::{command, fit_all};
 use crate::diagnose::finding::Step;
 use crate::diagnose::typed_command::node_of_host;
 use crate::model::cluster::Cluster;
@@ -34,9 +34,7 @@ pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {
     ];
     let missing = overviews.into_iter().filter(|(is_shown, ..)| !is_shown);
     let mut steps: Vec<Step> = missing.map(|(_, command, purpose)| command.step(purpose)).collect();
-    for step in &mut steps {
-        fit(cluster, step);
-    }
+    fit_all(cluster, &mut steps);
     steps
 }
 

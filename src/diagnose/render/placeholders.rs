@@ -8,6 +8,14 @@ use crate::model::object_ref::{NAME, NODE, POD};
 
 /// Replaces the placeholders in all texts of a diagnosis.
 pub fn spell_out(diagnosis: &mut Diagnosis) {
+    let note = diagnosis.findings.iter().position(|it| Some(&it.title) == diagnosis.doubt.as_ref());
+    spell_out_objects(diagnosis);
+    if let Some(note) = note.and_then(|at| diagnosis.findings.get(at)) {
+        diagnosis.doubt = Some(note.title.clone());
+    }
+}
+
+fn spell_out_objects(diagnosis: &mut Diagnosis) {
     spell_out_node(diagnosis);
     let kind_of = |name: &str| {
         let mut objects = diagnosis.findings.iter().flat_map(Finding::objects);

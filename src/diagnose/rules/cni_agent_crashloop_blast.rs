@@ -64,9 +64,9 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
         .also(pods.iter().map(|pod| pod.id.clone()).collect())
         .why(phrase!(
             "{agent} is in {state}. Without it, new pods on {name} get no IP address and stay in ContainerCreating: {which}. \
-            Running pods are unaffected.",
-            "{agent} 处于 {state}。没有它，{name} 上新建的 Pod 得不到地址，一直停在 ContainerCreating：{which}。已在\
-            运行的 Pod 不受影响。",
+            Running pods can lose their connections too, if the agent announces their routes.",
+            "{agent} 处于 {state}。没有它，{name} 上新建的 Pod 得不到地址，一直停在 ContainerCreating：{which}。如果路由\
+            由该代理通告，已在运行的 Pod 也可能断网。",
             state = pod_reason(agent),
             agent = agent.id.name,
             name = name,

@@ -21,7 +21,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    if is_absent(cluster) { finding(cluster).into_iter().collect() } else { Vec::new() }
+    // A kubelet is Ready only with a pod network. Some plugins run without pods.
+    if is_absent(cluster) && cluster.nodes.values().all(|node| node.is_ready() != Some(true)) {
+        finding(cluster).into_iter().collect()
+    } else {
+        Vec::new()
+    }
 }
 
 const NETWORK: Because = |_, _, _| Some(phrase!("pods get no IP address without a pod network", "没有 Pod 网络，Pod 就得不到地址"));

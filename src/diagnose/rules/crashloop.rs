@@ -202,7 +202,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
     } else if let Some(log) = group.pods().find_map(|pod| worst_line(cluster, &pod.id)) {
         evidence = evidence.and(log.last_span, phrase!("from the log", "日志原文"));
         why = join_sentences(&why, &phrase!("The log shows `{message}`.", "日志：`{message}`。", message = shorten_message(&log.message)));
-        fix = fix_for_log(log);
+        fix = fix_for_log(cluster, log);
         None
     } else {
         if !is_explained {

@@ -67,9 +67,8 @@ fn finding(cluster: &Cluster, fact: &LogFact, it: &Other) -> Finding {
         "对象还有 finalizer 时，API 服务器只把它标记为待删除，`--force` 也不例外。负责该 finalizer 的控制器已不再运行，或无法完成清理。"
     ))
     .fix(phrase!(
-        "Restore that controller so that it can clean up. Remove the finalizer manually only if the controller is permanently \
-        gone: the resources it protects will be orphaned.",
-        "恢复该控制器，让它完成清理。只有确定它不会再恢复时，才手动移除 finalizer；它所保护的资源会遗留下来。"
+        "Restore that controller so that it can clean up. Removing the finalizer by hand would orphan the resources that it protects.",
+        "恢复该控制器，让它完成清理。手动移除 finalizer 会使它所保护的资源遗留下来。"
     ))
     .steps(next)
     .proof(

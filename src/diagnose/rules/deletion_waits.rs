@@ -49,9 +49,9 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
              败。"
         ))
         .fix(phrase!(
-            "Check that controller's log, or reinstall the controller if it was removed first. Remove the finalizer manually \
-            only if the controller is permanently gone: anything it should have cleaned up will be orphaned.",
-            "查看该控制器的日志；如果它已先被删除，则重新安装。只有确定它不会再恢复时，才手动移除 finalizer；本应清理的资源会遗留下来。"
+            "Check that controller's log, or reinstall the controller if it was removed first. Removing the finalizer by hand would \
+            orphan anything that it should have cleaned up.",
+            "查看该控制器的日志；如果它已先被删除，则重新安装。手动移除 finalizer 会使本应清理的资源遗留下来。"
         ))
         .run(
             command!("kubectl describe {kind}{of} {name}", kind, of, name)

@@ -31,14 +31,32 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 集群数据就是安全的。",
                 said = log_findings::excerpt(&first.message),
             ))
+            .fix(phrase!(
+                "Back up the member's data directory, usually /var/lib/etcd, and check that a majority of members are healthy.",
+                "备份该成员的数据目录（通常是 /var/lib/etcd），并确认多数成员健康。",
+            ))
             // After `kubeadm init` and every upgrade the manifest names this member alone. Source: kubernetes/kubernetes
             // cmd/kubeadm/app/phases/etcd/local.go.
-            .fix(phrase!(
-                "Back up /var/lib/etcd first. If a majority of members are healthy, run `kubeadm reset` on that node and \
-                rejoin it as a control-plane node. Do not just empty the directory: the member may then start a new, empty \
-                cluster. Without a healthy majority, restore a snapshot; changes made since the snapshot are lost.",
-                "先备份 /var/lib/etcd。其余成员仍占多数且健康时，在该节点上执行 `kubeadm reset`，再作为控制平面节点重新加入。\
-                不要只清空目录：该成员可能因此启动一个新的空集群。如果健康成员不足多数，则从快照恢复；快照之后的更改会丢失。",
+            .last_resort(
+                LastResort::if_down(
+                    "etcd",
+                    phrase!(
+                        "If they are, run `kubeadm reset` on that node and rejoin it as a control-plane node. Do not just empty the \
+                        directory: the member may then start a new, empty cluster. Without a healthy majority, restore a snapshot; \
+                        changes made since the snapshot are lost.",
+                        "如果是，在该节点上执行 `kubeadm reset`，再作为控制平面节点重新加入。不要只清空目录：该成员可能因此启动一个\
+                        新的空集群。如果健康成员不足多数，则从快照恢复；快照之后的更改会丢失。",
+                    ),
+                )
+                .on("kubeadm"),
+            )
+            .last_resort(LastResort::if_down(
+                "etcd",
+                phrase!(
+                    "If they are, replace the member as your distribution documents. Without a healthy majority, restore a snapshot; \
+                    changes made since the snapshot are lost.",
+                    "如果是，按所用发行版的文档替换该成员。如果健康成员不足多数，则从快照恢复；快照之后的更改会丢失。",
+                ),
             ))
             .run(
                 command!("kubectl get pods -n kube-system -l component=etcd -o wide")

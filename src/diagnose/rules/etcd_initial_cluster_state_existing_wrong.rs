@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::model::health::Health;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -16,6 +17,8 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "etcd-initial-cluster-state-existing-wrong");
     facts.extend(log_findings::current_facts(cluster, "etcd-member-removed"));
+    // A member that is ready has joined. It logs the same words about a peer that has not.
+    facts.retain(|it| cluster.health(&log_findings::log_object(cluster, it)) != Health::Healthy);
     let Some(first) = facts.first() else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");
@@ -38,15 +41,29 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "日志：“{said}”。它的数据目录或 --initial-cluster 参数与集群不符，通常是因为成员曾被替换、从备份恢复，或添加时没有登记。",
             said = log_findings::excerpt(&first.message),
         ))
-        // Source: etcd.io, "Runtime reconfiguration"; kubeadm, phases/reset/removeetcdmember.go.
         .fix(phrase!(
-            "With kubeadm, run `kubeadm reset` on the node and rejoin it as a control-plane node. Otherwise stop etcd there, \
-            remove its old entry (`etcdctl member remove ID`), empty /var/lib/etcd on that node only, register it with \
-            `etcdctl member add`, and start it with `--initial-cluster-state=existing`. Both methods erase this member's \
-            data, so confirm first that the others have quorum.",
-            "kubeadm 集群：在该节点上执行 `kubeadm reset`，再作为控制平面节点重新加入。否则先停止该节点的 etcd，\
-            移除旧条目（`etcdctl member remove ID`），只清空该节点的 /var/lib/etcd，用 `etcdctl member add` 登记，再以 \
-            `--initial-cluster-state=existing` 启动。两种做法都会清除该成员的数据，请先确认其余成员满足法定人数。",
+            "Compare the member's flags with `etcdctl member list` on a healthy member, and check that the others have quorum.",
+            "把该成员的参数与健康成员上 `etcdctl member list` 的输出对比，并确认其余成员满足法定人数。",
+        ))
+        // Source: etcd.io, "Runtime reconfiguration"; kubeadm, phases/reset/removeetcdmember.go.
+        .last_resort(
+            LastResort::if_down(
+                "etcd",
+                phrase!(
+                    "If they do, run `kubeadm reset` on the node, which erases this member's data, and rejoin it as a control-plane node.",
+                    "如果满足，在该节点上执行 `kubeadm reset`（会清除该成员的数据），再作为控制平面节点重新加入。",
+                ),
+            )
+            .on("kubeadm"),
+        )
+        .last_resort(LastResort::if_down(
+            "etcd",
+            phrase!(
+                "If they do, replace the member as your distribution documents: it must be registered with `etcdctl member add`, and \
+                start without its old data and with `--initial-cluster-state=existing`.",
+                "如果满足，按所用发行版的文档替换该成员：它需要用 `etcdctl member add` 登记，不带旧数据，并以 \
+                `--initial-cluster-state=existing` 启动。",
+            ),
         ))
         .run(
             command!("kubectl get pods -n kube-system -l component=etcd -o wide")

@@ -121,10 +121,9 @@ fn without_manifest(cluster: &Cluster, node: &str, listing: Span, open: Finding)
         ),
         fix: phrase!(
             "Restore etcd.yaml to {path} on {node}, either from a backup or from another control-plane node with the node name \
-            and addresses changed. The kubelet then starts etcd. If the data directory is also gone, or etcd no longer lists \
-            the member, remove the member and rejoin the node instead.",
+            and addresses changed. The kubelet then starts etcd.",
             "在 {node} 的 {path} 中恢复 etcd.yaml：从备份恢复，或从其他控制平面节点复制并替换节点名和地址，kubelet 随后会启动 \
-            etcd。如果该成员的数据目录也已丢失，或 etcd 的成员列表中已没有它，则应移除该成员并让节点重新加入。",
+            etcd。",
             path = path,
             node = node,
         ),
@@ -197,10 +196,16 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
             ))
             .fix(phrase!(
                 "Check the disk, the manifest and the kubelet log on {node} to find out why etcd is not running. Restore the \
-                manifest, or remove the dead member and rejoin the node.",
-                "在 {node} 上查明 kubelet 为什么没有运行 etcd：检查磁盘、清单文件和 kubelet 日志。恢复清单文件，或移除失\
-                效成员后让该节点重新加入。",
+                manifest if it is missing.",
+                "在 {node} 上查明 kubelet 为什么没有运行 etcd：检查磁盘、清单文件和 kubelet 日志。如果清单文件丢失，将其恢复。",
                 node = node,
+            ))
+            .last_resort(LastResort::if_down(
+                "etcd",
+                phrase!(
+                    "If the data directory is gone, or etcd no longer lists the member, remove the member and rejoin the node instead.",
+                    "如果该成员的数据目录已丢失，或 etcd 的成员列表中已没有它，则应移除该成员并让节点重新加入。"
+                ),
             ))
             .steps(steps(cluster, node))
             .proof(evidence),

@@ -53,9 +53,12 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "失去法定人数后，etcd 会拒绝一切写入，集群无法做任何更改。这份列表可能是在此之前获取的，也可能是 Pod 状态滞后。",
         ))
         .fix(phrase!(
-            "Restore the members one at a time, starting with the one that has the newest data. Restore from a snapshot only \
-            if quorum cannot be recovered.",
-            "逐个恢复成员，先恢复数据最新的那个。只有在无法恢复法定人数时，才从快照恢复。",
+            "Restore the members one at a time, starting with the one that has the newest data.",
+            "逐个恢复成员，先恢复数据最新的那个。",
+        ))
+        .last_resort(LastResort::if_down(
+            "etcd",
+            phrase!("Restore from a snapshot only if quorum cannot be recovered.", "只有在无法恢复法定人数时，才从快照恢复。"),
         ))
         .run(
             command!("kubectl get --raw '/readyz?verbose'")

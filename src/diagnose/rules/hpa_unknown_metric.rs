@@ -17,7 +17,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     // With a stated reason each gets a finding of its own; the others share one.
     let (explained, unexplained): (Vec<_>, Vec<_>) = blind(cluster).into_iter().partition(|(_, _, explained)| *explained);
     let hpas = |of: Vec<Blind>| of.into_iter().map(|(id, proof, _)| (id, proof)).collect::<Vec<_>>();
-    let lost = cluster.others_of(&Kind::HorizontalPodAutoscaler).filter_map(|hpa| without_target(cluster, hpa));
+    let lost = cluster
+        .others_of(&Kind::HorizontalPodAutoscaler)
+        .filter_map(|hpa| without_target(cluster, hpa).or_else(|| without_replicas(cluster, hpa)));
     hpas(explained).chunks(1).chain([hpas(unexplained).as_slice()]).filter_map(finding).chain(lost).collect()
 }
 
@@ -80,6 +82,52 @@ fn without_target(cluster: &Cluster, hpa: &Other) -> Option<Finding> {
             Proof::new(span, phrase!("the scale target", "它的扩缩目标"))
                 .and(listed.span, phrase!("the target is not in this list", "列表中没有它")),
         ),
+    )
+}
+
+/// A row with unknown metrics and no replicas: the HPA cannot read its target, or the target was scaled to zero.
+fn without_replicas(cluster: &Cluster, hpa: &Other) -> Option<Finding> {
+    let line = hpa.fields.get("REPLICAS").filter(|it| it.value == "0" && hpa.field_text(&["TARGETS"]).contains("<unknown>"))?.span;
+    let (target, _) = target(hpa)?;
+    let (written, kind) = (hpa.field_text(&["REFERENCE"]).split('/').next()?, target.kind.name());
+    // The controller accepts the kind as it is registered, or in lower case. Source: client-go, restmapper/discovery.go.
+    let is_misspelt = written != kind && written != kind.to_lowercase() && written.eq_ignore_ascii_case(kind);
+    // KEDA scales to zero by design, and events give the reason.
+    let is_explained = hpa.id.name.starts_with("keda-hpa-") || cluster.others.contains_key(&target) && !is_misspelt;
+    if is_explained || !cluster.has_had_time(hpa, GRACE_SECS) || cluster.events_about(&hpa.id).next().is_some() {
+        return None;
+    }
+    let name = hpa.id.name.as_str();
+    let draft = if is_misspelt {
+        let title = phrase!(
+            "HPA {name} cannot read its target: the kind is written {written} instead of {kind}",
+            "HPA {name} 读不到其目标：类型写成了 {written}，应为 {kind}",
+            name = name,
+            written = written,
+            kind = kind
+        );
+        let fix = phrase!("Set `scaleTargetRef.kind` to {kind}.", "把 `scaleTargetRef.kind` 改为 {kind}。", kind = kind);
+        Finding::warning(title).likely().fix(fix)
+    } else {
+        let title = phrase!(
+            "HPA {name} is not scaling: its target cannot be found, or was scaled to zero",
+            "HPA {name} 没有在扩缩：找不到其目标，或目标已被缩容到零",
+            name = name
+        );
+        Finding::warning(title).possible().fix(phrase!(
+            "Check the kind, name and apiVersion in `scaleTargetRef`. If the target has no replicas, scale it to one to start the HPA.",
+            "检查 `scaleTargetRef` 中的类型、名称和 apiVersion。如果目标没有副本，把它扩容到一个，HPA 才会开始工作。"
+        ))
+    };
+    Some(
+        draft
+            .about(&hpa.id)
+            .why(phrase!(
+                "REPLICAS stays 0 if the HPA cannot read its target. An HPA also stops working while its target has no replicas.",
+                "HPA 读不到目标时，REPLICAS 会一直是 0。目标没有副本时，HPA 也会停止工作。"
+            ))
+            .run(Command::describe("hpa", &hpa.id).step(phrase!("the message in the AbleToScale condition", "AbleToScale 的消息")))
+            .proof(Proof::new(line, phrase!("no replicas and no metric", "没有副本，也没有指标"))),
     )
 }
 

@@ -2,7 +2,7 @@
 
 use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
+use crate::diagnose::shell_quote::quote_value;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -69,7 +69,7 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
                 "Correct the name in the Ingress, or create the Secret: `kubectl create secret tls {secret}{of} \
                 --cert=tls.crt --key=tls.key`.",
                 "更正 Ingress 中的名称，或创建该 Secret：`kubectl create secret tls {secret}{of} --cert=tls.crt --key=tls.key`。",
-                secret = quote_word(secret),
+                secret = quote_value(secret),
                 of = of
             )
         })

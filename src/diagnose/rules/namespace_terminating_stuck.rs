@@ -62,10 +62,9 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
                 "只有清空之后，命名空间才会被删除。残留的通常是 finalizer 仍在等待已卸载控制器的对象，或位于失联节点上的 Pod。"
             ),
             phrase!(
-                "Find the remaining object and restore its controller. As a last resort, remove that object's finalizer, which \
-                skips cleanup of resources such as cloud disks. Never remove the namespace's own finalizer.",
-                "找出残留的对象并恢复它的控制器。只有在无法恢复时，才移除该对象的 finalizer（它所保护的资源，如云盘，\
-                将不会被清理）；不要移除命名空间的 finalizer。"
+                "Find the remaining object and restore its controller. Removing that object's finalizer would skip the cleanup of \
+                resources such as cloud disks. Never remove the namespace's own finalizer.",
+                "找出残留的对象并恢复它的控制器。移除该对象的 finalizer 会跳过对云盘等资源的清理；不要移除命名空间的 finalizer。"
             ),
         )
     };

@@ -34,7 +34,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut found: Vec<Finding> = failing.map(|(unit, activity, line)| of_unit(cluster, unit, activity, line)).collect();
     // Without a message from systemd, a program's last error shows that it exited.
     let mut nodes = Vec::new();
-    for fact in cluster.logs.iter().rev().filter(|it| it.namespace.is_none() && it.is_last_word()) {
+    for fact in cluster.logs.iter().rev().filter(|it| !it.is_of_pod(cluster) && it.is_last_word()) {
         let Some(service) = fact.program.as_deref().filter(|it| is_service(it, fact)) else { continue };
         let node = fact.node(cluster);
         let has_state = cluster.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());

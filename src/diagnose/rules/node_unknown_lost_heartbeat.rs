@@ -98,14 +98,14 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Option<Finding> {
             .about(&node.id)
             .also(on_it.iter().map(|pod| pod.id.clone()).collect())
             .why(why)
+            .fix(phrase!("Check the host first (console, ping), then the kubelet.", "先检查主机（控制台、ping），再检查 kubelet。"))
             // Source: kubernetes.io, "Force Delete StatefulSet Pods".
-            .fix(phrase!(
-                "Check the host first (console, ping), then the kubelet. If you have confirmed that the host is permanently off, \
-                delete the node so that its StatefulSet pods can be rescheduled. Do not delete it while the host may still be \
-                running: two pods could write to the same volume.",
-                "先检查主机（控制台、ping），再检查 kubelet。如果确认主机已关机且无法恢复，删除该节点，让 StatefulSet \
-                的 Pod 得以迁移。主机可能仍在运行时不要删除：两个 Pod 可能同时写入一个卷。"
-            ))
+            .last_resort(LastResort::if_node_lost(phrase!(
+                "If you have confirmed that the host is permanently off, delete the node so that its StatefulSet pods can be \
+                rescheduled. Do not delete it while the host may still be running: two pods could write to the same volume.",
+                "如果确认主机已关机且无法恢复，删除该节点，让 StatefulSet 的 Pod 得以迁移。主机可能仍在运行时不要删除：两个 Pod \
+                可能同时写入一个卷。"
+            )))
             .run(
                 command!("kubectl get lease -n kube-node-lease {name} -o yaml", name)
                     .step(phrase!("the last heartbeat (renewTime)", "最后一次心跳的时间（renewTime）")),

@@ -1,7 +1,6 @@
 //! Pods stay Terminating because their node does not report.
 
-use crate::diagnose::families::node_trouble::out_of_service;
-use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::families::node_trouble::{Trouble, node_trouble, out_of_service};
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
@@ -12,7 +11,7 @@ pub(super) const DEPTH: Depth = Depth::Cause;
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods on an unreachable node are stuck in Terminating.", "失联节点上的 Pod 一直处于 Terminating。"),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
-    check: |cluster| cluster.nodes.keys().filter_map(|node| finding(cluster, node)).collect(),
+    check: |cluster| cluster.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(cluster, &node.id.name)).collect(),
     ..Rule::DEFAULT
 };
 
@@ -20,6 +19,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
     let here = |pod: &&Pod| pod_status(pod).starts_with("Terminating") && on_lost_node(cluster, pod);
     let pods: Vec<&Pod> = cluster.pods_on(node).filter(here).collect();
     let (first, rest) = pods.split_first()?;
+    let is_silent = matches!(node_trouble(cluster, cluster.nodes.get(node)?), Some((Trouble::Silent, _)));
     let fixed: Vec<&Pod> = pods.iter().copied().filter(|pod| of_stateful_set(pod)).collect();
     let mut evidence = Proof::new(status_line(first), phrase!("being deleted, on a node that is not Ready", "正在删除，所在节点未就绪"));
     for pod in rest {
@@ -52,13 +52,13 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
             n = pods.len(),
             node = node
         ))
+        // A kubelet that still reports can be unable to stop a pod, too.
+        .confidence(if is_silent { Confidence::Certain } else { Confidence::Likely })
         .about(&first.id)
         .also(rest.iter().map(|pod| pod.id.clone()).collect())
         .why(why)
-        .fix(join_sentences(
-            &phrase!("Bring the node back online; the pods are then removed automatically.", "让节点恢复在线；这些 Pod 随后会被自动移除。"),
-            &out_of_service(node),
-        ))
+        .fix(phrase!("Bring the node back online; the pods are then removed automatically.", "让节点恢复在线；这些 Pod 随后会被自动移除。"))
+        .last_resort(out_of_service(node))
         .run(
             command!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}", node)
                 .step(phrase!("every pod on that node", "该节点上的所有 Pod")),

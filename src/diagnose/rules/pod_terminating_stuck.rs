@@ -41,7 +41,7 @@ fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Finding {
             command!("kubectl get node {node}", node = node.value).step(phrase!("whether the pod's node is Ready", "所在节点是否 Ready")),
         );
         next.push(
-            command!("journalctl -u kubelet --since '-30 min' --no-pager | grep {name}", name)
+            command!("journalctl -u kubelet --since=-30min --no-pager | grep {name}", name)
                 .step_on(&node.value, phrase!("what the kubelet is waiting for", "kubelet 在等待什么")),
         );
     }
@@ -64,13 +64,13 @@ fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Finding {
         "删除超过宽限期（默认 30 秒）的原因可能是 kubelet 没有响应、容器无法停止、卷无法卸载，或 finalizer 在等待。在此期间，替代的 Pod \
          可能在等待它的卷。",
     ))
+    .fix(phrase!("Check the pod's node and finalizers first.", "先检查所在节点和 finalizer。"))
     // Source: kubernetes.io, "Force Delete StatefulSet Pods".
-    .fix(phrase!(
-        "Check the pod's node and finalizers first. `kubectl delete pod --force` only removes the API object. Use it \
-        only after confirming that the node is off, or two pods may write to the same volume.",
-        "先检查所在节点和 finalizer。`kubectl delete pod --force` 只是删除 API 对象：只有确认节点已关机才使用，\
-        否则可能有两个 Pod 同时写入一个卷。",
-    ))
+    .last_resort(LastResort::if_node_lost(phrase!(
+        "`kubectl delete pod --force` only removes the API object. Use it only after confirming that the node is off, or two pods may \
+        write to the same volume.",
+        "`kubectl delete pod --force` 只是删除 API 对象：只有确认节点已关机才使用，否则可能有两个 Pod 同时写入一个卷。",
+    )))
     .steps(next)
     .proof(group.proof(phrase!("being deleted", "正在删除")).and(
         line,

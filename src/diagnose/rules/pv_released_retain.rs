@@ -67,9 +67,8 @@ fn kept(volumes: &[&Other]) -> Option<Finding> {
         ),
         fix: phrase!(
             "To reuse the data, remove `spec.claimRef` from the volume and create a claim that names it in `volumeName`. \
-            Only delete the volume and its disk once you no longer need the data.",
-            "要重新使用数据，先去掉该卷的 `spec.claimRef`，再创建以 `volumeName` 指定它的 PVC。确认不再需要数据后，\
-            才删除卷和磁盘。"
+            Its disk takes up space for as long as you keep it.",
+            "要重新使用数据，先去掉该卷的 `spec.claimRef`，再创建以 `volumeName` 指定它的 PVC。保留期间，其磁盘会一直占用空间。"
         ),
         step: phrase!("the volume's former claim and where its data is stored", "它原属哪个 PVC，数据存放在哪里"),
         note: phrase!("the claim is gone, and the volume is retained", "PVC 已不在，卷被保留"),

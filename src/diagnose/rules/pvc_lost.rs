@@ -51,11 +51,7 @@ fn finding(other: &Other) -> Finding {
                 "The volume's claim is gone, but the backing disk could not be deleted and still takes up space.",
                 "它的 PVC 已删除，但后端磁盘清理失败，仍占用空间。"
             ),
-            phrase!(
-                "Fix the error in the volume's status message. If you do not need the data, delete the disk and the \
-                PersistentVolume.",
-                "修复该卷状态消息中的错误。如果不再需要数据，删除磁盘和 PersistentVolume。"
-            ),
+            phrase!("Fix the error in the volume's status message.", "修复该卷状态消息中的错误。"),
         )
     };
     let command = if claim {

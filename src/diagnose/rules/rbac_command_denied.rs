@@ -168,6 +168,7 @@ fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Optio
                 resource = resource
             ))
             .fix(fix)
+            .grants_to(Some(&account))
             .run(
                 command!("kubectl get rolebindings,clusterrolebindings{of} -o wide", of = namespace_flag(&workload.id))
                     .step(phrase!("other bindings for the service account", "该 ServiceAccount 的其他绑定")),

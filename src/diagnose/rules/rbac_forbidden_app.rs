@@ -81,6 +81,7 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<F
                 ),
                 None => no_master_key(),
             })
+            .grants_to(Some(account).filter(|_| !right.is_master_key()))
             .run(
                 command!("kubectl auth can-i {verb} {plural}{sub}{scope} --as={user}", verb, plural, sub, scope, user = right.user)
                     .step(phrase!("whether the request is allowed now", "现在是否已有权限")),

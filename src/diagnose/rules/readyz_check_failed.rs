@@ -25,6 +25,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         })
     };
     let failed: Vec<&Check> = cluster.checks.iter().filter(|it| !it.passed && !again(it)).collect();
+    if !is_api_server(cluster) {
+        return of_other_program(&failed).into_iter().collect();
+    }
     let Some((first, rest)) = failed.split_first() else { return Vec::new() };
     let mut evidence = Proof::new(first.span, phrase!("failed", "失败"));
     for it in rest {
@@ -95,4 +98,30 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         )
         .proof(evidence),
     ]
+}
+
+/// The kubelet, the scheduler and most operators answer in the same form. These checks are the API server's own.
+/// Source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server.
+const OWN_CHECKS: [&str; 6] = ["etcd", "poststarthook/", "autoregister-completion", "informer-sync", "kms-provider", "shutdown"];
+
+fn is_api_server(cluster: &Cluster) -> bool {
+    cluster.checks.iter().any(|check| {
+        let command = cluster.provenance.origin(check.span).map_or("", |it| it.command.as_str());
+        OWN_CHECKS.iter().any(|name| check.name.starts_with(name)) || command.contains("--raw") && !command.contains("/proxy/")
+    })
+}
+
+fn of_other_program(failed: &[&Check]) -> Option<Finding> {
+    let checks = name_list(failed.iter().map(|it| it.name.as_str()));
+    Some(
+        Finding::warning(phrase!("Health checks are failing: {checks}", "健康检查失败：{checks}", checks = checks))
+            .why(phrase!(
+                "The program that answered reports that it is not healthy. The kubelet, the control plane and most operators answer in \
+                this form, and the input does not show which one this is.",
+                "应答的程序报告自己不健康。kubelet、控制平面和多数 Operator 都以这种格式应答，输入中看不出是哪一个。"
+            ))
+            .fix(phrase!("Search that program's log for the name of the check.", "在该程序的日志中搜索检查名。"))
+            .run(command!("ss -ltnp").step_on("NODE", phrase!("which program listens on that port", "哪个程序在监听该端口")))
+            .proof(Proof::new(failed.first()?.span, phrase!("failed", "失败"))),
+    )
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::strings::MASK;
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
@@ -117,6 +118,7 @@ fn finding(right: &Right<'_>, evidence: Proof) -> Finding {
             phrase!("Ask an administrator to run the command or grant the permission.", "请管理员代为执行，或申请相应权限。"),
         ),
     };
+    let user = if user.contains(MASK) { phrase!("The user", "该用户") } else { Phrase::untranslated(user) };
     Finding::info(phrase!(
         "{user} is forbidden to {verb} {full}",
         "{user} 无权 {verb} {full}",
@@ -126,6 +128,7 @@ fn finding(right: &Right<'_>, evidence: Proof) -> Finding {
     ))
     .why(why)
     .fix(if right.is_master_key() { no_master_key() } else { fix })
+    .grants_to(if let UserKind::Account(_, account) = right.user_kind() { Some(account) } else { None })
     .steps(next)
     .proof(evidence)
 }

@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 180;
 
 fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
-    let kind = service.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer")?;
+    let kind = service.load_balancer_sign()?;
     let pending = service.has_load_balancer_address() == Some(false);
     let is_warning = |it: &&crate::model::event::Event| it.kind == "Warning";
     let event = cluster

@@ -1,7 +1,6 @@
 //! A volume that only one node may attach is still attached to the node of the old pod.
 
 use crate::diagnose::families::node_trouble::out_of_service;
-use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::{pod_line, pod_status};
@@ -62,10 +61,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
         ),
     };
     let fix = if lost {
-        join_sentences(
-            &phrase!("Bring the old node back so that it releases the volume.", "恢复旧节点后，它会释放该卷。"),
-            &out_of_service(node.unwrap_or("NODE")),
-        )
+        phrase!("Bring the old node back so that it releases the volume.", "恢复旧节点后，它会释放该卷。")
     } else {
         // Source: kubernetes/kubernetes pkg/controller/deployment/recreate.go, which scales the old ReplicaSets down first.
         phrase!(
@@ -89,6 +85,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     .also(trouble.also.iter().cloned().chain(holder.map(|pod| pod.id.clone())).collect())
     .why(why)
     .fix(fix)
+    .last_resort(node.filter(|_| lost).map(out_of_service))
     .run(command!("kubectl get volumeattachments").step(phrase!("which node the volume is attached to", "该卷挂接在哪个节点")))
     .run(
         command!("kubectl get pods{of} -o wide", of = namespace_flag(&trouble.id))

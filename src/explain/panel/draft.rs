@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::command::fit;
+use crate::diagnose::command::fit_all;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_for};
 use crate::explain::explanation::{Explanation, FlagNote};
@@ -173,7 +173,7 @@ impl<'a> Draft<'a> {
 
     /// Adds the evidence and steps of the findings.
     pub fn finish(mut self) -> Explanation {
-        self.steps.iter_mut().for_each(|step| fit(&self.report.cluster, step));
+        fit_all(&self.report.cluster, &mut self.steps);
         let indices = self.indices();
         let findings = indices.iter().filter_map(|index| self.report.diagnosis.findings.get(*index));
         let (own, shared): (Vec<&Finding>, Vec<&Finding>) =

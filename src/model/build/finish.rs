@@ -6,6 +6,7 @@ use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
+use crate::model::application;
 use crate::model::build::Builder;
 use crate::model::build::hide::hide;
 use crate::model::build::namespace::{Namespaces, fill_namespace};
@@ -234,6 +235,7 @@ fn complete(cluster: &mut Cluster) {
     // "Kubernetes control plane" (formerly "Kubernetes master") comes first, then the add-ons.
     cluster.endpoints.sort_by_key(|it| !it.value.what.starts_with("Kubernetes"));
     cluster.scope.listings.sort();
+    application::correct_signatures(cluster);
     cluster.index();
     cluster.topology = topology::topology(cluster);
 }

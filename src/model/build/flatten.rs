@@ -6,7 +6,7 @@ use crate::base::span::Seen;
 use crate::base::tree::{Sort, Value};
 use crate::parse::record::{Object, Places};
 
-/// Maximum number of fields of an object; the rest is left out.
+/// Maximum number of fields of an object, and again of its status. The largest parts are left out first.
 const MAX_FIELDS: usize = 600;
 /// Longer values are cut, because a ConfigMap may contain whole files.
 const MAX_VALUE_LEN: usize = 4_000;
@@ -16,10 +16,14 @@ pub(super) fn flatten(object: Object<'_>, kind: &Kind) -> Map<String, Seen<Strin
     let mut fields: Vec<(String, Seen<String>)> = Vec::new();
     let mut path = String::new();
     let secret = *kind == Kind::Secret;
-    for child in object.value.children().filter(|child| !matches!(child.key(), "kind" | "apiVersion")) {
+    for child in smallest_first(object.value).filter(|child| !matches!(child.key(), "kind" | "apiVersion" | "status")) {
         walk(object.places, child, &mut path, secret && matches!(child.key(), "data" | "stringData"), &mut fields);
     }
-    fields.into_iter().collect()
+    let mut status = Vec::new();
+    for child in object.value.children().filter(|child| child.key() == "status") {
+        walk(object.places, child, &mut path, false, &mut status);
+    }
+    fields.into_iter().chain(status).collect()
 }
 
 /// The fields of a part of an object, without those under the given keys.
@@ -30,6 +34,15 @@ pub(super) fn flatten_at(value: Value<'_>, places: &dyn Places, skip: &[&str]) -
         walk(places, child, &mut path, false, &mut fields);
     }
     fields.into_iter().collect()
+}
+
+/// The entries of a map. If it exceeds the limit, one long list must not crowd out the fields after it.
+fn smallest_first(map: Value<'_>) -> impl Iterator<Item = Value<'_>> {
+    let mut entries: Vec<Value<'_>> = map.children().collect();
+    if map.size() > MAX_FIELDS {
+        entries.sort_by_key(|it| it.size());
+    }
+    entries.into_iter()
 }
 
 fn walk(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool, fields: &mut Vec<(String, Seen<String>)>) {
@@ -48,7 +61,7 @@ fn walk(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool, 
 fn below(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool, fields: &mut Vec<(String, Seen<String>)>) {
     match value.sort() {
         Sort::Map => {
-            for child in value.children() {
+            for child in smallest_first(value) {
                 walk(places, child, path, hidden, fields);
             }
         }

@@ -12,6 +12,7 @@ use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::provenance::Origin;
 use crate::model::spec::{Form, ManifestNotes, Spec};
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
@@ -68,7 +69,7 @@ impl Specs {
             // Labels come first in a description, so without them its beginning is lost. A policy that is cut seems to deny everything.
             let has = |key: &str| find(&it.fields, key).is_some();
             let is_cut = id.kind == Kind::NetworkPolicy && root.at("spec.policyTypes").is_none() || id.kind == Kind::Pod && !has("Labels");
-            self.add(Spec { id: id.clone(), form: Form::Described, root, span: it.span, is_partial: is_cut });
+            self.add(Spec { id: id.clone(), form: Form::Described, root, span: it.span, is_partial: is_cut, is_cut: false });
         }
     }
 
@@ -88,8 +89,9 @@ impl Specs {
     /// The latest of the most informative specs of an object.
     fn best(&mut self, cluster: &Cluster, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
         let mut all: Vec<Spec> = sightings.iter().filter_map(|it| self.by_sighting.remove(it)).collect();
-        // What `kubectl get` printed is live, even if its status and its timestamps were removed.
-        for spec in all.iter_mut().filter(|it| cluster.provenance.origin(it.span).is_some_and(|origin| origin.verb == "get")) {
+        // What `kubectl get` printed is live, even if its status and its timestamps were removed. Below a table, a manifest is not its output.
+        let prints_objects = |it: &Origin| it.verb == "get" && ["yaml", "json"].iter().any(|format| it.command.contains(format));
+        for spec in all.iter_mut().filter(|it| cluster.provenance.origin(it.span).is_some_and(prints_objects)) {
             spec.form = spec.form.min(Form::Live);
         }
         let is_repeated = all.iter().filter(|it| it.form == Form::Manifest).count() > 1;

@@ -79,6 +79,13 @@ fn is_built_in(id: &ObjectRef) -> bool {
         }
 }
 
+/// Whether the API server or kubeadm created an object. These bind accounts that exist only once a controller is enabled.
+/// Source: kubernetes.io, "Using RBAC Authorization", default roles and role bindings.
+fn is_made_by_kubernetes(spec: &Spec) -> bool {
+    let has_label = spec.root.select("metadata.labels.*").iter().any(|it| it.key == "kubernetes.io/bootstrapping");
+    has_label || ["system:", "kubeadm:"].iter().any(|prefix| spec.name().starts_with(prefix))
+}
+
 /// The `subPath` of each mount of a volume that holds a whole ConfigMap or Secret names one of its keys.
 fn sub_paths<'a>(spec: &'a Spec, source: &Node) -> Vec<&'a Node> {
     // A description does not show `items`.
@@ -103,7 +110,8 @@ pub(super) fn resolve(cluster: &Cluster, graph: &Graph, mut links: Vec<Link>) ->
         }
     }
     let loose = LooseEnds::new(graph, &links);
-    for link in links.iter_mut().filter(|it| it.state == State::NotPasted && !it.is_optional) {
+    let may_be_broken = |it: &Link| !it.is_optional && !graph.spec(&it.from).is_some_and(is_made_by_kubernetes);
+    for link in links.iter_mut().filter(|it| it.state == State::NotPasted && may_be_broken(it)) {
         link.state = loose.explain(cluster, link).map_or(State::NotPasted, State::Broken);
     }
     links

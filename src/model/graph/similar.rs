@@ -41,7 +41,12 @@ pub(crate) fn is_similar(one: &str, other: &str) -> bool {
         4..=6 => 1,
         _ => 2,
     };
-    digits(one) == digits(other) && (edit_distance(&a, &b) <= allowed || one.len() > 4 && edit_distance(one, other) <= 1)
+    // `service-controller` and `deployment-controller` have the same stem, but each is about its own kind.
+    let first_word = |name: &str| name.split_once('-').map(|(word, _)| word.to_owned()).filter(|it| KIND_WORDS.contains(&it.as_str()));
+    let is_of_other_kind = first_word(one).zip(first_word(other)).is_some_and(|(a, b)| a.get(..1) != b.get(..1));
+    !is_of_other_kind
+        && digits(one) == digits(other)
+        && (edit_distance(&a, &b) <= allowed || one.len() > 4 && edit_distance(one, other) <= 1)
 }
 
 /// The one among some names that is similar to `name` and nearest to it.
@@ -74,6 +79,7 @@ mod tests {
             ("front-end", "frontend", true),
             ("frontend", "backend", false),
             ("db-1", "db-2", false),
+            ("service-controller", "deployment-controller", false),
             ("api", "app", false),
             ("redis-leader", "redis-follower", false),
         ] {

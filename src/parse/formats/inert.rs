@@ -27,6 +27,7 @@ enum Output {
     Help,
     DebugPage,
     DryRunStatus,
+    EventPage,
 }
 
 /// Paths of the API server that answer with plain text about its own workings.
@@ -55,6 +56,10 @@ fn is_metric_comment(line: &str) -> bool {
 
 fn output(look: Lookahead<'_>, context: &Context) -> Option<Output> {
     let (text, typed) = (look.text(0), context.typed.text.as_str());
+    // `oc adm must-gather` writes this page from the events that it also saves as YAML.
+    if context.path.ends_with("/event-filter.html") {
+        return Some(Output::EventPage);
+    }
     let is_metric = is_metric_comment(text)
         || sample(text).is_some_and(|has_labels| has_labels || typed.contains("/metrics") || sample(look.text(1)) == Some(true));
     if is_metric {
@@ -110,6 +115,7 @@ impl Reading for Skipped {
             Output::Help => !self.has_ended,
             Output::DebugPage => !text.trim().is_empty(),
             Output::DryRunStatus => false,
+            Output::EventPage => true,
         };
         self.has_ended |= text.starts_with("Use \"kubectl options\"");
         usize::from(continues)
@@ -127,6 +133,7 @@ impl Reading for Skipped {
             }
             Output::Help => named(phrase!("the help text of a command", "命令的帮助文本")),
             Output::DebugPage => named(phrase!("a debug page of the API server", "API 服务器的调试页面")),
+            Output::EventPage => named(phrase!("a web page that repeats the events", "重复列出事件的网页")),
             Output::DryRunStatus => named(phrase!("a dry run of Helm", "Helm 的试运行")),
         }
     }

@@ -108,6 +108,7 @@ impl Objects {
                 let own = Kind::from_api(kind, value.get("apiVersion").and_then(Value::str));
                 let kind = if matches!(own, Kind::Other(_)) { own.name() } else { kind };
                 self.note(kind, namespace);
+                self.kinds.is_live = self.kinds.is_live || text("creationTimestamp").is_some();
                 sink.record(Record::Object(Object { kind, namespace, name, value, metadata, places }));
             }
             _ => self.no_object(value, places, context, sink),

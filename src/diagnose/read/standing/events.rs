@@ -54,6 +54,11 @@ impl Timeline<'_> {
                 return Standing::Resolved(Resolution::Isolated);
             }
         }
+        // A controller retries within seconds, and counts each failure.
+        let is_of_controller = event.object.as_ref().is_some_and(|id| !matches!(id.kind, Kind::Pod | Kind::Node));
+        if self.shows_state && is_of_controller && state == State::Unknown && event.count == Some(1) && event.age_secs > Some(OLD_SECS) {
+            return Standing::Resolved(Resolution::Old);
+        }
         let is_old = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > OLD_SECS);
         match state {
             State::Gone => Standing::Resolved(Resolution::Gone),

@@ -8,7 +8,7 @@ use crate::model::spec::{Content, Form, Node, Spec};
 use crate::parse::record::{Object, Places};
 
 /// Maximum number of values in one object. The rest is left out, and the spec is partial.
-const MAX_NODES: usize = 5_000;
+const MAX_NODES: usize = 20_000;
 const MAX_DEPTH: usize = 32;
 /// Longer values, such as files and scripts, are cut.
 const MAX_CHARS: usize = 4_000;
@@ -25,7 +25,7 @@ pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
     let fields = fields.filter_map(|it| reader.node(it, 0)).collect();
     let root = Node::new("", object.span(object.value), Content::Map(fields));
     let form = if is_live { Form::Live } else { Form::Manifest };
-    Spec { id: id.clone(), form, root, span: object.name_span(), is_partial: reader.is_cut || is_copy }
+    Spec { id: id.clone(), form, root, span: object.name_span(), is_partial: reader.is_cut || is_copy, is_cut: reader.is_cut }
 }
 
 /// Generators write a status with nothing but empty maps and zeros.
