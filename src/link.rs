@@ -1,8 +1,8 @@
 //! Builds share links and files from the smallest excerpt of the input that still gives the same report.
 //!
 //! A link carries text, not the model, and is parsed like any other paste, so model changes cannot break old links. If a link is too long,
-//! healthy pods are reduced to table rows, and then only the incidents and related objects are kept. Each reduction is verified by
-//! analysing it again.
+//! healthy pods are reduced to table rows, and then only the incidents and related objects are kept. Every excerpt is verified by
+//! analysing it again, and more text is kept if its incidents differ.
 
 pub mod contents;
 pub mod excerpt;
@@ -18,10 +18,11 @@ use serde::{Deserialize, Serialize};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
 use crate::diagnose::typed_command::is_same_host;
+use crate::diagnose::verdict::Verdict;
 use crate::ingest::link_format::Payload;
-use crate::link::excerpt::Detail;
 use crate::link::excerpt::kept::prompt_hosts;
 use crate::link::excerpt::plain::changes_texts;
+use crate::link::excerpt::{Detail, Extent};
 use crate::link::notes::Notes;
 use crate::redact::MASK;
 use crate::redact::aliases::{AliasKind, Aliases, HideOptions, Names, Replacement};
@@ -43,6 +44,8 @@ pub struct ShareInput {
     pub detail: Detail,
     /// What was masked or replaced by pseudonyms.
     pub replaced: Vec<Replacement>,
+    /// Whether the recipient will see other incidents, because they depend on a masked value.
+    pub differs: bool,
 }
 
 /// An encoded link, as it is sent to the page.
@@ -54,19 +57,22 @@ pub struct Handover {
     pub detail: Detail,
     /// What was masked or replaced by pseudonyms.
     pub replaced: Vec<Replacement>,
+    /// Whether the recipient will see other incidents.
+    #[serde(default)]
+    pub differs: bool,
 }
 
 impl ShareInput {
     /// Encodes the content as a link.
     pub fn handover(&self) -> Handover {
-        Handover { payload: self.parcel.link(), detail: self.detail, replaced: self.replaced.clone() }
+        Handover { payload: self.parcel.link(), detail: self.detail, replaced: self.replaced.clone(), differs: self.differs }
     }
 }
 
 /// The content of a link. If the whole excerpt is too long, drops the details of healthy pods, and then everything unrelated to the
 /// incidents, provided that the findings stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    let whole = of(session, report, notes, Detail::Whole);
+    let whole = verified(session, report, notes);
     shortened(session, report, notes, &whole.parcel).unwrap_or(whole).hidden(session, report, hide)
 }
 
@@ -74,12 +80,12 @@ pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOpt
 fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload) -> Option<ShareInput> {
     let length = Some(whole.link_length(MOST)).filter(|it| *it > COMFORTABLE)?;
     // Rereading and packing the texts is slow, so skip it where it cannot help.
-    let with = |detail| changes_texts(report, detail).then(|| of(session, report, notes, detail).parcel);
+    let with = |detail| changes_texts(report, detail).then(|| payload(session, report, notes, detail, Extent::Used));
     let summarised = with(Detail::ReportSummary);
     let measured = summarised.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
     let shorter = measured.filter(|(it, short)| *short < length && same(&opened(it).diagnosis, &report.diagnosis));
     let (best, length) = shorter.unwrap_or((whole, length));
-    let input = |parcel, detail| ShareInput { parcel, detail, replaced: Vec::new() };
+    let input = |parcel, detail| ShareInput { parcel, detail, ..ShareInput::default() };
     if length > COMFORTABLE && !report.diagnosis.incidents.is_empty() {
         let few = with(Detail::Incidents);
         if let Some(payload) = incidents::payload(report, few.as_ref().or(summarised.as_ref()).unwrap_or(whole), best, length) {
@@ -96,7 +102,7 @@ fn includes(payload: &Payload, other: &Payload) -> bool {
 
 /// The content of a shared file, which has no size limit.
 pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    of(session, report, notes, Detail::Whole).hidden(session, report, hide)
+    verified(session, report, notes).hidden(session, report, hide)
 }
 
 /// Deterministic pseudonyms for the names in all clusters of a report.
@@ -142,8 +148,20 @@ pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
     totals(session.tallies().iter().flatten()).into_iter().map(secret).collect()
 }
 
-fn of(session: &Session, report: &Report, notes: &Notes, detail: Detail) -> ShareInput {
-    ShareInput { parcel: contents::parcel(report, notes, detail, |visit| session.walk(visit)), detail, replaced: Vec::new() }
+/// The smallest excerpt with all details that gives the same incidents as the input. If none does, the smallest of all.
+fn verified(session: &Session, report: &Report, notes: &Notes) -> ShareInput {
+    let with = |extent| payload(session, report, notes, Detail::Whole, extent);
+    let is_faithful = |it: &Payload| !it.is_too_large() && same(&opened(it).diagnosis, &report.diagnosis);
+    let smallest = with(Extent::Used);
+    if smallest.is_too_large() || is_faithful(&smallest) {
+        return ShareInput { parcel: smallest, ..ShareInput::default() };
+    }
+    let larger = [Extent::Quoted, Extent::All].into_iter().map(with).find(is_faithful);
+    ShareInput { differs: larger.is_none(), parcel: larger.unwrap_or(smallest), ..ShareInput::default() }
+}
+
+fn payload(session: &Session, report: &Report, notes: &Notes, detail: Detail, extent: Extent) -> Payload {
+    contents::parcel_of(report, notes, detail, extent, |visit| session.walk(visit))
 }
 
 /// The report that the recipient of a payload will see.
@@ -158,11 +176,12 @@ fn opened(payload: &Payload) -> Report {
     opened
 }
 
-/// Whether two diagnoses report the same faults. Informational findings may differ.
-fn same(one: &Diagnosis, other: &Diagnosis) -> bool {
+/// Whether an excerpt reports the same faults as its input, and no all-clear that the input lacks. Informational findings may differ.
+fn same(excerpt: &Diagnosis, input: &Diagnosis) -> bool {
+    let is_clear = |it: &Diagnosis| Verdict::from_diagnosis(it) == Verdict::Healthy;
     let faults = |it: &Diagnosis| {
         let serious = it.findings.iter().filter(|finding| finding.severity > Severity::Info);
         serious.map(|finding| (finding.rule.clone(), finding.subject.clone(), finding.severity, finding.title.clone())).collect::<Vec<_>>()
     };
-    faults(one) == faults(other) && one.incidents.len() == other.incidents.len()
+    faults(excerpt) == faults(input) && excerpt.incidents.len() == input.incidents.len() && (is_clear(input) || !is_clear(excerpt))
 }

@@ -3,7 +3,7 @@
 use crate::diagnose::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
-use crate::link::excerpt::{Detail, Visit, excerpt};
+use crate::link::excerpt::{Detail, Extent, Visit, excerpt_of};
 use crate::link::notes::Notes;
 use crate::parse::message::NOT_COLLECTED;
 use crate::report::{Report, stop_notices};
@@ -15,7 +15,11 @@ pub const PREFIX: &str = "shared/";
 
 /// Packs the texts of a report. `walk` visits all lines in order; `notes` has corrections, dismissals and the shown cluster.
 pub fn parcel(report: &Report, notes: &Notes, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
-    let mut excerpt = excerpt(report, detail, walk);
+    parcel_of(report, notes, detail, Extent::Used, walk)
+}
+
+pub(super) fn parcel_of(report: &Report, notes: &Notes, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
+    let mut excerpt = excerpt_of(report, detail, extent, walk);
     // The recipient reads the excerpt to its end, and must not take it for the whole input.
     let records_gaps = report.clusters().iter().any(|(_, it)| it.limit == Some(Limit::NotCollected));
     if stop_notices(&report.sources).next().is_some() && !records_gaps {

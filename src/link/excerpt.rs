@@ -23,7 +23,7 @@ use crate::report::{BlockReport, Report};
 /// Receives a source index, a line number and the text of that line.
 pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 
-/// A longer line of an object is JSON on one line.
+/// JSON with a longer first line is spread over several lines.
 const LONG_LINE_LEN: usize = 1_000;
 
 /// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
@@ -41,6 +41,17 @@ pub enum Detail {
     Incidents,
 }
 
+/// Which lines an excerpt keeps. More lines may hold more secrets, so the least that gives the same incidents is used.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Extent {
+    /// The lines that the report uses.
+    Used,
+    /// Also the rest of each output that a finding quotes.
+    Quoted,
+    /// Every line.
+    All,
+}
+
 /// The excerpted texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Excerpt {
@@ -55,8 +66,13 @@ pub type Moved = ((u32, u32), (String, u32));
 
 /// The excerpt of the texts of a report. `walk` visits all lines in order.
 pub fn excerpt(report: &Report, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
+    excerpt_of(report, detail, Extent::Used, walk)
+}
+
+pub(super) fn excerpt_of(report: &Report, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
     let plain = Plain::new(report, detail);
-    let mut writer = Writer { report, kept: Kept::new(report), plain, source: None, text: Text::default(), excerpt: Excerpt::default() };
+    let mut writer =
+        Writer { report, extent, kept: Kept::new(report), plain, source: None, text: Text::default(), excerpt: Excerpt::default() };
     walk(&mut |source, number, line| writer.line(source, number, line));
     writer.end();
     writer.excerpt.texts.extend(writer.plain.rows(report));
@@ -65,6 +81,7 @@ pub fn excerpt(report: &Report, detail: Detail, walk: impl FnOnce(&mut Visit<'_>
 
 struct Writer<'a> {
     report: &'a Report,
+    extent: Extent,
     kept: Kept,
     plain: Plain,
     source: Option<u32>,
@@ -97,6 +114,13 @@ impl<'a> Writer<'a> {
             self.source = Some(source);
             self.text.blocks = self.report.sources.get(source as usize).map_or(&[], |it| &it.blocks);
         }
+        if self.extent == Extent::All {
+            let place = (source, number);
+            if self.block(number).is_some_and(|it| it.lines.0 == number) {
+                self.excerpt.moved.push((place, (self.name(), self.text.lines + 1)));
+            }
+            return push(&mut self.text.written, &mut self.text.lines, line);
+        }
         let Some(block) = self.block(number) else { return };
         if self.text.open.is_none_or(|it| !std::ptr::eq(it, block)) {
             self.text.begin(block, self.kept.host(source, number));
@@ -106,7 +130,9 @@ impl<'a> Writer<'a> {
         }
         let cited = self.kept.cites(source, number);
         let line = line.trim_end();
+        let begins_json = || line.starts_with(['{', '[']) || number == block.lines.0 && line.trim_start().starts_with(['{', '[']);
         match block.format.as_str() {
+            _ if self.extent == Extent::Quoted && self.kept.cites_any(source, block.lines) => self.text.push(line),
             // The count is written again below.
             "log" if line.contains("last message repeated ") => {}
             "log" => {
@@ -120,7 +146,7 @@ impl<'a> Writer<'a> {
                     self.text.push(&format!("last message repeated {again} times"));
                 }
             }
-            "objects" if line.len() > LONG_LINE_LEN || self.text.spread.is_open() => {
+            "objects" if line.len() > LONG_LINE_LEN && begins_json() || self.text.spread.is_open() => {
                 let Text { spread, needless, objects, written, lines, .. } = &mut self.text;
                 spread.push(line, &mut |line| {
                     if needless.keeps(line) {

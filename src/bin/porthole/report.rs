@@ -9,6 +9,7 @@ use porthole::export::compose::summary::summary;
 use porthole::export::json::json;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::wrap::wrap;
+use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
@@ -24,6 +25,15 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
     session.dismiss(options.dismissals.clone());
     let report = analyze_masked(&mut session, options);
     let printed = print(&session, &report, options);
+    if let Some((kept, all)) = cut_lines(&report.sources) {
+        let excerpt = phrase!(
+            "this is an excerpt with {kept} of {all} lines; pods that the incidents do not affect were left out",
+            "这是节选：共 {all} 行，只含其中 {kept} 行；与故障无关的 Pod 已略去",
+            kept = kept,
+            all = all
+        );
+        notice(&excerpt, options.lang);
+    }
     // A collection is saved even if its report could not be printed.
     if let Err(problem) = save::write(&session, &report, options) {
         notice(&problem, options.lang);

@@ -9,8 +9,9 @@ use std::path::{Path, PathBuf};
 use porthole::base::i18n::Phrase;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::ingest::link_format::Payload;
-use porthole::link::for_file;
+use porthole::link::excerpt::Detail;
 use porthole::link::notes::Notes;
+use porthole::link::{ShareInput, for_file};
 use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;
@@ -92,10 +93,34 @@ pub fn write(session: &Session, report: &Report, options: &Options) -> Result<()
     Ok(())
 }
 
+/// Prints a notice for each thing that the recipient will not see.
+pub fn report_losses(shared: &ShareInput, options: &Options) {
+    let shortened = match shared.detail {
+        Detail::Whole => None,
+        Detail::ReportSummary => Some(phrase!(
+            "to keep the link short, healthy pods have one row each; --save cluster.porthole keeps everything",
+            "为了缩短链接，没有问题的 Pod 各只用一行概括；--save cluster.porthole 可保留全部内容"
+        )),
+        Detail::Incidents => Some(phrase!(
+            "the link has only the incidents and the affected pods; --save cluster.porthole keeps everything",
+            "链接只包含各故障及受影响的 Pod；--save cluster.porthole 可保留全部内容"
+        )),
+    };
+    let differs = shared.differs.then(|| {
+        phrase!(
+            "the recipient will see a different diagnosis, because part of it depends on text that is masked or left out",
+            "接收方看到的诊断会有所不同，因为其中一部分依赖于被遮盖或略去的文本"
+        )
+    });
+    shortened.into_iter().chain(differs).for_each(|it| notice(&it, options.lang));
+}
+
 pub fn payload(session: &Session, report: &Report, options: &Options) -> Result<Payload, Phrase> {
     let masked = |it: &Dismissal| Dismissal { reason: options.masks.apply(&it.reason).into_owned(), ..it.clone() };
     let notes = Notes { dismissals: options.dismissals.iter().map(masked).collect(), ..Notes::default() };
-    Some(for_file(session, report, &notes, options.hide).parcel).filter(|it| !it.is_too_large()).ok_or_else(|| {
+    let shared = for_file(session, report, &notes, options.hide);
+    report_losses(&shared, options);
+    Some(shared.parcel).filter(|it| !it.is_too_large()).ok_or_else(|| {
         phrase!(
             "the input is too large for a page or a .porthole file; drop the text itself on the page instead",
             "输入过大，无法写入页面或 .porthole 文件；请直接把文本拖到页面中"

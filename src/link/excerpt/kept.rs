@@ -29,6 +29,7 @@ impl Kept {
                 cited.extend(finding.evidence.iter().map(|it| place(it.span)));
                 cited.extend(finding.edits().iter().map(|it| place(it.span)));
             }
+            cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
             for fact in &cluster.logs {
                 log_lines.push((place(fact.span), 0));
                 // The first and last line are enough; the others are the same.
@@ -49,6 +50,11 @@ impl Kept {
     /// Whether a finding quotes that line.
     pub fn cites(&self, source: u32, line: u32) -> bool {
         self.cited.contains(&(source, line))
+    }
+
+    /// Whether a finding quotes any of the lines from the first to the last.
+    pub(super) fn cites_any(&self, source: u32, (first, last): (u32, u32)) -> bool {
+        self.cited.range((source, first)..).next().is_some_and(|it| *it <= (source, last))
     }
 
     /// The number of repetitions of a log line; `None` if it was not recognised.

@@ -24,6 +24,11 @@ pub const BRIEF: Text = text!(
     "To keep the link short, healthy pods have one row each. The files below contain everything.",
     "为了缩短链接，没有问题的 Pod 各只用一行概括。下面的文件包含全部内容。"
 );
+#[cfg(feature = "web")]
+pub(super) const DIFFERS: Text = text!(
+    "The recipient will see a different diagnosis, because part of it depends on text that is masked or left out.",
+    "接收方看到的诊断会有所不同，因为其中一部分依赖于被遮盖或略去的文本。"
+);
 pub const INCIDENTS: Text = text!(
     "The full text does not fit in a link. This link contains the incidents, their evidence and the affected pods. The files \
     below contain everything.",

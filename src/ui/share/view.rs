@@ -58,6 +58,7 @@ fn link(app: &App, shared: &Handover) -> Html {
         Detail::ReportSummary => html! { <p class="soft">{ app.t(share::BRIEF) }</p> },
         Detail::Incidents => html! { <p class="soft">{ app.t(share::INCIDENTS) }</p> },
     };
+    let detail = html! { <>{ detail }if shared.differs { <p class="soft" role="alert">{ app.t(share::DIFFERS) }</p> }</> };
     link_field(app, &address(app, shared), share::LINK, share::FROM_FILE, detail)
 }
 

@@ -52,7 +52,9 @@ fn link(options: &Options) -> Result<u8, Phrase> {
         let reviewed = || print(&review_text(&save::payload(&session, &report, options)?));
         return if options.review { reviewed() } else { save::write(&session, &report, options) }.map(|()| 0);
     }
-    let payload = for_link(&session, &report, &Notes::default(), options.hide).parcel;
+    let shared = for_link(&session, &report, &Notes::default(), options.hide);
+    save::report_losses(&shared, options);
+    let payload = shared.parcel;
     if options.review {
         return print(&review_text(&payload)).map(|()| 0);
     }
