@@ -15,6 +15,8 @@ pub mod edge_purposes;
 pub mod file_name;
 pub mod handbook;
 pub mod json;
+#[cfg(feature = "internal")]
+pub(crate) mod json_text;
 pub mod lesson;
 pub mod line;
 pub mod markdown;

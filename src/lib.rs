@@ -45,8 +45,8 @@
 //!
 //! # Other modules
 //!
-//! The modules are hidden from this documentation: they are public for Porthole's own programs and tests. Paths that a release offered
-//! keep working, with the exceptions listed in `docs/upgrading.md`. `ARCHITECTURE.md` describes the modules.
+//! The modules are hidden from this documentation, and gain no public items. Paths that a release offered keep working, with the
+//! exceptions listed in `docs/upgrading.md`. `ARCHITECTURE.md` describes the modules.
 
 // The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
 // module's own documentation from the crate root.
@@ -104,6 +104,10 @@ pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 
 #[doc(hidden)]
 pub mod ui; // the page and its worker
+
+#[cfg(feature = "internal")]
+#[doc(hidden)]
+pub mod internal; // for the terminal program and the tests; not part of any release
 
 mod compat; // paths and items of earlier releases
 

@@ -1,12 +1,14 @@
-//! Writes to standard output and standard error.
+//! Writes to standard output and standard error. All text passes through `reveal_for_page` here, so that it cannot control the terminal.
 
 use std::io::{self, Write};
 
 use anstream::{AutoStream, ColorChoice};
 use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::visible::reveal_for_page;
 use porthole::export::document::Block;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, screen_text, text};
+use porthole::internal::json_text;
 use porthole::phrase;
 
 use crate::environment::screen_width;
@@ -37,16 +39,17 @@ pub fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
 }
 
 pub fn print_json(value: &impl serde::Serialize) -> Result<(), Phrase> {
-    print(&(serde_json::to_string_pretty(value).map_err(|error| Phrase::untranslated(error.to_string()))? + "\n"))
+    print(&json_text(value).map_err(|error| Phrase::untranslated(error.to_string()))?)
 }
 
 pub fn print_pieces(pieces: &[Piece], color: ColorChoice) -> Result<(), Phrase> {
-    write(&paint(pieces), if color == ColorChoice::Auto { AutoStream::choice(&io::stdout()) } else { color })
+    let pieces: Vec<Piece> = pieces.iter().map(|it| Piece { tone: it.tone, text: reveal_for_page(&it.text) }).collect();
+    write(&paint(&pieces), if color == ColorChoice::Auto { AutoStream::choice(&io::stdout()) } else { color })
 }
 
 /// Prints text without colours.
 pub fn print(page: &str) -> Result<(), Phrase> {
-    write(page, ColorChoice::Never)
+    write(&reveal_for_page(page), ColorChoice::Never)
 }
 
 /// A closed pipe (`| head`) is not an error.
@@ -68,7 +71,12 @@ pub fn notice(message: &Phrase, lang: Lang) {
 
 /// Writes a line to standard error.
 pub fn log(line: &str) {
+    log_part(&[line, "\n"].concat());
+}
+
+/// Writes text to standard error, without ending the line.
+pub fn log_part(text: &str) {
     progress::erase();
     // If standard error is closed, there is nowhere left to report to.
-    let _ = writeln!(io::stderr(), "{line}");
+    let _ = io::stderr().write_all(reveal_for_page(text).as_bytes());
 }

@@ -3,7 +3,7 @@
 //! The time limit is enforced here and not with `--request-timeout`, which makes kubectl ignore the credentials of the pod that it runs in.
 
 use std::ffi::OsString;
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, IsTerminal};
 use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -175,9 +175,8 @@ impl<'a> Kubectl<'a> {
     fn show_running(&self, query: &Query, process: &Process, echoed: &mut [usize; 2]) {
         let elapsed = now() - process.started;
         if *query == Query::Version && elapsed > PROMPT_DELAY && size(process) > 0 && io::stderr().is_terminal() {
-            progress::erase();
             for (pipe, count) in [&process.stdout, &process.stderr].into_iter().zip(echoed) {
-                let _ = io::stderr().write_all(pipe.bytes.get(*count..).unwrap_or_default());
+                crate::output::log_part(&String::from_utf8_lossy(pipe.bytes.get(*count..).unwrap_or_default()).replace("\r\n", "\n"));
                 *count = pipe.bytes.len();
             }
         } else if progress::is_due() {

@@ -1,0 +1,6 @@
+//! What Porthole's own programs and tests need beyond the released paths. It exists only with the feature `internal`, and any release may
+//! change it.
+//!
+//! To add an item, make it `pub` in a module that is not public, and re-export it here.
+
+pub use crate::export::json_text::json_text;
