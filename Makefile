@@ -56,7 +56,7 @@ test: build-tools lint-tools test-tools ## installs what is missing and runs eve
 	@$(STEP) "benchmarks: smoke run" scripts/bench.sh --smoke
 
 core: ## the fast inner loop: tests of the core alone
-	@$(RUST_TESTS) --locked --no-default-features
+	@$(RUST_TESTS) --locked --no-default-features --features internal
 
 browser: test-tools dist ## builds the page and runs the browser tests alone
 	@$(MAKE) --no-print-directory browser-only
@@ -102,6 +102,7 @@ native-checks: check
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet
 	@# The features are those of the clippy run, so its dependencies are reused.
 	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
+	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
 .PHONY: browser-only

@@ -21,11 +21,12 @@ use serde_json::{Map, Value, json};
 
 #[cfg(feature = "cli")]
 mod calls;
+#[path = "released/647526c7/library.rs"]
+mod library_647526c7;
 #[path = "released/d0b3e55/library.rs"]
 mod library_d0b3e55;
 #[path = "released/f09e732/library.rs"]
 mod library_f09e732;
-mod paths;
 
 /// The files with this name in the folders of all releases.
 fn kept(name: &str) -> Vec<PathBuf> {
