@@ -1,5 +1,10 @@
-//! The five laws of a diagnosis, as properties over the rule inputs and the catalogue's samples, through the whole pipeline.
+//! The laws of a diagnosis, as properties over the rule inputs and the catalogue's samples, through the whole pipeline.
 //! Every input is tried; a seeded generator chooses the variation for each.
+
+mod more_objects;
+mod safe_advice;
+mod sharing;
+mod strangers;
 
 use porthole::base::kind::Kind;
 use porthole::diagnose::diagnosis::Diagnosis;
@@ -173,7 +178,7 @@ fn rename(text: &str, from: &str, to: &str) -> String {
 fn renaming_objects_does_not_change_the_diagnosis() {
     // Names of the same length and a similar place in the alphabet: tables stay aligned, and ties go to the same object.
     const NAMES: [(&str, &str); 6] =
-        [("shop", "when"), ("shop", "stop"), ("cart", "e401"), ("cart", "hang"), ("web", "404"), ("web", "err")];
+        [("shop", "when"), ("shop", "stop"), ("cart", "e401"), ("cart", "hang"), ("api", "404"), ("web", "err")];
     let inputs: Vec<_> = faults().into_iter().filter(|(_, text)| text.contains("shop")).collect();
     check(&inputs, select(&NAMES[..]), |text, (from, to)| {
         // In a manifest, an unquoted number is not a valid name, and the API server rejects it.

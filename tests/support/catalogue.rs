@@ -5,7 +5,7 @@ mod schema;
 #[path = "../../src/catalogue/source.rs"]
 mod source;
 
-pub(crate) use schema::{Definition, Role, Severity};
+pub(crate) use schema::{Definition, Group, Next, Role, Severity, Speakers, Tag};
 pub(crate) use source::parse;
 
 pub const FOLDER: &str = "src/catalogue/entries";

@@ -1,0 +1,59 @@
+//! Sharing: a link or a saved file gives the same incidents as its text.
+
+use porthole::ingest::link_format::Payload;
+use porthole::link::contents::NAME;
+use porthole::link::notes::Notes;
+use porthole::link::{for_file, for_link};
+use porthole::redact::aliases::HideOptions;
+
+use super::*;
+
+/// How the recipient's diagnosis differs from the sender's, if it does.
+fn difference(text: &str, is_link: bool) -> Option<String> {
+    let mut session = Session::default();
+    session.add("outputs.txt", text.as_bytes().to_vec());
+    let report = session.analyze();
+    let shared = if is_link { for_link } else { for_file }(&session, &report, &Notes::default(), HideOptions::default());
+    let mut recipient = Session::default();
+    recipient.add(NAME, if is_link { Payload::of_link(&shared.parcel.link()).unwrap().file() } else { shared.parcel.file() });
+    let view = |it: &Diagnosis| (incidents(it), it.incidents.iter().map(|it| it.headline.en.clone()).collect::<Vec<_>>());
+    let (sent, received) = (view(&report.diagnosis), view(&recipient.analyze().diagnosis));
+    (sent != received || shared.differs).then(|| format!("{sent:?} became {received:?}"))
+}
+
+#[test]
+fn every_fault_is_the_same_for_the_recipient() {
+    let inputs: Vec<_> = faults().into_iter().filter(|(name, _)| !name.contains("-in-masked-value")).collect();
+    check(&inputs, any::<bool>(), difference);
+}
+
+#[test]
+fn the_sender_is_told_of_a_fault_that_is_lost_with_a_masked_value() {
+    let mut session = Session::default();
+    session.add("secret.yaml", "apiVersion: v1\nkind: Secret\nmetadata:\n  name: dock\ndata:\n  password: not base64!\n".into());
+    let report = session.analyze();
+    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
+    assert!(shared.differs && shared.handover().differs && !report.diagnosis.incidents.is_empty());
+    assert!(shared.parcel.texts.iter().all(|it| !it.text.contains("base64!")));
+}
+
+#[test]
+fn a_long_line_in_an_object_does_not_change_what_the_recipient_sees() {
+    check(&samples(), (0..3, 1_000..3_000_usize, any::<bool>()), |sample, (form, length, is_link)| {
+        let message = format!("{}{sample}", "replaying {segment}, ".repeat(length / 20));
+        let pod = serde_json::json!({
+            "apiVersion": "v1", "kind": "Pod", "metadata": {"name": "dock-0", "namespace": "quay"},
+            "spec": {"containers": [{"name": "dock", "image": "dock:1", "args": ["if [ -f a ]; then b; fi; ".repeat(length / 25)]}]},
+            "status": {"phase": "Running", "containerStatuses": [{
+                "name": "dock", "ready": false, "restartCount": 9, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
+                "lastState": {"terminated": {"reason": "Error", "exitCode": 1, "message": message}},
+            }]},
+        });
+        let text = match form {
+            0 => serde_yaml_ng::to_string(&pod).unwrap(),
+            1 => serde_json::to_string_pretty(&pod).unwrap(),
+            _ => pod.to_string(),
+        };
+        difference(&text, is_link)
+    });
+}
