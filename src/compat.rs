@@ -5,6 +5,7 @@ pub(crate) mod catalogue;
 pub(crate) mod commands;
 #[cfg(feature = "web")]
 pub(crate) mod components;
+pub(crate) mod excerpts;
 pub(crate) mod f09e732;
 pub mod fields;
 pub(crate) mod order;

@@ -1,7 +1,8 @@
 //! Commands as plain text, as earlier releases offered them.
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::command::{Command, fit};
+use crate::diagnose::command::Command;
+use crate::diagnose::commands::fit_or_outline;
 use crate::diagnose::finding::{Place, Step};
 use crate::diagnose::kubectl_errors::{control_plane, server_argument, with_port};
 use crate::diagnose::shell_quote::quote_name;
@@ -24,9 +25,7 @@ pub fn is_command(text: &str) -> bool {
 #[deprecated(note = "the steps that the library returns are complete")]
 pub fn complete(cluster: &Cluster, step: &mut Step) {
     step.command = quote_name(&step.command, &cluster.odd_names);
-    if !fit(cluster, step) {
-        step.command = Command::parse(&step.command).outline();
-    }
+    fit_or_outline(cluster, step);
 }
 
 /// A command on a control-plane node that only reads.

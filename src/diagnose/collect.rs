@@ -51,14 +51,18 @@ fn explains_any(cluster: &Cluster, cause: &Candidate, present: &[Candidate]) -> 
 }
 
 fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, mut finding: Finding) -> Candidate {
-    let quoted = messages.quoted_by(&finding);
-    let is_collected = |at: &usize| messages.get(*at).is_some_and(Message::is_collected);
-    let lead = finding.evidence.iter().next().map(|it| messages.on_line(it.span, &finding)).unwrap_or_default();
     // A line in a bundle does not outweigh the state of the component that it is about.
-    if lead.first().is_some_and(is_collected) && finding.objects().all(|id| messages.cluster.health(id) == Health::Healthy) {
+    let is_healthy = finding.objects().all(|id| messages.cluster.health(id) == Health::Healthy);
+    if is_healthy && lead(messages, &finding).is_some_and(Message::is_collected) {
         finding.severity = finding.severity.min(Severity::Warning);
     }
-    Candidate { messages: quoted, finding, depth, rule: Some(rule), reading: None }
+    Candidate { messages: messages.quoted_by(&finding), finding, depth, rule: Some(rule), reading: None }
+}
+
+/// The message that is a finding's strongest evidence, if that is one.
+fn lead<'m, 'a>(messages: &'m Messages<'a>, finding: &Finding) -> Option<&'m Message<'a>> {
+    let line = finding.evidence.iter().next()?.span;
+    messages.get(*messages.on_line(line, finding).first()?)
 }
 
 /// Why a rule's alarm no longer applies. That requires its strongest evidence to be a message, and every quoted message to be resolved.
@@ -67,8 +71,10 @@ fn resolution(messages: &Messages<'_>, candidate: &Candidate) -> Option<Resoluti
     if finding.objects().all(|id| is_leftover_pod(messages.cluster, id)) {
         return Some(Resolution::Gone);
     }
-    let lead = finding.evidence.iter().next().filter(|_| finding.severity > Severity::Info)?;
-    let lead = messages.get(*messages.on_line(lead.span, finding).first()?)?;
+    if finding.severity == Severity::Info {
+        return None;
+    }
+    let lead = lead(messages, finding)?;
     let is_harmed = finding.objects().any(|id| messages.cluster.health(id) == Health::Harmed && !is_leftover_pod(messages.cluster, id));
     let resolution = |message: &Message<'_>| match message.standing {
         Standing::Resolved(Resolution::Isolated) => None,

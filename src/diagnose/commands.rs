@@ -7,7 +7,7 @@ use crate::base::i18n::Phrase;
 pub use crate::compat::commands::complete;
 use crate::diagnose::command::{Command, fit, fit_all};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Finding, Place};
+use crate::diagnose::finding::{Finding, Place, Step};
 use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::{Cluster, is_bare_value};
 use crate::text;
@@ -43,11 +43,14 @@ pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
         it.alternatives.iter_mut().for_each(|it| pasted.mark(it));
     }
     diagnosis.unexplained.iter_mut().for_each(|it| fit_all(cluster, &mut it.next));
-    for gap in &mut diagnosis.not_judged {
-        // The gap is real, whatever its command.
-        if !fit(cluster, &mut gap.step) {
-            gap.step.command = Command::parse(&gap.step.command).outline();
-        }
+    // A gap is real, whatever its command.
+    diagnosis.not_judged.iter_mut().for_each(|it| fit_or_outline(cluster, &mut it.step));
+}
+
+/// Fits a step that cannot be left out. If its command is unsafe, only the program and verb remain.
+pub(crate) fn fit_or_outline(cluster: &Cluster, step: &mut Step) {
+    if !fit(cluster, step) {
+        step.command = Command::parse(&step.command).outline();
     }
 }
 

@@ -1,5 +1,8 @@
 //! Builds the payload that reproduces a report when it is opened.
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::excerpts::parcel;
 use crate::diagnose::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
@@ -14,11 +17,7 @@ pub const NAME: &str = "shared";
 pub const PREFIX: &str = "shared/";
 
 /// Packs the texts of a report. `walk` visits all lines in order; `notes` has corrections, dismissals and the shown cluster.
-pub fn parcel(report: &Report, notes: &Notes, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
-    parcel_of(report, notes, detail, Extent::Used, walk)
-}
-
-pub(super) fn parcel_of(report: &Report, notes: &Notes, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
+pub(crate) fn parcel_of(report: &Report, notes: &Notes, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Payload {
     let mut excerpt = excerpt_of(report, detail, extent, walk);
     // The recipient reads the excerpt to its end, and must not take it for the whole input.
     let records_gaps = report.clusters().iter().any(|(_, it)| it.limit == Some(Limit::NotCollected));

@@ -12,6 +12,9 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::excerpts::excerpt;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::kept::Kept;
 use crate::link::excerpt::needless::Needless;
@@ -43,7 +46,7 @@ pub enum Detail {
 
 /// Which lines an excerpt keeps. More lines may hold more secrets, so the least that gives the same incidents is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Extent {
+pub(crate) enum Extent {
     /// The lines that the report uses.
     Used,
     /// Also the rest of each output that a finding quotes.
@@ -65,11 +68,7 @@ pub struct Excerpt {
 pub type Moved = ((u32, u32), (String, u32));
 
 /// The excerpt of the texts of a report. `walk` visits all lines in order.
-pub fn excerpt(report: &Report, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
-    excerpt_of(report, detail, Extent::Used, walk)
-}
-
-pub(super) fn excerpt_of(report: &Report, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
+pub(crate) fn excerpt_of(report: &Report, detail: Detail, extent: Extent, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
     let plain = Plain::new(report, detail);
     let mut writer =
         Writer { report, extent, kept: Kept::new(report), plain, source: None, text: Text::default(), excerpt: Excerpt::default() };

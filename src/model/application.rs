@@ -1,6 +1,6 @@
-//! Tells the applications that a cluster runs from its own components.
+//! Distinguishes applications from the components of a cluster.
 
-use crate::catalogue::{Circumstances, KnownSentence, look_up, look_up_for_application};
+use crate::catalogue::{Circumstances, KnownSentence, Meaning, look_up, look_up_for_application};
 use crate::model::cluster::Cluster;
 use crate::model::component::{Recognised, Role};
 use crate::model::log_fact::LogFact;
@@ -24,10 +24,13 @@ impl Cluster {
     /// Whether nothing suggests that a pod runs a component of a cluster. A private etcd, such as `apisix-etcd-0`, still is etcd.
     pub(crate) fn is_application(&self, pod: &ObjectRef, container: Option<&str>) -> bool {
         let namespace = pod.namespace.as_deref();
+        if pod.is_stand_in() || namespace.is_some_and(is_system_namespace) {
+            return false;
+        }
         let endings = pod.name.match_indices('-').filter_map(|(at, _)| pod.name.get(at + 1..));
         let by_name = endings.chain([pod.name.as_str()]).chain(container).filter_map(|name| recognise(Some("kube-system"), name, &[]));
         let known = self.pods.get(pod).and_then(|it| it.component.clone()).or_else(|| recognise(namespace, &pod.name, &[]));
-        !pod.is_stand_in() && !namespace.is_some_and(is_system_namespace) && !by_name.chain(known).any(|it| is_infrastructure(&it))
+        !by_name.chain(known).any(|it| is_infrastructure(&it))
     }
 }
 
@@ -60,13 +63,8 @@ impl LogFact {
         name.is_some_and(|name| cluster.is_application(&ObjectRef::pod(self.namespace.as_deref(), name), self.program.as_deref()))
     }
 
-    /// What the catalogue knows of its last line, given who wrote it.
-    pub(crate) fn known(&self, cluster: &Cluster) -> KnownSentence {
-        let circumstances = Circumstances { program: self.program.as_deref(), reason: None, level: self.level };
-        if self.is_of_application(cluster) {
-            look_up_for_application(&self.message, circumstances)
-        } else {
-            look_up(&self.message, circumstances)
-        }
+    /// The meaning of its last line, given who wrote it.
+    pub(crate) fn meaning_in(&self, cluster: &Cluster) -> Option<Meaning> {
+        if self.is_of_application(cluster) { look_up_for_application(&self.message, self.circumstances()).meaning } else { self.meaning() }
     }
 }

@@ -112,6 +112,10 @@ impl LogFact {
 
     /// The meaning of its last line, if the catalogue has it.
     pub fn meaning(&self) -> Option<Meaning> {
-        crate::catalogue::find(&self.message, Circumstances { program: self.program.as_deref(), reason: None, level: self.level })
+        crate::catalogue::find(&self.message, self.circumstances())
+    }
+
+    pub(super) fn circumstances(&self) -> Circumstances<'_> {
+        Circumstances { program: self.program.as_deref(), reason: None, level: self.level }
     }
 }

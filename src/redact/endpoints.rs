@@ -52,11 +52,14 @@ fn names_secret(name: &str) -> bool {
 
 /// The credentials, paths and queries in a list of addresses; `None` if the value is anything else.
 fn private_parts(name: &str, value: &str) -> Option<Parts> {
-    let has_words = value.split(", ").any(|it| it.contains(char::is_whitespace));
-    if !names_secret(name) && value.split(' ').any(is_memory_option) {
+    if names_secret(name) {
+        return None;
+    }
+    if value.split(' ').any(is_memory_option) {
         return Some(other_options(value));
     }
-    if has_words || names_secret(name) {
+    let has_words = value.split(", ").any(|it| it.contains(char::is_whitespace));
+    if has_words {
         return None;
     }
     if !value.contains("://") {

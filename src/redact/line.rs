@@ -50,6 +50,11 @@ pub(super) fn is_yaml_reference(content: &str) -> bool {
     value.and_then(|it| it.strip_prefix(['*', '&'])).is_some_and(is_anchor_name)
 }
 
+/// Whether a value is only the header of a YAML block scalar, such as `|` or `>-`.
+pub(super) fn is_block_header(value: &str) -> bool {
+    value.starts_with(['|', '>']) && value.len() < 4
+}
+
 /// Whether a line inside a wrapped string with escapes ends with the key of a secret, so that the next line begins with its value.
 pub(super) fn ends_with_secret_key(content: &str) -> bool {
     let key = content.trim_end_matches(['\\', ' ']).strip_suffix(':').and_then(|it| it.rsplit_once("\\n")).map(|(_, key)| key.trim());

@@ -9,7 +9,8 @@ use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};
 use crate::redact::keys::{Collection, collection, secret, secret_of_key};
 use crate::redact::line::{
-    Pair, base64, column, ends_with_secret_key, is_json, leading_pair, prints_collection, prints_secret, prints_variables, typed, whole,
+    Pair, base64, column, ends_with_secret_key, is_block_header, is_json, leading_pair, prints_collection, prints_secret, prints_variables,
+    typed, whole,
 };
 use crate::redact::loose::{self, Open};
 use crate::redact::masked;
@@ -195,7 +196,7 @@ impl Masker {
         self.json = Json::default();
         if std::mem::take(&mut self.flag) {
             let value = content.trim_start_matches("- ");
-            if value.starts_with(['|', '>']) && value.len() < 4 {
+            if is_block_header(value) {
                 self.block = Some((column, Some(Secret::Password)));
                 return;
             }
@@ -222,7 +223,7 @@ impl Masker {
         // `within` reads the variables below `env:`.
         let in_env = self.area.is_some_and(|(at, area)| area == Area::Env && column > at);
         match self.siblings.read(column, pair, value).filter(|_| !in_env) {
-            Some(kind) if value.starts_with(['|', '>']) && value.len() < 4 => {
+            Some(kind) if is_block_header(value) => {
                 self.block = Some((column + pair.map_or(0, |it| it.at), Some(kind)));
             }
             Some(kind) => finds.push(from, to, kind),

@@ -44,8 +44,8 @@ pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
 pub(super) fn starts_sentence(value: &str, rest: &str) -> bool {
     let word = value.trim_end_matches([':', ',', '.']);
     let plain = word.bytes().skip(1).all(|it| it.is_ascii_lowercase() || matches!(it, b'-' | b'/' | b'\''));
-    plain && rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('))
-        || plain && rest.starts_with(" \\\"")
+    let continues = rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('));
+    plain && (continues || rest.starts_with(" \\\""))
 }
 
 /// Whether the word after `token:` or `password:` in a sentence says why something failed: a status code, an exception, a request, `EOF`, or MySQL's

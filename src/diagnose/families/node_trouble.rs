@@ -26,6 +26,11 @@ pub enum Trouble {
     Unknown,
 }
 
+/// Whether a node has stopped reporting.
+pub(crate) fn is_silent(cluster: &Cluster, node: &Node) -> bool {
+    matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)))
+}
+
 /// Why a node is not Ready, and the clearest line.
 pub fn node_trouble(cluster: &Cluster, node: &Node) -> Option<(Trouble, Span)> {
     if node.is_ready() != Some(false) {
@@ -132,8 +137,7 @@ const TOGETHER_SECS: i64 = 120;
 
 /// The nodes that stopped reporting together, if there are at least two and they are more than half of all nodes.
 pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
-    let silent = |node: &&Node| matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)));
-    let nodes: Vec<&Node> = cluster.nodes.values().filter(silent).filter(|node| ready_changed(node).is_some()).collect();
+    let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| is_silent(cluster, node) && ready_changed(node).is_some()).collect();
     let with = |first: i64| {
         nodes.iter().copied().filter(move |node| ready_changed(node).is_some_and(|it| (0..=TOGETHER_SECS).contains(&(it - first))))
     };

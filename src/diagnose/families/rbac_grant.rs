@@ -41,7 +41,7 @@ impl<'a> Right<'a> {
     pub fn refused(message: &'a str) -> Option<Self> {
         let verb = between(message, "\" cannot ", " ")?;
         // Up to release 1.11: `cannot list deployments.extensions at the cluster scope`.
-        let old = || message.split_once("\" cannot ").map(|(_, rest)| rest).and_then(|it| it.split(' ').nth(1)).unwrap_or_default();
+        let old = || message.split_once("\" cannot ").and_then(|(_, rest)| rest.split(' ').nth(1)).unwrap_or_default();
         let (resource, group) =
             between(message, " resource \"", "\"").map_or_else(|| old().split_once('.').unwrap_or((old(), "")), |it| (it, ""));
         let object = || message.split_once("\" is forbidden: User ")?.0.rsplit_once('"').map(|(_, name)| name);

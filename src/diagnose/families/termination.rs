@@ -150,7 +150,7 @@ pub fn failing(pod: &Pod) -> bool {
 /// The fix for what a program logs before it exits.
 pub fn fix_for_log(cluster: &Cluster, log: &LogFact) -> Phrase {
     // A grant needs its own finding, which checks the account.
-    let meaning = log.known(cluster).meaning.filter(|it| !it.entry.has_tag(Tag::Grants));
+    let meaning = log.meaning_in(cluster).filter(|it| !it.entry.has_tag(Tag::Grants));
     meaning.map(|it| fix(&it, &|slot| it.slot(slot))).filter(|it| !it.en.is_empty()).unwrap_or_else(|| {
         phrase!("Fix the error in the log. The preceding lines may have more detail.", "修复日志中的错误；前面几行可能有更多说明。")
     })

@@ -47,6 +47,11 @@ pub(crate) fn manifests(cluster: &Cluster) -> impl Iterator<Item = &Spec> {
     cluster.graph.specs().iter().filter(|it| it.form == Form::Manifest && !is_unchosen(cluster, it))
 }
 
+/// Whether the text gives a kind and a name that kubectl accepts.
+pub(crate) fn can_be_described(id: &ObjectRef) -> bool {
+    !id.kind.name().is_empty() && !id.kind.name().contains(' ') && !id.is_stand_in()
+}
+
 /// `kubectl describe` for an object.
 pub(crate) fn describe(id: &ObjectRef, purpose: Phrase) -> Step {
     Command::describe(&id.kind.name().to_ascii_lowercase(), id).step(purpose)

@@ -1,12 +1,11 @@
 //! What the text says against a connection that passes every hop. An assumption must not contradict the input.
 
 use crate::base::kind::Kind;
-use crate::base::strings::contains_word;
 use crate::diagnose::RULES;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::{Hop, Outcome, Stage};
 use crate::model::cluster::Cluster;
-use crate::model::graph::End;
+use crate::model::graph::{End, Policies};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Spec, may_be_same_namespace};
 use crate::phrase;
@@ -16,9 +15,7 @@ const PORT_RULE: &str = "stock-image-misused";
 
 /// A policy of a network plugin or a mesh, which can deny what the Kubernetes API allows.
 pub(super) fn other_policy(cluster: &Cluster, caller: &ObjectRef, callee: Option<&ObjectRef>) -> Option<Hop> {
-    let is_policy = |it: &&Spec| {
-        it.id.kind != Kind::NetworkPolicy && (contains_word(it.kind(), "networkpolic") || it.kind().starts_with("AuthorizationPolicy"))
-    };
+    let is_policy = |it: &&Spec| Policies::is_of_plugin(it) || it.kind().starts_with("AuthorizationPolicy");
     // Istio applies the policies of its root namespace everywhere.
     let may_apply = |it: &&Spec| {
         let mut ends = callee.into_iter().chain([caller]);
@@ -46,7 +43,7 @@ pub(super) fn no_replicas<'a>(mut callees: impl Iterator<Item = &'a End<'a>>) ->
     Some(Hop { stage: Stage::Endpoints, outcome: Outcome::Fails, what, line: Some(field.span) })
 }
 
-/// The image behind a Service listens on another port than the one that its container declares.
+/// The image behind a Service does not listen on the port that its container declares.
 pub(super) fn other_port(cluster: &Cluster, service: &Spec) -> Option<Hop> {
     let findings = RULES.iter().find(|rule| rule.id == PORT_RULE)?.findings(cluster);
     let finding = findings.into_iter().find(|it| it.subject == service.id)?;

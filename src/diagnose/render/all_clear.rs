@@ -7,9 +7,8 @@ use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::workload_key;
-use crate::diagnose::command::Command;
 use crate::diagnose::diagnosis::{Gap, Limit};
-use crate::diagnose::families::wiring::{described, manifests};
+use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
@@ -74,7 +73,7 @@ pub(super) fn not_understood(cluster: &Cluster) -> Option<Gap> {
     let has_state = |it: &&Other| it.field(&STATE_FIELDS).is_some() || it.fields.keys().any(|key| key.starts_with("status."));
     let custom = cluster.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_))).filter(has_state);
     let objects: Vec<&ObjectRef> = custom.filter(|it| !is_good(cluster, it)).map(|it| &it.id).collect();
-    let first = objects.iter().find(|id| !id.kind.name().is_empty() && !id.kind.name().contains(' ') && !id.is_stand_in())?;
+    let first = objects.iter().find(|id| can_be_described(id))?;
     let kinds: BTreeSet<&str> = objects.iter().map(|id| id.kind.name()).collect();
     Some(Gap {
         what: phrase!(
@@ -83,7 +82,7 @@ pub(super) fn not_understood(cluster: &Cluster) -> Option<Gap> {
             n = objects.len(),
             kinds = list_names(kinds.into_iter())
         ),
-        step: Command::describe(&first.kind.name().to_lowercase(), first).step(phrase!("status and recent events", "状态和最近的事件")),
+        step: describe(first, phrase!("status and recent events", "状态和最近的事件")),
     })
 }
 

@@ -3,6 +3,7 @@
 use crate::base::kind::Kind;
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
+use crate::diagnose::families::wiring::can_be_described;
 use crate::diagnose::render::checked_links;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
@@ -89,9 +90,8 @@ const MAX_DESCRIBED: usize = 2;
 
 /// For a text without pods and nodes: the live state of the objects in it, and of the pods in their namespace.
 fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
-    let can_be_described = |it: &&Other| !it.id.kind.name().is_empty() && !it.id.kind.name().contains(' ') && !it.id.is_stand_in();
     let lacks_events = |it: &&Other| !it.fields.contains_key("Events") && has_live_state(&it.id.kind);
-    let mut objects: Vec<&Other> = cluster.others.values().filter(can_be_described).filter(lacks_events).collect();
+    let mut objects: Vec<&Other> = cluster.others.values().filter(|it| can_be_described(&it.id)).filter(lacks_events).collect();
     objects.dedup_by_key(|it| &it.id.kind);
     // These show their own faults; those of a workload show in its pods.
     objects.sort_by_key(|it| !matches!(it.id.kind, Kind::PersistentVolumeClaim | Kind::Service | Kind::Ingress | Kind::Other(_)));

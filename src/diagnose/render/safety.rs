@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::{Command, command, namespace_flag};
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
+use crate::diagnose::families::node_trouble::is_silent;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::hazard::{Hazard, LastResort, Needs};
@@ -22,6 +22,9 @@ const INSTALL_SIGNS: [&str; 3] = ["wait-control-plane", "couldn't initialize a K
 
 /// Completes the fix with the dangerous advice that the text proves safe, or with the reason why it is withheld.
 pub(super) fn settle(messages: &Messages<'_>, candidate: &Candidate, finding: &mut Finding) {
+    if finding.evidence.hazards.is_empty() {
+        return;
+    }
     let quoted = candidate.messages.iter().filter_map(|at| messages.get(*at)).collect();
     let case = Case { cluster: messages.cluster, finding: &candidate.finding, quoted };
     let mut last_resorts = Vec::new();
@@ -35,7 +38,9 @@ pub(super) fn settle(messages: &Messages<'_>, candidate: &Candidate, finding: &m
         finding.fix = join_sentences(&finding.fix, &proved.advice);
     } else if let Some((reason, step)) = last_resorts.last().map(|it| case.missing_proof(it)) {
         finding.fix = join_sentences(&finding.fix, &reason);
-        finding.next.extend(step.filter(|step| finding.next.iter().all(|it| it.command != step.command)));
+        if finding.next.iter().all(|it| it.command != step.command) {
+            finding.next.push(step);
+        }
     }
 }
 
@@ -82,7 +87,7 @@ impl Case<'_> {
         match advice.needs {
             Needs::Down => self.is_down(advice.component),
             Needs::FailedInstall => self.has_failed_install(advice.component),
-            Needs::NodeLost => self.finding.objects().any(|id| self.is_on_silent_node(id)),
+            Needs::NodeLost => self.finding.objects().filter_map(|id| self.node_of(id)).any(|node| is_silent(self.cluster, node)),
             Needs::Refusal => true,
         }
     }
@@ -121,10 +126,6 @@ impl Case<'_> {
         (runs(&["init", "join"]) || says(&INSTALL_SIGNS)) && !runs(&["upgrade", "phase"]) && !says(&["upgrade"])
     }
 
-    fn is_on_silent_node(&self, id: &ObjectRef) -> bool {
-        self.node_of(id).and_then(|node| node_trouble(self.cluster, node)).is_some_and(|(trouble, _)| trouble == Trouble::Silent)
-    }
-
     /// A node, or the node of a pod.
     fn node_of(&self, id: &ObjectRef) -> Option<&Node> {
         let of_pod = self.cluster.pods.get(id).and_then(|pod| pod.node.as_ref()).map(|it| &it.value);
@@ -138,19 +139,15 @@ impl Case<'_> {
     }
 
     /// Why the advice is withheld, and the command that would supply the proof.
-    fn missing_proof(&self, advice: &LastResort) -> (Phrase, Option<Step>) {
-        let nodes = |purpose: Phrase| Some(command!("kubectl get nodes -o wide").step(purpose));
+    fn missing_proof(&self, advice: &LastResort) -> (Phrase, Step) {
+        let nodes = |purpose: Phrase| command!("kubectl get nodes -o wide").step(purpose);
         match advice.needs {
             Needs::NodeLost => (
                 phrase!(
                     "Do not force anything yet: the input does not show that the node is down.",
                     "暂时不要执行任何强制操作：输入中看不出该节点已宕机。"
                 ),
-                Some({
-                    let node = self.finding.objects().filter_map(|id| self.node_of(id)).min_by_key(|it| it.is_ready() == Some(true));
-                    let describe = node.map_or_else(|| command!("kubectl describe nodes"), |it| Command::describe("node", &it.id));
-                    describe.step(phrase!("whether the node still reports", "该节点是否仍在上报状态"))
-                }),
+                self.node_step(),
             ),
             Needs::FailedInstall => (
                 phrase!(
@@ -171,9 +168,15 @@ impl Case<'_> {
                     "Do not erase anything yet: the input does not show that the component is down.",
                     "暂时不要清除任何数据：输入中看不出该组件已停止工作。"
                 ),
-                Some(self.state_step()),
+                self.state_step(),
             ),
         }
+    }
+
+    fn node_step(&self) -> Step {
+        let node = self.finding.objects().filter_map(|id| self.node_of(id)).min_by_key(|it| it.is_ready() == Some(true));
+        let describe = node.map_or_else(|| command!("kubectl describe nodes"), |it| Command::describe("node", &it.id));
+        describe.step(phrase!("whether the node still reports", "该节点是否仍在上报状态"))
     }
 
     fn state_step(&self) -> Step {

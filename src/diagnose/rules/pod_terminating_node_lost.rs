@@ -1,6 +1,6 @@
 //! Pods stay Terminating because their node does not report.
 
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble, out_of_service};
+use crate::diagnose::families::node_trouble::{is_silent, out_of_service};
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
@@ -19,7 +19,6 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
     let here = |pod: &&Pod| pod_status(pod).starts_with("Terminating") && on_lost_node(cluster, pod);
     let pods: Vec<&Pod> = cluster.pods_on(node).filter(here).collect();
     let (first, rest) = pods.split_first()?;
-    let is_silent = matches!(node_trouble(cluster, cluster.nodes.get(node)?), Some((Trouble::Silent, _)));
     let fixed: Vec<&Pod> = pods.iter().copied().filter(|pod| of_stateful_set(pod)).collect();
     let mut evidence = Proof::new(status_line(first), phrase!("being deleted, on a node that is not Ready", "正在删除，所在节点未就绪"));
     for pod in rest {
@@ -53,7 +52,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
             node = node
         ))
         // A kubelet that still reports can be unable to stop a pod, too.
-        .confidence(if is_silent { Confidence::Certain } else { Confidence::Likely })
+        .confidence(if is_silent(cluster, cluster.nodes.get(node)?) { Confidence::Certain } else { Confidence::Likely })
         .about(&first.id)
         .also(rest.iter().map(|pod| pod.id.clone()).collect())
         .why(why)

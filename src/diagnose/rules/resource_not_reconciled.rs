@@ -2,7 +2,7 @@
 
 use crate::base::span::Span;
 use crate::base::time::age;
-use crate::diagnose::families::wiring::described;
+use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -77,10 +77,7 @@ fn finding(cluster: &Cluster, group: &[(&Other, (bool, Span), i64)]) -> Option<F
             .also(rest.iter().map(|(it, ..)| it.id.clone()).collect())
             .why(why)
             .fix(phrase!("Read its status and events, then the log of its controller.", "先查看它的状态和事件，再查看其控制器的日志。"))
-            .run(
-                Command::describe(&first.id.kind.name().to_lowercase(), &first.id)
-                    .step(phrase!("status and recent events", "状态和最近的事件")),
-            )
+            .run(describe(&first.id, phrase!("status and recent events", "状态和最近的事件")))
             .proof(Proof::new(line, phrase!("the state", "它的状态"))),
     )
 }

@@ -12,6 +12,7 @@ pub(crate) use self::end::{End, Port};
 use self::labels::is_added_label;
 pub(crate) use self::rule::Miss;
 use crate::base::kind::Kind;
+use crate::base::strings::contains_word;
 use crate::model::cluster::Cluster;
 use crate::model::spec::{Form, Node, Selector, Spec, is_placeholder};
 
@@ -114,8 +115,12 @@ impl<'a> Policies<'a> {
             let label = labels.min_by_key(|it| by_label.get(&Some(*it)).map_or(0, Vec::len));
             by_label.entry(label).or_default().push(policy);
         }
-        let is_other = |it: &Spec| it.id.kind != Kind::NetworkPolicy && crate::base::strings::contains_word(it.kind(), "networkpolic");
-        Self { cluster, has_other_kinds: !index.is_empty() && cluster.graph.specs().iter().any(is_other), index }
+        Self { cluster, has_other_kinds: !index.is_empty() && cluster.graph.specs().iter().any(Self::is_of_plugin), index }
+    }
+
+    /// Whether an object is a network plugin's own kind of policy.
+    pub(crate) fn is_of_plugin(object: &Spec) -> bool {
+        object.id.kind != Kind::NetworkPolicy && contains_word(object.kind(), "networkpolic")
     }
 
     /// The policies of the Kubernetes API. Calico has a kind of the same name.

@@ -2,7 +2,7 @@
 
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, entry, is_harmless_value, is_system_file, variable};
-use crate::redact::line::{Pair, is_yaml_reference, leading_pair, whole};
+use crate::redact::line::{Pair, is_block_header, is_yaml_reference, leading_pair, whole};
 use crate::redact::masker::Masker;
 use crate::redact::{endpoints, inline};
 
@@ -72,7 +72,7 @@ impl Masker {
             (Area::Env, _) if SOURCES.contains(&key) && text.starts_with('{') => None,
             _ => variable(key, text),
         };
-        if text.starts_with(['|', '>']) && text.len() < 4 {
+        if is_block_header(text) {
             self.block = Some((column + at, kind.or_else(|| (!is_system_file(key)).then_some(Secret::Data))));
         } else if let Some(kind) = kind {
             let name = match (area, key) {

@@ -9,7 +9,7 @@ use crate::base::tree::yaml::parser::{Name, Parser};
 const MAX_COPIES: usize = 5_000;
 /// A short document gets this many more copies than it has bytes, so that many such documents cannot fill it either.
 const FREE_COPIES: usize = 200;
-/// A long string counts as one more value for each so many bytes.
+/// Each run of this many bytes in a string counts as one more value.
 const BYTES_PER_COPY: usize = 64;
 
 /// The anchors so far, each with the index of its value.
