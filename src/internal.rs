@@ -4,3 +4,4 @@
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
 
 pub use crate::export::json_text::json_text;
+pub use crate::model::calls::calls;

@@ -8,6 +8,8 @@
 pub(crate) mod application;
 pub mod autoscaler;
 pub mod build;
+#[cfg(feature = "internal")]
+pub(crate) mod calls;
 pub mod change;
 pub mod cluster;
 pub mod component;

@@ -12,6 +12,7 @@ pub mod arguments;
 mod assignments;
 mod columns;
 mod commands;
+mod config;
 mod directives;
 mod echoed;
 mod endpoints;
@@ -77,9 +78,14 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
         return None;
     }
     let kind = if keys::may_be_secret(key) { keys::of_path(key, value) } else { None };
-    if kind == Some(Secret::Env) {
+    let data_key = key.strip_prefix("data.").filter(|_| kind == Some(Secret::Data));
+    if kind == Some(Secret::Env) || data_key.is_some() {
         let mut found = Vec::new();
-        endpoints::push(keys::variable_of_path(key), value, 0, Secret::Env, &mut Finds { all: &mut found, base: 0, line: 1 });
+        let finds = &mut Finds { all: &mut found, base: 0, line: 1 };
+        match data_key {
+            Some(key) => config::push(key, value, 0, finds),
+            None => endpoints::push(keys::variable_of_path(key), value, 0, Secret::Env, finds),
+        }
         return Some(masked(value, 0, &found).into_owned()).filter(|it| it != value);
     }
     // The `key` of a `secretKeyRef` is a name, even if it looks generated.

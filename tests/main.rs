@@ -28,6 +28,7 @@ mod answers;
 mod architecture;
 mod bad_input;
 mod bundles;
+mod calls;
 mod catalogue_entries;
 #[cfg(feature = "cli")]
 mod cli;

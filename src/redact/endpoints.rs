@@ -29,7 +29,7 @@ const SCHEMES: &[&str] = &[
 ];
 
 /// The parts of a value that must be masked.
-type Parts = Vec<(Range<usize>, Secret)>;
+pub(super) type Parts = Vec<(Range<usize>, Secret)>;
 
 /// Records the secret `value` at `from`, except for the addresses in an ordinary variable. `name` is empty if unknown.
 pub(super) fn push(name: &str, value: &str, from: usize, kind: Secret, finds: &mut Finds<'_>) {
@@ -51,7 +51,7 @@ fn names_secret(name: &str) -> bool {
 }
 
 /// The credentials, paths and queries in a list of addresses; `None` if the value is anything else.
-fn private_parts(name: &str, value: &str) -> Option<Parts> {
+pub(super) fn private_parts(name: &str, value: &str) -> Option<Parts> {
     if names_secret(name) {
         return None;
     }

@@ -3,7 +3,6 @@
 use crate::base::tree::bytes::pass_strings;
 use memchr::memchr_iter;
 
-use crate::redact::endpoints;
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::is_flag;
@@ -14,6 +13,7 @@ use crate::redact::loose::{self, Open};
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::triggers::{self, Triggers};
+use crate::redact::{config, endpoints};
 
 /// Longer lines are only scanned near trigger words.
 const LONG_LINE_LEN: usize = 1_000;
@@ -24,6 +24,8 @@ pub(super) struct Json {
     depth: i32,
     /// The depth and the kind of the collection whose values are being masked.
     hide: Option<(i32, Collection)>,
+    /// That collection is called `data`, so it may be that of a ConfigMap.
+    is_config: bool,
     key: String,
     /// The `name` of the current object, if its `value` may be a secret.
     name: String,
@@ -99,6 +101,7 @@ impl Json {
                         key if key.starts_with("f:") => None,
                         key => collection(key).filter(|it| *byte == b'{' || *it == Collection::Env),
                     };
+                    self.is_config = if self.hide.is_none() { self.key == "data" } else { self.is_config };
                     self.hide = self.hide.or(hide.map(|hide| (self.depth, hide)));
                     self.key.clear();
                     (self.flag, self.label, self.program) = (false, false, None);
@@ -160,6 +163,9 @@ impl Json {
             _ if key == "auth" && value.len() > 7 && !is_plain_value(value) => Some(Secret::Password),
             _ => secret(key, value),
         };
+        if kind == Some(Secret::Data) && self.is_config && quote == 0 {
+            return config::push(key, value, 0, finds);
+        }
         if let Some(kind) = kind {
             let name = if is("value") { self.name.as_str() } else { key };
             return endpoints::push(if self.hide.is_some() { name } else { "" }, value, 0, kind, finds);

@@ -13,12 +13,12 @@ use crate::redact::line::{
     typed, whole,
 };
 use crate::redact::loose::{self, Open};
-use crate::redact::masked;
 use crate::redact::masker::area::Area;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::siblings::Siblings;
 use crate::redact::words::{extent, starts_sentence};
+use crate::redact::{config, masked};
 
 /// Scans a text line by line and tracks the constructs that span lines.
 #[derive(Clone, Debug, Default)]
@@ -31,6 +31,8 @@ pub struct Masker {
     area: Option<(usize, Area)>,
     /// The current block scalar (`key: |`): the column of its key, and the kind of secret if it is masked entirely.
     block: Option<(usize, Option<Secret>)>,
+    /// The current block is called `data`, so it may be that of a ConfigMap.
+    is_config: bool,
     /// The name of the current environment variable.
     name: String,
     /// The scanner is inside a private key.
@@ -76,6 +78,7 @@ impl Masker {
             inside,
             area,
             block,
+            is_config: _,
             name: _,
             key,
             flag,
@@ -159,6 +162,7 @@ impl Masker {
         if let Some((at, mask)) = self.block {
             match mask {
                 _ if column <= at => self.block = None,
+                Some(Secret::Data) if self.is_config => return config::push_line(content, finds),
                 Some(kind) => return finds.push(0, content.len(), kind),
                 None => return self.scan_unstructured(content, finds),
             }
@@ -281,6 +285,7 @@ impl Masker {
         };
         if text.is_empty() {
             self.area = Some((column + at, area));
+            self.is_config = key == "data";
         }
     }
 

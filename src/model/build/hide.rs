@@ -47,7 +47,7 @@ pub(super) fn hide(what: &mut Observation) {
 fn custom_columns(all: &mut Map<String, Seen<String>>) {
     let is_usual = |key: &str| key.contains('.') || USUAL_COLUMNS.iter().any(|it| key.eq_ignore_ascii_case(it));
     for (_, cell) in all.iter_mut().filter(|(key, _)| !is_usual(key)) {
-        text("data.value", &mut cell.value);
+        text("stringData.value", &mut cell.value);
     }
 }
 

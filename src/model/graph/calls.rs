@@ -1,5 +1,7 @@
-//! Calls between workloads: addresses in variables and arguments, and the objects that they resolve to.
+//! Calls between workloads: addresses in variables, arguments and ConfigMaps, and the objects that they resolve to.
 //! Source: kubernetes.io, "DNS for Services and Pods".
+
+mod configured;
 
 use std::collections::BTreeMap;
 
@@ -30,11 +32,12 @@ impl Graph {
         service.map(|it| &it.id).or_else(|| cluster.nodes.get(address.host).map(|it| &it.id))
     }
 
-    /// The names outside the cluster that environment variables hold.
+    /// The names outside the cluster that environment variables and ConfigMaps hold.
     pub(crate) fn external_hosts(&self) -> Vec<&str> {
         let mut hosts = Vec::new();
         for spec in self.specs() {
-            let addresses = spec.containers().into_iter().flat_map(of_variables).map(|(_, address)| address);
+            let in_variables = spec.containers().into_iter().flat_map(|it| of_variables(&variables(self, spec, it)));
+            let addresses = in_variables.chain(configured::all_in(spec)).map(|(_, address)| address);
             hosts.extend(addresses.filter(|it| !it.is_ip() && self.service_name(spec.namespace(), it.host).is_none()).map(|it| it.host));
         }
         hosts
@@ -60,17 +63,21 @@ impl Graph {
     }
 }
 
+/// An address with the field that holds it.
+type Found<'a> = (&'a Node, Address<'a>);
+
 /// The calls to Services that workloads declare, still unresolved.
 pub(super) fn declared(graph: &Graph) -> Vec<Link> {
     let mut links = Vec::new();
     for spec in graph.workloads() {
-        let calls = spec.containers().into_iter().flat_map(|it| of_variables(it).into_iter().chain(of_command(it)));
-        let mut own: Vec<Link> = calls.filter_map(|(field, address)| link(graph, spec, field, &address)).collect();
-        let port = |it: &Link| it.port.as_ref().and_then(Node::int);
-        own.sort_by(|a, b| (&a.wanted, port(a)).cmp(&(&b.wanted, port(b))));
-        own.dedup_by(|a, b| a.wanted == b.wanted && port(a) == port(b));
-        links.append(&mut own);
+        let calls =
+            spec.containers().into_iter().flat_map(|it| of_variables(&variables(graph, spec, it)).into_iter().chain(of_command(it)));
+        links.extend(calls.filter_map(|(field, address)| link(graph, spec, field, &address)));
     }
+    links.extend(configured::calls(graph).filter_map(|(caller, (field, address))| link(graph, caller, field, &address)));
+    let port = |it: &Link| it.port.as_ref().and_then(Node::int);
+    links.sort_by(|a, b| (&a.from, &a.wanted, port(a)).cmp(&(&b.from, &b.wanted, port(b))));
+    links.dedup_by(|a, b| a.from == b.from && a.wanted == b.wanted && port(a) == port(b));
     links
 }
 
@@ -85,15 +92,29 @@ fn link(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Op
     Some(Link { port, ..Link::new(&caller.id, Relation::Calls, field, wanted) })
 }
 
-fn of_variables(container: &Node) -> Vec<(&Node, Address<'_>)> {
-    let variables: Vec<(&str, &Node)> =
-        container.select("env.*").into_iter().filter_map(|it| Some((it.text_at("name")?, it.get("value")?))).collect();
+/// The variables that a container lists, each with the field that holds its value: its own, or one in a ConfigMap.
+fn variables<'a>(graph: &'a Graph, workload: &Spec, container: &'a Node) -> Vec<(&'a str, &'a Node)> {
+    let referenced = |variable: &Node| {
+        let source = variable.at("valueFrom.configMapKeyRef")?;
+        graph.find("ConfigMap", workload.namespace(), source.text_at("name")?)?.root.get("data")?.get(source.text_at("key")?)
+    };
+    container
+        .select("env.*")
+        .into_iter()
+        .filter_map(|it| Some((it.text_at("name")?, it.get("value").or_else(|| referenced(it))?)))
+        .collect()
+}
+
+fn of_variables<'a>(variables: &[(&str, &'a Node)]) -> Vec<Found<'a>> {
+    let ports: BTreeMap<String, &Node> =
+        variables.iter().filter_map(|(name, field)| Some((name.to_ascii_lowercase().strip_suffix("port")?.to_owned(), *field))).collect();
     let mut found = Vec::new();
     for &(name, field) in variables.iter().filter(|(name, _)| !name.to_ascii_uppercase().ends_with("NO_PROXY")) {
         let value = field.text().unwrap_or_default();
-        // `DB_PORT` belongs to `DB_HOST`, and may as well complete a URL without a port.
-        let stem = name.rsplit_once('_').map_or("", |(stem, _)| stem);
-        let port = variables.iter().find(|(other, _)| other.strip_prefix(stem) == Some("_PORT")).map(|(_, it)| it.text());
+        // `DB_PORT` belongs to `DB_HOST` as `PGPORT` does to `PGHOST`, and may as well complete a URL without a port.
+        let lower = name.to_ascii_lowercase();
+        let stem = lower.strip_suffix("host").filter(|it| !it.is_empty()).or_else(|| lower.get(..=lower.rfind(['_', '.', '-'])?));
+        let port = stem.and_then(|it| ports.get(it)).map(|it| it.text());
         let bare = Address::host(value).filter(|_| is_host_variable(name));
         for address in Address::all_in(value).chain(bare) {
             let beside = || port.map_or(address.port_or_default(), |it| it?.parse().ok());
@@ -103,7 +124,7 @@ fn of_variables(container: &Node) -> Vec<(&Node, Address<'_>)> {
     found
 }
 
-fn of_command(container: &Node) -> Vec<(&Node, Address<'_>)> {
+fn of_command(container: &Node) -> Vec<Found<'_>> {
     let arguments = container.select("command|args.*");
     let lines = arguments.into_iter().flat_map(|field| field.text().unwrap_or_default().lines().map(move |line| (field, line)));
     let is_run = |line: &str| !line.trim_start().starts_with('#');

@@ -34,7 +34,7 @@ pub(crate) enum Relation {
     Attaches,
     /// A Service, budget, policy or monitor selects objects by their labels.
     Selects,
-    /// A workload has an address in a variable or an argument.
+    /// A workload has an address in a variable, an argument or a ConfigMap.
     Calls,
     /// A pod cannot start without this ConfigMap, Secret, claim or service account.
     Needs,

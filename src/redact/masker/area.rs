@@ -4,7 +4,7 @@ use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, entry, is_harmless_value, is_system_file, variable};
 use crate::redact::line::{Pair, is_block_header, is_yaml_reference, leading_pair, whole};
 use crate::redact::masker::Masker;
-use crate::redact::{endpoints, inline};
+use crate::redact::{config, endpoints, inline};
 
 /// The fields of a variable that refer to a value elsewhere.
 const SOURCES: [&str; 5] = ["valueFrom", "secretKeyRef", "configMapKeyRef", "fieldRef", "resourceFieldRef"];
@@ -74,6 +74,8 @@ impl Masker {
         };
         if is_block_header(text) {
             self.block = Some((column + at, kind.or_else(|| (!is_system_file(key)).then_some(Secret::Data))));
+        } else if area == Area::Data && self.is_config && kind.is_some() {
+            config::push(key, text, from, finds);
         } else if let Some(kind) = kind {
             let name = match (area, key) {
                 (Area::Env, "value" | "Value") => self.name.as_str(),

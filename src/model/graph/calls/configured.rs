@@ -1,0 +1,97 @@
+//! The addresses in ConfigMaps that a workload reads whole: as variables with `envFrom`, or as mounted files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::kind::Kind;
+use crate::model::graph::Graph;
+use crate::model::graph::address::Address;
+use crate::model::graph::calls::{Found, of_variables};
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::{Node, Spec};
+use crate::redact::is_host_variable;
+
+/// How a workload reads a ConfigMap.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Use<'a> {
+    Variables,
+    /// As files: one key, or all of them.
+    Files(Option<&'a str>),
+}
+
+/// Each caller with an address. Workloads often share one list of all addresses and use a few each, so such a list proves no call.
+pub(super) fn calls(graph: &Graph) -> impl Iterator<Item = (&Spec, Found<'_>)> {
+    let mut readers: BTreeMap<(&ObjectRef, Use<'_>), BTreeMap<&ObjectRef, &Spec>> = BTreeMap::new();
+    for workload in graph.workloads() {
+        for (name, how) in uses(workload) {
+            if let Some(config) = graph.find("ConfigMap", workload.namespace(), name) {
+                readers.entry((&config.id, how)).or_default().insert(&workload.id, workload);
+            }
+        }
+    }
+    readers.into_iter().flat_map(move |((config, how), workloads)| {
+        let found = graph.spec(config).map(|it| addresses(graph, it, how)).unwrap_or_default();
+        let hosts: BTreeSet<&str> = found.iter().map(|(_, address)| address.host).collect();
+        let is_directory = workloads.len() > 1 && hosts.len() > 1;
+        let pairs = workloads.into_values().filter(|_| !is_directory).flat_map(|workload| found.iter().map(move |it| (workload, *it)));
+        pairs.filter(|(workload, (field, _))| how != Use::Variables || !overrides(workload, &field.key)).collect::<Vec<_>>()
+    })
+}
+
+/// Every address in an object, if it is a ConfigMap.
+pub(super) fn all_in(spec: &Spec) -> Vec<Found<'_>> {
+    let entries = if spec.id.kind == Kind::ConfigMap { spec.root.select("data.*") } else { Vec::new() };
+    as_variables(&entries).into_iter().chain(entries.iter().flat_map(|it| in_file(it))).collect()
+}
+
+/// The names of the ConfigMaps that a workload reads whole.
+fn uses(workload: &Spec) -> Vec<(&str, Use<'_>)> {
+    let containers = workload.containers();
+    let imported = containers.iter().flat_map(|it| it.select("envFrom.*.configMapRef.name")).filter_map(Node::text);
+    let mut uses: Vec<_> = imported.map(|name| (name, Use::Variables)).collect();
+    let volumes = workload.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let volumes: BTreeMap<&str, &Node> = volumes.into_iter().filter_map(|it| Some((it.text_at("name")?, it))).collect();
+    for mount in containers.iter().flat_map(|it| it.select("volumeMounts.*")) {
+        let Some(volume) = mount.text_at("name").and_then(|name| volumes.get(name)) else { continue };
+        for source in volume.get("configMap").into_iter().chain(volume.select("projected.sources.*.configMap")) {
+            let mut keys: Vec<Option<&str>> = source.select("items.*.key").into_iter().map(Node::text).collect();
+            if keys.is_empty() {
+                keys.push(mount.text_at("subPath"));
+            }
+            uses.extend(keys.into_iter().filter_map(|key| Some((source.text_at("name")?, Use::Files(key)))));
+        }
+    }
+    uses
+}
+
+fn overrides(workload: &Spec, variable: &str) -> bool {
+    workload.containers().iter().flat_map(|it| it.select("env.*.name")).any(|it| it.text() == Some(variable))
+}
+
+fn addresses<'a>(graph: &Graph, config: &'a Spec, how: Use<'_>) -> Vec<Found<'a>> {
+    let entries = config.root.select("data.*");
+    let Use::Files(key) = how else { return as_variables(&entries) };
+    // A file also has names that are no hosts, such as those of nginx's upstreams. So an unknown name is not a broken call.
+    let is_service = |(_, address): &Found<'_>| {
+        let id = graph.service_name(config.namespace(), address.host);
+        id.is_some_and(|id| graph.find("Service", id.namespace.as_deref(), &id.name).is_some())
+    };
+    entries.into_iter().filter(|it| key.is_none_or(|key| it.key == key)).flat_map(in_file).filter(is_service).collect()
+}
+
+fn as_variables<'a>(entries: &[&'a Node]) -> Vec<Found<'a>> {
+    let settings = entries.iter().filter(|it| it.text().is_some_and(|text| !text.contains('\n')));
+    of_variables(&settings.map(|it| (it.key.as_str(), *it)).collect::<Vec<_>>())
+}
+
+/// The addresses that masking has left in a file. A port counts only if it is written.
+fn in_file(file: &Node) -> impl Iterator<Item = Found<'_>> {
+    let lines = file.text().unwrap_or_default().lines().filter(|line| !line.trim_start().starts_with('#'));
+    lines.flat_map(|line| Address::all_in(line).chain(bare_host(line))).map(move |address| (file, address))
+}
+
+/// The host in a setting such as `db.host=postgres`.
+fn bare_host(line: &str) -> Option<Address<'_>> {
+    let is_punctuation = |c: char| matches!(c, ' ' | '"' | '\'' | ',' | ';' | '-');
+    let (key, value) = line.split_once([':', '='])?;
+    Address::host(value.trim_matches(is_punctuation)).filter(|_| is_host_variable(key.trim_matches(is_punctuation)))
+}
