@@ -10,7 +10,7 @@ import { alternate, detail, median } from './samples.mjs';
 /** @typedef {import('./options.mjs').Options} Options */
 
 /** The page opens on the architecture, so that comes last. */
-const VIEWS = ['nodes', 'traffic', 'workloads', 'architecture'];
+const VIEWS = ['nodes', 'architecture'];
 
 /** One visit. All times are in milliseconds. @param {import('playwright-core').Page} page @param {string} file @param {Options['sizes']} sizes */
 async function visit(page, file, sizes) {

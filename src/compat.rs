@@ -9,8 +9,15 @@ pub(crate) mod excerpts;
 pub(crate) mod f09e732;
 pub mod fields;
 pub(crate) mod order;
+#[cfg(feature = "web")]
+pub mod paint;
 pub(crate) mod paths;
+pub mod spaces;
+pub mod squares;
 pub(crate) mod statements;
+pub(crate) mod traffic;
+pub(crate) mod views;
 pub mod wire;
 #[cfg(feature = "web")]
 pub(crate) mod worker_exports;
+pub(crate) mod workloads;

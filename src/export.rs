@@ -1,5 +1,5 @@
-//! Exports a [`Report`](crate::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](crate::layout::scene::Scene) as Mermaid
-//! or draw.io. Does no I/O.
+//! Exports a [`Report`](crate::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](crate::layout::scene::Scene) as SVG,
+//! Mermaid or draw.io. Does no I/O.
 
 pub mod about;
 pub mod captions;
@@ -23,6 +23,8 @@ pub mod markdown;
 pub mod mermaid;
 pub mod outline;
 pub mod summary;
+#[cfg_attr(not(feature = "internal"), expect(dead_code, reason = "only the programs paint"))]
+pub(crate) mod svg;
 pub mod telling;
 pub mod text;
 pub mod whatif;

@@ -4,4 +4,7 @@
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
 
 pub use crate::export::json_text::json_text;
-pub use crate::model::calls::calls;
+pub use crate::export::svg::svg_file;
+pub use crate::layout::scene::face::{Face, Symbol};
+pub use crate::model::calls::{calls, references};
+pub use crate::ui::diagram::simulated::simulated;

@@ -1,6 +1,6 @@
 //! [`Report`](crate::report::Report) → [`Scene`](scene::Scene): geometry only. The same report and request always give the same picture.
 //!
-//! All five pictures (Architecture, Nodes, Traffic, Workloads, Timeline) are a [`Scene`](scene::Scene): parts with an identity, a health,
+//! All pictures (Architecture, Nodes, Timeline) are a [`Scene`](scene::Scene): parts with an identity, a health,
 //! and typed captions that the painter translates. Captions are measured in the longer of the two languages, so that switching the language
 //! moves nothing. `Cells` are squares, one for each object, because 150,000 pods as separate parts would be too many.
 
@@ -11,6 +11,7 @@ pub mod diagram;
 pub mod edge_purpose;
 pub mod geometry;
 pub mod health;
+mod layered;
 pub mod measure;
 pub mod natural;
 pub mod nodes;
@@ -18,8 +19,6 @@ pub mod objects;
 pub mod request;
 pub mod scene;
 mod site;
-pub mod spaces;
-pub mod squares;
 pub mod table;
 pub mod timeline;
 pub mod traffic;
@@ -31,14 +30,15 @@ use crate::report::Report;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::modules::layout::*;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::{spaces, squares};
 
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
-        Picture::Architecture => diagram::layout(report, request),
+        Picture::Architecture | Picture::Traffic | Picture::Workloads => diagram::layout(report, request),
         Picture::Nodes => nodes::layout(report, request),
-        Picture::Traffic => traffic::layout(report, request),
-        Picture::Workloads => workloads::layout(report, request),
         Picture::Timeline => timeline::layout(report, request),
     }
 }

@@ -49,3 +49,24 @@ fn a_host_outside_the_cluster_in_a_config_map_can_be_replaced() {
     assert_eq!(link_text(config, HideOptions::default()).matches(".acme.example").count(), 2);
     assert!(!link_text(config, HideOptions { hosts: true, ..HideOptions::default() }).contains("acme"));
 }
+
+#[test]
+fn a_call_that_only_a_log_shows_is_in_the_graph_and_in_the_link() {
+    let text = format!(
+        "$ kubectl get pods -n harbour
+NAME                    READY   STATUS    RESTARTS   AGE
+dock-6d5f7c9b8d-x2k4q   1/1     Running   0          4d
+$ kubectl logs -n harbour dock-6d5f7c9b8d-x2k4q
+2026-03-02 10:14:00 INFO  starting
+2026-03-02 10:14:01 INFO  connecting to postgres://app:s3cr3tpass@ledger:5432/books
+2026-03-02 10:14:02 INFO  serving tides:8080 to users
+2026-03-02 10:14:03 INFO  ready
+$ cat services.yaml
+{SERVICES}"
+    );
+    let link = link_text(&text, HideOptions::default());
+    assert!(!link.contains("s3cr3tpass"));
+    for text in [link, text] {
+        assert_eq!(listed(&read(&text)), ["dock-6d5f7c9b8d-x2k4q ledger:5432"], "{text}");
+    }
+}

@@ -2,8 +2,7 @@
 
 use std::path::Path;
 
-use porthole::layout::diagram::{DiagramRequest, close_chip, draw};
-use porthole::layout::geometry::Rect;
+use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::model::part::PartId;
 use porthole::report::Report;
@@ -15,45 +14,6 @@ use crate::support::{corpus, read, session};
 
 /// Viewport sizes: a laptop, a large screen, a phone and the board in class mode.
 const VIEWPORTS: [(u32, u32); 4] = [(1005, 656), (1500, 968), (390, 650), (612, 448)];
-
-const SHOP: &str = "apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata: {name: shop, namespace: shop}
-spec:
-  rules:
-  - host: shop.example.com
-    http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}
----
-apiVersion: v1
-kind: Service
-metadata: {name: web, namespace: shop}
-spec: {selector: {app: web}, ports: [{port: 80}]}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web, namespace: shop}
-spec:
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec:
-      containers:
-      - {name: web, image: 'example/web:1', env: [{name: CART_URL, value: 'http://cart:7070'}], envFrom: [{configMapRef: {name: settings}}]}
----
-apiVersion: v1
-kind: Service
-metadata: {name: cart, namespace: shop}
-spec: {selector: {app: cart-svc}, ports: [{port: 7070}]}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: cart, namespace: shop}
-spec:
-  selector: {matchLabels: {app: cart}}
-  template:
-    metadata: {labels: {app: cart}}
-    spec: {containers: [{name: cart, image: 'example/cart:1'}]}
-";
 
 fn request((width, height): (u32, u32)) -> DiagramRequest {
     DiagramRequest { width, height, incident: Some(0), ..DiagramRequest::default() }
@@ -94,8 +54,10 @@ fn faults(name: &str, report: &Report) -> Vec<String> {
             here.push(format!("it has the size {:?}", scene.size));
         }
         let is_generic = scene.parts.iter().any(|it| name_of_product(it) == Some("external"));
-        let shows =
-            |it: &Part| !matches!(it.id, PartId::Group { .. }) && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)));
+        let shows = |it: &Part| {
+            !matches!((&it.id, it.shape), (PartId::Group { .. }, Shape::Chip))
+                && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)))
+        };
         let has_object = root.is_some_and(|it| it.subject != porthole::model::object_ref::ObjectRef::cluster());
         if viewport.1 > 600 && has_object && !is_generic && !scene.parts.iter().any(shows) {
             here.push("the first incident's object is folded or missing".to_owned());
@@ -135,18 +97,6 @@ fn the_first_input_of_every_rule_fits_every_viewport() {
 }
 
 #[test]
-fn manifests_are_drawn_from_the_entry_to_the_broken_link() {
-    let scene = on_a_laptop(&read(SHOP));
-    assert_eq!(lines(&scene, Health::Broken), ["Service cart > Deployment cart"]);
-    assert_eq!(lines(&scene, Health::Ok), ["Deployment web > Service cart", "Ingress shop > Service web", "Service web > Deployment web"]);
-    assert_eq!(lines(&scene, Health::Unknown), ["Deployment web > ConfigMap settings"]);
-    let callout = scene.parts.iter().find(|it| it.shape == Shape::Callout).expect("both ends");
-    let values: Vec<_> =
-        callout.captions.iter().filter_map(|it| if let Caption::Verbatim(it) = it { Some(it.as_str()) } else { None }).collect();
-    assert_eq!(values, ["app=cart-svc", "app=cart"]);
-}
-
-#[test]
 fn the_lines_of_an_incident_are_drawn() {
     for (cluster, line) in [("04-node-notready", "kubelet > kube-apiserver"), ("06-coredns-loop", "Pod payments > coredns")] {
         let broken = lines(&on_a_laptop(&real(cluster)), Health::Broken);
@@ -161,20 +111,6 @@ fn a_single_error_is_placed_in_a_generic_picture() {
     let scene = on_a_laptop(&read(text));
     assert_eq!(lines(&scene, Health::Broken), ["runtime > registry"]);
     assert!(matches!(&scene.parts[0].captions[0], Caption::Words(it) if it.en.starts_with("Generic diagram")));
-}
-
-#[test]
-fn a_folded_chip_opens_and_the_filter_leaves_one_namespace() {
-    let report = real("01-healthy-kubeadm-calico");
-    let namespace = |name: &str| PartId::Group { by: "namespace".to_owned(), name: name.to_owned() };
-    let shape = |scene: &Scene, id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.shape);
-    assert_eq!(shape(&on_a_laptop(&report), &namespace("monitoring")), Some(Shape::Chip));
-
-    let opened = draw(&report, &DiagramRequest { opened: vec![namespace("monitoring")], ..request(VIEWPORTS[0]) });
-    assert_eq!((shape(&opened, &namespace("monitoring")), shape(&opened, &close_chip())), (Some(Shape::Band), Some(Shape::Chip)));
-
-    let filtered = draw(&report, &DiagramRequest { namespace: Some("monitoring".to_owned()), ..request(VIEWPORTS[0]) });
-    assert_eq!((shape(&filtered, &namespace("monitoring")), shape(&filtered, &namespace("shop"))), (Some(Shape::Band), None));
 }
 
 #[test]
@@ -233,7 +169,7 @@ fn texts(part: &Part) -> Vec<&str> {
     let mut all = Vec::new();
     for caption in &part.captions {
         match caption {
-            Caption::Words(it) => all.push(it.en.as_str()),
+            Caption::Words(it) | Caption::Field(it) => all.push(it.en.as_str()),
             Caption::Name(it) | Caption::Verbatim(it) => all.push(it.as_str()),
             _ => {}
         }
@@ -248,12 +184,8 @@ fn a_few_manifests_show_their_fields_and_all_that_they_refer_to() {
     assert_eq!(faults("two manifests", &report), [""; 0]);
     let scene = on_a_laptop(&report);
     let workload = texts(part(&scene, "Deployment web"));
-    assert!(
-        workload.ends_with(&["Replicas: 3", "Pod labels: app=web", "Container: web", "Image: example/web:1", "Ports: 8080"]),
-        "{workload:?}"
-    );
-    let entry = texts(part(&scene, "Service web"));
-    assert!(entry.ends_with(&["Selector: app=web", "Ports: 80 → 8080"]), "{entry:?}");
+    let own = ["Replicas: 3", "Pod labels: app=web", "Container: web", "Image: example/web:1", "Ports: 8080"];
+    assert!(workload.ends_with(&[&own[..], &["Service: web", "Selector: app=web", "Ports: 80 → 8080"]].concat()), "{workload:?}");
     for ghost in ["ConfigMap settings", "Secret login"].map(|it| part(&scene, it)) {
         assert_eq!((ghost.presence, texts(ghost).pop()), (Drawn::NotShown, Some("not shown")));
     }
@@ -278,13 +210,6 @@ fn a_long_image_name_is_wrapped() {
 }
 
 #[test]
-fn the_pods_of_a_single_service_are_not_shown() {
-    let scene = on_a_laptop(&read(service("web")));
-    assert_eq!(part(&scene, "pod").presence, Drawn::NotShown);
-    assert_eq!(lines(&scene, Health::Unknown), ["Service web > pod"]);
-}
-
-#[test]
 fn events_give_their_names_to_the_generic_picture() {
     let report = read(
         "$ kubectl get events -n shop
@@ -300,21 +225,6 @@ LAST SEEN   TYPE      REASON                OBJECT      MESSAGE
     assert_eq!(texts(pod), ["web-0", "Pod", "in this incident"]);
     assert!(pod.health >= Health::Look && pod.objects.iter().any(|it| it.name == "web-0"));
     assert!(scene.parts.iter().any(|it| texts(it).first() == Some(&"Node worker-2")));
-}
-
-#[test]
-fn a_caller_is_next_to_its_callee_and_the_label_is_beside_the_line() {
-    let calls = ", env: [{name: STOCK_URL, value: 'http://stock:80'}]";
-    let rows = [("api", calls), ("mail", ""), ("stock", "")].map(|(name, fields)| service(name) + &deployment(name, fields));
-    let scene = draw(&read(rows.concat()), &request((1200, 1000)));
-    let [api, mail, stock] = ["Service api", "Service mail", "Service stock"].map(|it| part(&scene, it).rect.y);
-    assert!(mail < api.min(stock) || mail > api.max(stock), "{api} {mail} {stock}");
-    let label = scene.parts.iter().find(|it| it.shape == Shape::Label).expect("the label of the call");
-    for pair in scene.edges.iter().flat_map(|it| it.points.windows(2)) {
-        let (a, b) = (pair[0], pair[1]);
-        let line = Rect { x: a.x.min(b.x), y: a.y.min(b.y), w: (a.x - b.x).abs(), h: (a.y - b.y).abs() };
-        assert!(!label.rect.overlaps(line), "{:?} covers {line:?}", label.rect);
-    }
 }
 
 fn pasted(folder: &str, files: &[&str], answer: &str) -> Report {

@@ -25,6 +25,7 @@ fn the_facts_of_the_lesson() {
             ("Pod network", "Calico", true),
             ("Container runtime", "docker", false),
             ("Installed with", "kubeadm", false),
+            ("Storage", "open-local", false),
             ("Captured", "2025-11-20 03:21:31 UTC or later", false),
         ]
     );

@@ -54,6 +54,7 @@ fn finding(severity: Severity) -> Finding {
 fn hostile() -> Report {
     let incident = Incident {
         root: 0,
+        affected: Vec::new(),
         effects: vec![Effect { finding: 1, cause: 0, because: phrase() }],
         severity: Severity::Critical,
         confidence: Confidence::Likely,

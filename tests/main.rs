@@ -67,6 +67,8 @@ mod link_format;
 mod link_large;
 mod logs;
 mod mangled;
+mod map;
+mod map_rules;
 mod next_steps;
 mod reach;
 mod recorded_outputs;

@@ -118,7 +118,7 @@ fn pods_alone_and_cluster_info_alone() {
     let scene = layout(&pods);
     check(&scene);
     assert!(scene.parts.iter().all(|it| it.presence != Drawn::Absent), "nothing is called missing without a node list");
-    assert!(part(&scene, &PartId::Endpoint).presence == Drawn::NotShown);
+    assert!(scene.parts.iter().all(|it| it.id != PartId::Endpoint), "an endpoint that is not shown takes no room from applications");
 
     let mut info = lesson();
     info.cluster.nodes.clear();

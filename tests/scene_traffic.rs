@@ -1,4 +1,5 @@
 //! The traffic diagram, for clusters of any size and for each link that can be broken.
+#![expect(deprecated, reason = "programs written against a release still draw this picture")]
 
 use crate::drawn::invariants;
 use crate::drawn::pasted;
@@ -17,7 +18,7 @@ use porthole::model::part::PartId;
 use porthole::report::Report;
 
 fn draw(report: &Report) -> Scene {
-    let scene = layout(report, &LayoutRequest { picture: Picture::Traffic, ..LayoutRequest::default() });
+    let scene = porthole::layout::traffic::layout(report, &LayoutRequest { picture: Picture::Traffic, ..LayoutRequest::default() });
     check(&scene, PARTS_CAP + 20);
     scene
 }
@@ -218,9 +219,9 @@ fn pods_on_a_lost_node_are_unreachable() {
     assert_eq!(line.health, Health::Look);
     assert!(web.captions.iter().any(|it| matches!(it, Caption::Words(words) if words.en == "1 of 2 ready, 1 unreachable")));
     let has = |scene: &Scene, id: &PartId, caption: Caption| part(scene, id).captions.contains(&caption);
-    let other = |picture| layout(&report, &LayoutRequest { picture, ..LayoutRequest::default() });
+    let request = LayoutRequest { picture: Picture::Nodes, ..LayoutRequest::default() };
     let shop = PartId::Group { by: "namespace".to_owned(), name: "shop".to_owned() };
     assert!(has(&scene, &shop, Caption::PodsReady(1, 3)));
-    assert!(has(&other(Picture::Workloads), &shop, Caption::PodsReady(1, 3)), "every picture counts alike");
-    assert!(has(&other(Picture::Nodes), &PartId::Node("w-2".to_owned()), Caption::PodsReady(0, 2)));
+    assert!(has(&porthole::layout::workloads::layout(&report, &request), &shop, Caption::PodsReady(1, 3)), "every picture counts alike");
+    assert!(has(&layout(&report, &request), &PartId::Node("w-2".to_owned()), Caption::PodsReady(0, 2)));
 }

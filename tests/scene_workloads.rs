@@ -1,4 +1,5 @@
 //! The workloads diagram, for clusters of any size and for small cases.
+#![expect(deprecated, reason = "programs written against a release still draw this picture")]
 
 use crate::drawn::invariants;
 use crate::drawn::pasted;
@@ -9,7 +10,6 @@ use invariants::check;
 use pasted::cluster;
 use porthole::base::kind::Kind;
 use porthole::layout::architecture::gather::PARTS_CAP;
-use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::model::object_ref::ObjectRef;
@@ -17,7 +17,10 @@ use porthole::model::part::PartId;
 use porthole::report::Report;
 
 fn draw(report: &Report, toggled: &[PartId]) -> Scene {
-    layout(report, &LayoutRequest { picture: Picture::Workloads, toggled: toggled.to_vec(), ..LayoutRequest::default() })
+    porthole::layout::workloads::layout(
+        report,
+        &LayoutRequest { picture: Picture::Workloads, toggled: toggled.to_vec(), ..LayoutRequest::default() },
+    )
 }
 
 fn namespace(name: &str) -> PartId {

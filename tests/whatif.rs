@@ -23,7 +23,7 @@
 use std::path::Path;
 
 use porthole::model::cluster::Cluster;
-use porthole::teach::examples::{EXAMPLES, PREVIEW};
+use porthole::teach::examples::EXAMPLES;
 use porthole::whatif::failure::{Failure, read};
 use porthole::whatif::ranking::{Point, single_points};
 use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
@@ -188,7 +188,7 @@ fn the_outcome_names_the_site_of_a_workload_that_is_down() {
 NAMESPACE   NAME                  READY   STATUS    RESTARTS   AGE   IP           NODE
 shop        web-5d8f7c6b9-2x4kz   1/1     Running   0          90d   10.244.0.1   worker-1
 ";
-    let cluster = support::read(format!("{}\n{pods}", PREVIEW.1.replace("webapp", "web"))).cluster;
+    let cluster = support::read(format!("{}\n{pods}", include_str!("support/wrong-selector.yaml").replace("webapp", "web"))).cluster;
     let course = course(&cluster, &read(&cluster, "node worker-1").unwrap());
     assert!(course.outcome.en.starts_with("Users get errors from shop.example.com."), "{}", course.outcome.en);
 }

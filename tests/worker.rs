@@ -50,7 +50,7 @@ fn the_summary_and_the_scene_round_trip() {
     let report = report(&SEED);
     let (summary, scene): (ReportSummary<'static>, Scene) = round_trip(&seeded_worker().analyze(AnalysisOptions::default()));
     assert_eq!((&*summary.sources, &*summary.diagnosis), (&*report.sources, &report.diagnosis));
-    assert_eq!((summary.facts.len(), summary.empty, summary.understood()), (8, false, true));
+    assert_eq!((summary.facts.len(), summary.empty, summary.understood()), (9, false, true));
     assert_eq!(scene, layout(&report, &LayoutRequest::default()));
 }
 

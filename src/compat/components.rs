@@ -191,9 +191,3 @@ pub mod board {
         }
     }
 }
-
-/// Paints an edge with its label, as in a scene that is not fitted to its room.
-#[deprecated(note = "draw the whole scene with `ui::diagram::still`")]
-pub fn edge(edge: &crate::layout::scene::Edge, emphasis: &'static str, lang: crate::base::i18n::Lang) -> Html {
-    crate::ui::diagram::paint::edge::edge_in(&crate::layout::scene::Scene::default(), edge, emphasis, lang)
-}

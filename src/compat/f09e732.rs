@@ -1,6 +1,7 @@
 //! The names of release `f09e732` that later releases changed. `docs/upgrading.md` lists those that have no alias.
 //!
 //! Each inline module holds the earlier names of one module's items, and is glob-imported, hidden, by that module.
+#![allow(deprecated, reason = "some of these names lead to deprecated items")]
 
 mod methods;
 pub mod modules;

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Confidence, Severity, Step};
+use crate::model::object_ref::ObjectRef;
 
 /// A root cause with its effects.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -19,6 +20,9 @@ pub struct Incident {
     pub headline: Phrase,
     /// The impact on namespaces, workloads and Services.
     pub hit: Vec<Phrase>,
+    /// The workloads and routes whose calls fail because of it, the nearest first.
+    #[serde(default)]
+    pub affected: Vec<ObjectRef>,
     /// What still works, and why.
     pub still_works: Vec<Phrase>,
     /// What one more failure would do.

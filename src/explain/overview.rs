@@ -1,11 +1,13 @@
 //! Facts about the whole cluster, each with its place in the text; shown while no part is selected.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Inference};
-use crate::model::component::Certainty;
+use crate::model::component::{Certainty, Role};
 use crate::model::products;
 use crate::text;
 
@@ -50,6 +52,8 @@ pub fn overview(cluster: &Cluster) -> Vec<Fact> {
         (text!("Installed with", "安装方式"), &cluster.distribution),
     ];
     facts.extend(conclusions.into_iter().filter_map(|(label, inference)| Some(concluded(label, inference.as_ref()?))));
+    facts.extend(installed(cluster, text!("Ingress", "Ingress"), Role::Ingress));
+    facts.extend(installed(cluster, text!("Storage", "存储"), Role::Storage));
     if let Some(now) = &cluster.now {
         let stamp = crate::phrase!("{stamp} or later", "{stamp} 或更晚", stamp = now.value.utc());
         facts.push(read(text!("Captured", "文本时间"), stamp, Some(now.span)));
@@ -58,6 +62,15 @@ pub fn overview(cluster: &Cluster) -> Vec<Fact> {
         facts.push(read(text!("Changed between outputs", "两次输出之间的变化"), change.phrase(), Some(change.to.span)));
     }
     facts
+}
+
+/// The products with a role. "open-local" also stands for "open-local controller".
+fn installed(cluster: &Cluster, label: Text, role: Role) -> Option<Fact> {
+    let all: BTreeSet<&str> = cluster.pods_of(role).filter_map(|it| Some(products::name(&it.component.as_ref()?.product))).collect();
+    let is_part = |name: &&str| name.split_once(' ').is_some_and(|(first, _)| all.contains(first));
+    let names: Vec<&str> = all.iter().copied().filter(|it| !is_part(it)).collect();
+    let span = cluster.pods_of(role).find_map(|it| it.sightings.first().copied());
+    (!names.is_empty()).then(|| read(label, Phrase::untranslated(names.join(", ")), span))
 }
 
 fn read(label: Text, value: Phrase, span: Option<Span>) -> Fact {

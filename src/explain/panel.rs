@@ -3,6 +3,7 @@
 mod absent;
 mod access;
 mod areas;
+mod arrow;
 mod component;
 mod draft;
 mod facts;
@@ -42,6 +43,7 @@ pub fn explain(report: &Report, part: &PartId) -> Explanation {
         PartId::Component { product, node } => component::component(&mut draft, product, node),
         PartId::Product(id) => product::product(&mut draft, id),
         PartId::Moment { of, from, to, lasting } => moment::moment(&mut draft, of, (*from, *to), *lasting),
+        PartId::Group { name, .. } if part.is_arrow() => arrow::arrow(&mut draft, part, name),
         PartId::Group { by, name } => group::group(&mut draft, by, name),
     }
     draft.finish()

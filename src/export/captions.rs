@@ -50,7 +50,8 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::NodeNotShown => text!("nodes unknown: listed without -o wide", "列表未加 -o wide，不知在哪个节点").phrase(),
         Caption::EndpointKind { balanced: true } => text!("API endpoint · load-balanced", "API 入口 · 负载均衡").phrase(),
         Caption::EndpointKind { balanced: false } => text!("API endpoint", "API 入口").phrase(),
-        Caption::Words(text) => text.clone(),
+        Caption::Words(text) | Caption::Field(text) | Caption::Reference { words: text, .. } => text.clone(),
+        Caption::Port(ports) => Phrase::untranslated(format!(":{ports}")),
         Caption::Refused => text!("refused", "拒绝连接").phrase(),
         Caption::More(n) => phrase!("+{n} more", "另有 {n} 个", n = n),
         Caption::OnlyNamespaces(names) if names.is_empty() => text!(

@@ -8,6 +8,9 @@ use crate::model::part::PartId;
 use crate::text;
 
 #[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::views::lines_of;
+#[doc(hidden)]
 pub use crate::export::captions::purpose_and_port;
 
 /// The full description of an edge; `None` if it only shows grouping.
@@ -43,21 +46,17 @@ pub fn node_of<'a>(scene: &'a Scene, part: &Part) -> Option<&'a str> {
     None
 }
 
-/// The index of the edge within `reach` of a point.
+/// The index of the nearest edge within `reach` of a point.
 pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
-    let near = |a: Point, b: Point| {
-        let inside = |at: f32, a: f32, b: f32| at >= a.min(b) - reach && at <= a.max(b) + reach;
-        inside(at.x, a.x, b.x) && inside(at.y, a.y, b.y)
+    let distance = |a: Point, b: Point| {
+        let (dx, dy) = (b.x - a.x, b.y - a.y);
+        let share = (((at.x - a.x) * dx + (at.y - a.y) * dy) / (dx * dx + dy * dy).max(0.01)).clamp(0.0, 1.0);
+        (a.x + share * dx - at.x).hypot(a.y + share * dy - at.y)
     };
-    // Segments are horizontal or vertical, so testing the bounding box is exact.
-    let passes = |edge: &Edge| edge.points.windows(2).any(|pair| matches!(pair, [a, b] if near(*a, *b)));
-    scene.edges.iter().position(|it| it.purpose.is_some() && passes(it))
-}
-
-/// The descriptions of the edges that start or end at a part.
-pub fn lines_of(scene: &Scene, part: &PartId, lang: Lang) -> Vec<String> {
-    let own = scene.edges.iter().filter(|it| it.from == *part || it.to == *part);
-    own.filter_map(|it| line(scene, it, lang)).collect()
+    let of_edge =
+        |edge: &Edge| edge.points.iter().zip(edge.points.iter().skip(1)).map(|(a, b)| distance(*a, *b)).fold(f32::INFINITY, f32::min);
+    let edges = scene.edges.iter().enumerate().filter(|(_, it)| it.purpose.is_some()).map(|(at, it)| (at, of_edge(it)));
+    edges.filter(|(_, distance)| *distance <= reach).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(at, _)| at)
 }
 
 #[cfg(test)]
@@ -89,8 +88,7 @@ mod tests {
     #[test]
     fn a_line_says_who_and_why_and_where() {
         let expected = "kubectl → api:6443: all kubectl commands, over HTTPS; port 6443 (default; not shown in the text); broken";
-        assert_eq!(lines_of(&scene(), &PartId::Endpoint, Lang::En), [expected]);
-        assert_eq!(lines_of(&scene(), &PartId::Quorum, Lang::En), [""; 0]);
+        assert_eq!(line(&scene(), &scene().edges[0], Lang::En).as_deref(), Some(expected));
     }
 
     #[test]

@@ -5,7 +5,6 @@
 //! between whatever parts were drawn.
 
 mod addons;
-mod apps;
 pub(crate) mod arrivals;
 mod backends;
 pub(crate) mod chips;
@@ -15,6 +14,7 @@ mod focus;
 mod generic;
 mod incident_lines;
 mod machines;
+mod map;
 mod router;
 mod wires;
 
@@ -31,7 +31,7 @@ use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::Ranked;
-use crate::layout::request::LayoutRequest;
+use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -58,7 +58,7 @@ pub struct DiagramRequest {
     pub objects: Vec<ObjectRef>,
     /// Further parts to draw in full.
     pub parts: Vec<PartId>,
-    /// The only namespace whose applications are drawn.
+    /// The namespace that fills the diagram.
     pub namespace: Option<String>,
     /// The folded chips that the user has opened. They can make the diagram taller than its room.
     pub opened: Vec<PartId>,
@@ -73,6 +73,11 @@ pub fn close_chip() -> PartId {
     group("close", "")
 }
 
+/// Among the parts of a request, it leaves out everything but the applications.
+fn only_map() -> PartId {
+    group("applications", "")
+}
+
 /// Draws the diagram without a height limit, with the first incident on top in each band.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     draw(report, &diagram_request(request))
@@ -81,7 +86,8 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
 /// The request that [`layout`] draws.
 pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
     let (width, namespace) = (if request.narrow { PHONE_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
-    DiagramRequest { width, incident: Some(0), namespace, ..DiagramRequest::default() }
+    let parts = if request.picture == Picture::Architecture { Vec::new() } else { vec![only_map()] };
+    DiagramRequest { width, incident: Some(0), namespace, parts, ..DiagramRequest::default() }
 }
 
 /// Draws the cluster for a room. Text is 12 pixels high when the scene's width is scaled to the room's, or larger if there is room to spare.
@@ -95,21 +101,22 @@ pub(crate) struct DiagramCache(Option<Bands>);
 
 /// The bands whose content takes a pass over the cluster.
 struct Bands {
-    /// The request that the bands were built for, with its size set to 0.
+    /// The request that the bands were built for. Of its size, it only keeps whether the height is limited.
     request: DiagramRequest,
     control: control::ControlPlane,
     machines: machines::Machines,
     addons: addons::AddOns,
-    apps: apps::Apps,
+    map: map::Map,
 }
 
 impl Bands {
     fn gather(report: &Ranked<'_>, focus: &Focus<'_>, request: DiagramRequest) -> Self {
         let node_names = names(report);
         let mut on_nodes = machines::OnNodes::new(report, &node_names, focus);
-        let control = control::ControlPlane::new(report, focus, &mut on_nodes);
+        let map = map::Map::new(report, focus, request.height == 0);
+        let control = control::ControlPlane::new(report, focus, &mut on_nodes, !map.is_empty());
         let machines = machines::Machines::new(report, focus, &node_names, &mut on_nodes);
-        Self { request, control, machines, addons: addons::AddOns::new(report, focus), apps: apps::Apps::new(report, focus) }
+        Self { request, control, machines, addons: addons::AddOns::new(report, focus, &map), map }
     }
 }
 
@@ -126,22 +133,24 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
     if generic::applies(report) {
         return generic::draw(report, &focus, room);
     }
-    let content = DiagramRequest { width: 0, height: 0, ..request.clone() };
+    let content = DiagramRequest { width: 0, height: request.height.min(1), ..request.clone() };
     cache.0.take_if(|it| it.request != content);
-    let Bands { control, machines, addons, apps, .. } = &*cache.0.get_or_insert_with(|| Bands::gather(report, &focus, content));
+    let Bands { control, machines, addons, map, .. } = &*cache.0.get_or_insert_with(|| Bands::gather(report, &focus, content));
     let (close, note) = (Line::close(request), Line::note(report));
     // The lines of a node's incident stay short if the nodes are between the control plane and their pods.
-    let bands: [&dyn Band; 6] = if focus.is_about_node() {
-        [&close, control, machines, apps, addons, &note]
+    let bands: Vec<&dyn Band> = if !map.is_empty() && (request.namespace.is_some() || request.parts.contains(&only_map())) {
+        vec![&close, map]
+    } else if focus.is_about_node() {
+        vec![&close, control, machines, map, addons, &note]
     } else {
-        [&close, control, addons, apps, machines, &note]
+        vec![&close, control, map, addons, machines, &note]
     };
-    let touched: Vec<&dyn Band> = bands.into_iter().filter(|it| it.wants().needed.is_some()).collect();
+    let touched: Vec<&dyn Band> = bands.iter().copied().filter(|it| it.wants().needed.is_some()).collect();
     let (canvas, size) = Stack::new(if request.only_focus && !touched.is_empty() { &touched } else { &bands }, room).draw();
     let mut scene = Scene { size, ..canvas.finish() };
     make_ids_unique(&mut scene);
     let mut all = control.wires(&scene);
-    all.extend(apps.wires(report, &focus, &scene));
+    all.extend(map.wires());
     all.extend(backends.iter().flat_map(|it| it.wires(&scene)));
     incident_lines::add(report, &focus, &mut scene, &mut all);
     wires::connect(&mut scene, all);

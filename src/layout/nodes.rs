@@ -27,7 +27,8 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let mut canvas = Canvas::default();
     let level = Level::for_nodes(plan.nodes());
     let names = names::Names::new(&plan, &level);
-    let grid = Grid::best_fit(&plan, level, names.width);
+    let is_column = request.narrow && level.is_rich();
+    let grid = if is_column { Grid::with(&plan, level, names.width, 1) } else { Grid::best_fit(&plan, level, names.width) };
     let mut y = groups::draw(&mut canvas, &mut plan, &grid, &names);
     for tile in &mut plan.elsewhere {
         y = groups::elsewhere(&mut canvas, tile, &grid, y);

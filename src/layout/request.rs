@@ -13,7 +13,7 @@ pub struct LayoutRequest {
     pub grouping: Grouping,
     /// The groups that the user has toggled from their initial open or folded state.
     pub toggled: Vec<PartId>,
-    /// Whether the window is as narrow as a phone's. Then a single node stays one column wide.
+    /// Whether the window is as narrow as a phone's. Then the picture is laid out for that width.
     pub narrow: bool,
 }
 
@@ -34,6 +34,11 @@ pub(crate) fn only_namespace(toggled: &[PartId]) -> Option<&str> {
     })
 }
 
+/// Whether the namespace filter lets a namespace through. Objects without a known namespace are shown only without a filter.
+pub(crate) fn is_wanted(request: &LayoutRequest, namespace: Option<&str>) -> bool {
+    request.namespace().is_none_or(|wanted| namespace == Some(wanted))
+}
+
 /// The pictures of a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Picture {
@@ -42,9 +47,9 @@ pub enum Picture {
     Architecture,
     /// Every node with its pods.
     Nodes,
-    /// The path of traffic from outside to the pods.
+    /// The application map alone.
     Traffic,
-    /// The owners of the pods, and the progress of rollouts.
+    /// The same as `Traffic`.
     Workloads,
     /// What happened when.
     Timeline,

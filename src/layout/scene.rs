@@ -1,8 +1,10 @@
 //! The result of layout: parts and edges in a plane. No colours, no DOM.
 
 mod caption;
+pub(crate) mod face;
 
 pub use self::caption::{Caption, Fineness};
+pub(crate) use self::face::{Face, Symbol};
 use serde::{Deserialize, Serialize};
 
 use crate::base::kind::Kind;
@@ -151,6 +153,8 @@ pub enum Shape {
     Callout,
     /// The label of the edge beside it.
     Label,
+    /// A card of the application map.
+    App(Face),
 }
 
 /// Health, best first.
@@ -183,7 +187,7 @@ pub enum Drawn {
 pub struct Edge {
     pub from: PartId,
     pub to: PartId,
-    /// Its corners. The first and last are on the borders of the parts.
+    /// Its corners. The first and last are on the borders of the parts. A slanted stretch is painted as a curve.
     pub points: Vec<Point>,
     /// Its health: a broken connection is drawn as broken.
     pub health: Health,
@@ -191,4 +195,17 @@ pub struct Edge {
     pub label: Option<Caption>,
     /// Its purpose and port, shown on request.
     pub purpose: Option<Caption>,
+}
+
+impl Edge {
+    /// Whether it is an arrow of the application map. Those are neutral unless they fail, because a reference does not show that it works.
+    pub(crate) fn is_reference(&self) -> bool {
+        matches!(self.purpose, Some(Caption::Reference { .. }))
+    }
+
+    /// What to select in order to see its proof.
+    #[cfg(feature = "web")]
+    pub(crate) fn proof(&self) -> Option<&PartId> {
+        if let Some(Caption::Reference { proof, .. }) = &self.purpose { proof.as_deref() } else { None }
+    }
 }

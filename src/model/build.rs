@@ -382,6 +382,7 @@ impl Sink for Builder {
                 let part = u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX);
                 self.logs.add(line, part);
             }
+            Record::LogPeer(of, peer, span) => self.logs.add_peer(of, peer, span, self.parts.len()),
             Record::LogAgain(times) => self.logs.repeat_last(times),
             Record::LogRead(log) => {
                 if let Some(part) = self.parts.last_mut() {

@@ -1,12 +1,18 @@
-//! The calls of a cluster as a plain list.
+//! The links of a cluster as plain lists.
 
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 
-/// Each workload with a Service that it calls, and the port if it is known.
+/// Each workload with a Service, pod or outside host that it calls, and the port if it is known.
 pub fn calls(cluster: &Cluster) -> Vec<(&ObjectRef, &ObjectRef, Option<i64>)> {
-    let calls = cluster.graph.links().iter().filter(|it| it.relation == Relation::Calls);
+    let calls =
+        cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::CallsOutside | Relation::Connects));
     calls.map(|it| (&it.from, &it.wanted, it.port.as_ref().and_then(Node::int))).collect()
+}
+
+/// Each object that holds a reference or makes a call, with the objects at which that ends.
+pub fn references(cluster: &Cluster) -> Vec<(&ObjectRef, Vec<&ObjectRef>)> {
+    cluster.graph.links().iter().map(|it| (&it.from, it.ends())).collect()
 }

@@ -1,15 +1,18 @@
 //! The dependency graph: every reference between the pasted objects, each resolved, broken or not pasted.
 //!
-//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve the three kinds of references. Diagnosis
-//! follows broken links from effect to cause, and `dependents` follows them the other way.
+//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve the three kinds of references, and `logged`
+//! and `refusals` add those that only logs and events show. Diagnosis follows broken links from effect to cause, and `dependents` follows
+//! them the other way.
 
 mod address;
 mod calls;
 mod dependents;
 mod link;
+mod logged;
 mod names;
 mod policy;
 mod references;
+mod refusals;
 mod selectors;
 mod similar;
 
@@ -17,6 +20,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
+pub(crate) use self::logged::LoggedCall;
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
 use crate::base::kind::Kind;
@@ -46,7 +50,7 @@ pub struct Graph {
 }
 
 impl Graph {
-    pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes) -> Self {
+    pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes, logged: &[&LoggedCall]) -> Self {
         specs.sort_by(|a, b| (a.kind(), a.name(), a.namespace()).cmp(&(b.kind(), b.name(), b.namespace())));
         let mut graph = Self { specs, notes, ..Self::default() };
         graph.find_workloads(cluster);
@@ -55,6 +59,9 @@ impl Graph {
         let mut links = selectors::links(cluster, &graph, &calls);
         let by_name = names::written(&graph).into_iter().chain(calls);
         links.extend(names::resolve(cluster, &graph, by_name.collect()));
+        links.extend(calls::outside(&graph, &links));
+        links.extend(logged::links(cluster, &graph, logged, &links));
+        links.extend(refusals::links(cluster, &graph));
         links.sort_by(|a, b| a.from.cmp(&b.from));
         let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();
         for (at, link) in links.iter().enumerate() {

@@ -54,7 +54,29 @@ pub enum PartId {
     },
 }
 
+/// The group of the parts that stand for arrows.
+const ARROW: &str = "arrow";
+
 impl PartId {
+    /// The references from one object to another, which the map draws as an arrow.
+    pub(crate) fn arrow(from: &ObjectRef, to: &ObjectRef) -> Self {
+        let word = |id: &ObjectRef| format!("{}:{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name));
+        Self::Group { by: ARROW.to_owned(), name: format!("{}>{}", word(from), word(to)) }
+    }
+
+    pub(crate) fn is_arrow(&self) -> bool {
+        matches!(self, Self::Group { by, .. } if by == ARROW)
+    }
+
+    /// The id under which a card of the map is opened in place; `None` for other parts.
+    pub(crate) fn opened(&self) -> Option<Self> {
+        let Self::Pod(id) = self else { return None };
+        Some(Self::Group {
+            by: "card".to_owned(),
+            name: format!("{}:{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name)),
+        })
+    }
+
     /// The links from a Service to its pods. In a list of parts, it says that the pods of the list are behind this Service.
     pub(crate) fn backends(service: &ObjectRef) -> Self {
         Self::Group { by: "backends".to_owned(), name: service.name.clone() }

@@ -7,6 +7,7 @@ pub mod level;
 pub mod line;
 pub mod of_path;
 pub mod owner;
+mod peer;
 pub mod program;
 pub mod reading;
 pub mod said;

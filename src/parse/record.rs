@@ -41,6 +41,8 @@ pub enum Record<'a> {
     LogRead(LogRead<'a>),
     /// Output of another program.
     Program(&'a str, Span),
+    /// A log line names a URL, `host:port` or host that its program connects to or fails on.
+    LogPeer(LogOf<'a>, &'a str, Span),
 }
 
 /// A list as a whole.

@@ -18,8 +18,8 @@ pub struct Example {
     pub earlier: &'static [(&'static str, &'static str)],
 }
 
-/// File name and content of the manifests that the start page draws: a Service whose selector misses its Deployment.
-pub const PREVIEW: (&str, &str) = ("wrong-selector.yaml", include_str!("examples/wrong-selector.yaml"));
+/// File name and content of the output that the start page draws: a bookshop whose cache runs out of memory.
+pub const PREVIEW: (&str, &str) = ("bookshop.txt", include_str!("examples/bookshop.txt"));
 
 const LESSON: &[(&str, &str)] = &[
     ("get-nodes-wide.txt", include_str!("examples/lesson/get-nodes-wide.txt")),

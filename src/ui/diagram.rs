@@ -6,19 +6,21 @@ pub mod beyond;
 pub mod camera;
 pub mod chain;
 pub mod changes;
-pub mod decimal;
 pub mod emphasis;
 pub mod entrance;
 pub mod fates;
-pub mod labels;
 pub mod locate;
 pub mod mark;
 pub mod path;
 pub mod pointer;
 pub mod raster;
 pub mod sheet;
+#[cfg(feature = "internal")]
+pub(crate) mod simulated;
 pub mod steer;
 
+#[cfg(feature = "web")]
+pub(crate) mod badge;
 #[cfg(feature = "web")]
 pub mod file;
 #[cfg(feature = "web")]
@@ -34,9 +36,9 @@ pub mod minimap;
 #[cfg(feature = "web")]
 pub mod mirror;
 #[cfg(feature = "web")]
-pub mod overlay;
+mod nodes;
 #[cfg(feature = "web")]
-pub mod paint;
+pub mod overlay;
 #[cfg(feature = "web")]
 pub mod picture;
 #[cfg(feature = "web")]
@@ -51,6 +53,13 @@ pub mod view;
 #[doc(hidden)]
 pub use crate::compat::f09e732::modules::ui_diagram::*;
 
+#[cfg(feature = "web")]
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::paint;
+#[doc(hidden)]
+pub use crate::export::svg::{decimal, labels};
+
 #[cfg(test)]
 mod tests;
 
@@ -60,10 +69,11 @@ pub use crate::compat::paths::ui_diagram::*;
 #[cfg(feature = "web")]
 use {
     crate::{
+        export::svg::decimal::tenths,
         i18n::Lang,
         layout::geometry::Size,
         model::{object_ref::ObjectRef, part::PartId},
-        ui::diagram::{decimal::tenths, emphasis::Emphasis, sheet::Sheet, view::View},
+        ui::diagram::{emphasis::Emphasis, sheet::Sheet, view::View},
         ui::{route::Look, theme::Theme},
     },
     yew::prelude::*,

@@ -22,3 +22,5 @@ pub mod sheet;
 pub mod strings;
 #[cfg(feature = "web")]
 pub mod view;
+#[cfg(feature = "web")]
+mod wrapped;

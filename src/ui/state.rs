@@ -6,6 +6,7 @@ mod diagram;
 pub mod headline;
 mod highlighted;
 mod inputs;
+mod matches;
 pub mod msg;
 pub mod on_demand;
 pub mod view;
@@ -227,6 +228,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         }
         Msg::Look(look) => next.look = look,
         Msg::Find(words) => next.find = words,
+        Msg::Found(object) => next.open_match(object),
         Msg::Group(grouping) => {
             next.grouping = grouping;
             next.toggled.clear();

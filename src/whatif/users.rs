@@ -95,7 +95,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     services.retain(|id| !graph.selected_pods(cluster, id).any(serves));
     let mut links: Vec<&Link> = graph.dependents(services.iter().copied()).into_iter().map(|it| it.link).collect();
 
-    let mut sentences = Vec::new();
+    let (mut sentences, mut sites) = (Vec::new(), Vec::new());
     let entries: Vec<&str> = down.iter().filter(|it| it.tier == Tier::Entry).map(|it| it.name.as_str()).collect();
     if !entries.is_empty() {
         let has_other = cluster.pods_of(Role::Ingress).any(|pod| Tier::of(pod) == Tier::Entry && serves(pod));
@@ -109,6 +109,8 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
             sentences
                 .push(phrase!("Every site is down: no ingress controller is left.", "所有站点都无法访问：没有可用的 Ingress 控制器。"));
             links.extend(graph.links().iter().filter(|it| !graph.hosts(it).is_empty()));
+            // A table of Ingresses shows no routes.
+            sites.extend(cluster.others_of(&Kind::Ingress).map(|it| &it.id));
         }
     }
     let has_no_dns = down.iter().any(|it| it.tier == Tier::Dns);
@@ -123,8 +125,8 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     let calling = links.iter().filter(|it| it.relation == Relation::Calls).filter_map(|it| graph.spec(&it.from));
     let pods = calling.filter_map(|spec| graph.pods_of(cluster, spec).next());
     let callers: BTreeSet<_> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
-    let objects =
-        needed.iter().map(|pod| &pod.id).chain(links.iter().map(|it| &it.from)).chain(services.iter().copied()).cloned().collect();
+    let holders = links.iter().map(|it| &it.from).chain(sites);
+    let objects = needed.iter().map(|pod| &pod.id).chain(holders).chain(services.iter().copied()).cloned().collect();
     Impact { sentences, is_wide: has_no_dns || !entries.is_empty(), callers, objects }
 }
 

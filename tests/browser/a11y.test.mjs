@@ -137,7 +137,7 @@ for (const { lang, colorScheme, viewport } of [
     await page.locator('.fault-group').first().waitFor();
     await linesCome(page);
     faults.push(...(await violations(page, 'the fault')));
-    for (const view of ['architecture', 'nodes', 'traffic', 'workloads', 'timeline']) {
+    for (const view of ['architecture', 'nodes', 'timeline']) {
       await page.locator(`#tab-${view}`).click();
       await page.locator(`#tab-${view}[aria-current=page]`).waitFor();
       await page.locator('.dg-canvas .dg-part').first().waitFor();

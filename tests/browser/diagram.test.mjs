@@ -96,11 +96,10 @@ test('the steps have the same numbers in the column and the drawing, and selecti
 test('a folded chip opens, and folds again', async (t) => {
   const { page } = await openPage(t, { url: await address('http'), viewport: windows[0] });
   await paste(page, await corpus('01-healthy-kubeadm-calico'));
-  await part(page, /^monitoring, .*collapsed/).focus();
+  await part(page, /^3 nodes, .*collapsed/).focus();
   await page.keyboard.press('Enter');
-  await part(page, /^Namespace monitoring/)
-    .and(page.locator(':focus'))
-    .waitFor();
+  await part(page, /^cp-2/).waitFor();
+  await page.locator('.dg-canvas :focus').waitFor();
   await part(page, /^Show less/).click();
-  await part(page, /^monitoring, .*collapsed/).waitFor();
+  await part(page, /^3 nodes, .*collapsed/).waitFor();
 });

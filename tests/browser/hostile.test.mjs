@@ -80,7 +80,7 @@ test('a hostile paste is plain text in every view and panel, and its invisible c
   await page.locator('.diagram').waitFor();
   await check('the architecture');
 
-  for (const view of ['nodes', 'traffic', 'workloads', 'timeline', 'table']) {
+  for (const view of ['nodes', 'timeline', 'table']) {
     await page.locator(`#tab-${view}`).click();
     await page.locator(view === 'table' ? '.table tbody' : '.diagram', { hasText: 'abc‹U+202E›gpj.exe' }).waitFor();
     await check(view);

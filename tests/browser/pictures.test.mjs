@@ -18,13 +18,13 @@ const recorded = new URL('pictures/', import.meta.url);
 const found = new URL('../../target/pictures/', import.meta.url);
 
 const cluster = await corpus('04-node-notready');
+const bookshop = await readFile(new URL('../../src/teach/examples/bookshop.txt', import.meta.url), 'utf8');
 const shots = [
   { name: 'architecture', text: together, view: 'architecture' },
   { name: 'architecture-dark', text: together, view: 'architecture', colorScheme: 'dark' },
   { name: 'architecture-lost-node', text: cluster, view: 'architecture' },
   { name: 'nodes', text: cluster, view: 'nodes' },
-  { name: 'traffic', text: cluster, view: 'traffic' },
-  { name: 'workloads', text: cluster, view: 'workloads' },
+  { name: 'map', text: bookshop, view: 'architecture' },
   { name: 'timeline', text: cluster, view: 'timeline' },
 ];
 

@@ -122,8 +122,7 @@ test('Enter opens the entry for the text in the field, even before the list has 
 test('beside a diagnosis, the reference covers the left column and shows matching objects, and Back returns to the part', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1440, height: 900 } });
   await page.locator('#find').fill('etcd');
-  await page.locator('.find-entries a').first().waitFor();
-  await page.keyboard.press('Enter');
+  await page.locator('.find-entries a').first().press('Enter');
   const column = page.getByRole('complementary', { name: 'Reference' });
   await column.getByRole('heading', { level: 1, name: 'etcd' }).waitFor();
   assert.ok(await page.locator('.diagram').isVisible());

@@ -52,7 +52,7 @@ test('the first screen of a laptop shows a result, a command and what can be pas
   const { page } = await openPage(t, { viewport: { width: 1366, height: 768 } });
   const preview = page.locator('.start-preview');
   await preview.locator('.dg-still').waitFor();
-  assert.match(await preview.innerText(), /Service web matches no pods/);
+  assert.match(await preview.innerText(), /redis-0 ran out of memory/);
   for (const selector of ['.input-field', '.start-preview', '.start-command', '.start-kinds']) {
     const box = await page.locator(selector).boundingBox();
     assert.ok(box.y + box.height <= 768, `${selector} is below the window`);
@@ -60,7 +60,7 @@ test('the first screen of a laptop shows a result, a command and what can be pas
   assert.equal(await page.locator('.dg-canvas, .dg-part[role]').count(), 0, 'the preview is not taken for a result');
   await preview.click();
   await page.locator('.stage-view .dg-canvas').waitFor();
-  assert.match(await page.locator('.verdict').innerText(), /Service web matches no pods/);
+  assert.match(await page.locator('.verdict').innerText(), /redis-0 ran out of memory/);
 });
 
 test('if the preview cannot be drawn, the start page does without it', async (t) => {

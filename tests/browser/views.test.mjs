@@ -10,7 +10,7 @@ const small = nodes(3) + pods([pod(1, 3, true), pod(2, 3, false), pod(3, 3, fals
 test('every tab shows its picture of the same cluster, and the address names it', async (t) => {
   const { page } = await openPage(t);
   await paste(page, small);
-  for (const view of ['nodes', 'workloads', 'timeline', 'architecture']) {
+  for (const view of ['nodes', 'timeline', 'architecture']) {
     await page.locator(`#tab-${view}`).click();
     await page.locator(`#tab-${view}[aria-current=page]`).waitFor();
     await page.locator('.dg-canvas .dg-part').first().waitFor();

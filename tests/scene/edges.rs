@@ -1,10 +1,10 @@
 //! Invariants of the edges in every diagram.
 
 use porthole::layout::geometry::{Point, Rect};
-use porthole::layout::scene::{Scene, Shape};
+use porthole::layout::scene::{Caption, Scene, Shape};
 use porthole::model::part::PartId;
 
-/// Edges start and end on the borders of their parts, are horizontal or vertical, and cross no other card.
+/// Edges start and end on the borders of their parts, and cross no other card. Only the arrows of the map may be slanted.
 pub fn edges(scene: &Scene) {
     assert_eq!(line_faults(scene), [""; 0]);
 }
@@ -19,7 +19,7 @@ pub fn line_faults(scene: &Scene) -> Vec<String> {
             found.push(format!("{name} is off a border"));
         }
         for pair in edge.points.windows(2) {
-            if pair[0].x != pair[1].x && pair[0].y != pair[1].y {
+            if pair[0].x != pair[1].x && pair[0].y != pair[1].y && !matches!(edge.purpose, Some(Caption::Reference { .. })) {
                 found.push(format!("{name} is slanted"));
             }
             let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Group | Shape::Section | Shape::Band | Shape::Label));

@@ -70,7 +70,7 @@ pub const ALWAYS_ACCEPTED: &[Flag] =
     &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF];
 
 const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
-const DRAWINGS: [(&str, Drawing); 2] = [("mermaid", Drawing::Mermaid), ("drawio", Drawing::Drawio)];
+const DRAWINGS: [(&str, Drawing); 3] = [("mermaid", Drawing::Mermaid), ("drawio", Drawing::Drawio), ("svg", Drawing::Svg)];
 const COLORS: [(&str, ColorChoice); 3] = [("auto", ColorChoice::Auto), ("always", ColorChoice::Always), ("never", ColorChoice::Never)];
 const SEVERITIES: [(&str, Severity); 2] = [("warning", Severity::Warning), ("critical", Severity::Critical)];
 const VIEWS: [(&str, Picture); 5] = [

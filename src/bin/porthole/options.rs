@@ -59,6 +59,7 @@ pub enum Drawing {
     #[default]
     Mermaid,
     Drawio,
+    Svg,
 }
 
 /// The output format of a report.

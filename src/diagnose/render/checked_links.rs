@@ -16,7 +16,7 @@ use crate::phrase;
 const MAX_NAMED: usize = 4;
 
 fn links(cluster: &Cluster) -> impl Iterator<Item = &Link> {
-    manifests(cluster).flat_map(|it| cluster.graph.links_from(&it.id))
+    manifests(cluster).flat_map(|it| cluster.graph.links_from(&it.id)).filter(|it| it.relation.is_declared())
 }
 
 /// `3 valid references ( Ingress shop → Service web, …)`; `None` if there are none.

@@ -14,8 +14,9 @@ use crate::phrase;
 /// How many callers, and how many hosts, are named.
 const MAX_NAMED: usize = 3;
 
-/// The hosts first, then the callers. `stopped` are the Services whose pods the incident takes down.
-pub(super) fn sentences<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped: &[&'a ObjectRef]) -> Vec<Phrase> {
+/// The calls and routes that fail, each with whether it leads directly to the fault. `stopped` are the Services whose pods the incident
+/// takes down.
+pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped: &[&'a ObjectRef]) -> Vec<(&'a Link, bool)> {
     let graph = &cluster.graph;
     let alarms = || members.iter().filter(|it| it.severity >= Severity::Warning);
     let quoted = |finding: &&Finding| {
@@ -37,8 +38,12 @@ pub(super) fn sentences<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopp
     let callers: Vec<&ObjectRef> = declared.chain(observed).flat_map(|id| graph.services_of(id)).collect();
     let direct = broken.iter().filter(|it| it.relation == Relation::Routes).map(|link| (*link, true));
     let further = graph.dependents(failed).into_iter().map(|it| (it.link, it.distance == 0));
-    let all: Vec<(&Link, bool)> = direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.link, false))).collect();
+    direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.link, false))).collect()
+}
 
+/// The hosts that are affected by the [`failing`] links, then the callers.
+pub(super) fn sentences(cluster: &Cluster, all: &[(&Link, bool)]) -> Vec<Phrase> {
+    let graph = &cluster.graph;
     let mut named = BTreeSet::new();
     let hosts = all.iter().flat_map(|&(link, is_direct)| graph.hosts(link).into_iter().map(move |host| (host, link, is_direct)));
     let hosts =

@@ -23,6 +23,9 @@ use crate::phrase;
 /// How many workloads and Services are named.
 const MAX_NAMED: usize = 3;
 
+/// Maximum number of affected callers and routes that an incident lists.
+const MAX_AFFECTED: usize = 60;
+
 /// A sentence about the impact of an incident.
 pub(crate) struct Statement {
     section: Section,
@@ -58,10 +61,11 @@ enum Tier {
     System,
 }
 
-/// Adds the impact of the findings of an incident to its story.
-pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) {
+/// Adds the impact of the findings of an incident to its story. Returns the callers and routes that it affects.
+pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) -> Vec<ObjectRef> {
     story.still_works.splice(0..0, ready_nodes(cluster, members));
-    for Statement { section, topic, phrase } in statements(cluster, replicas, members) {
+    let mut affected = Vec::new();
+    for Statement { section, topic, phrase } in statements(cluster, replicas, members, &mut affected) {
         match section {
             Section::Hit => story.hit.push(phrase),
             Section::StillWorks if topic == Topic::AllPods && !story.still_works.is_empty() => {}
@@ -69,6 +73,7 @@ pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Findin
             Section::AtRisk => story.at_risk.push(phrase),
         }
     }
+    affected
 }
 
 /// The statements about pods for each incident of a diagnosis, with their topics.
@@ -76,12 +81,13 @@ pub(crate) fn statements_by_incident(cluster: &Cluster, diagnosis: &Diagnosis) -
     let replicas = Replicas::new(cluster);
     let of_incident = |incident: &Incident| {
         let members: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
-        statements(cluster, &replicas, &members)
+        statements(cluster, &replicas, &members, &mut Vec::new())
     };
     diagnosis.incidents.iter().map(of_incident).collect()
 }
 
-fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) -> Vec<Statement> {
+/// Also adds the holders of the failing calls and routes to `affected`.
+fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], affected: &mut Vec<ObjectRef>) -> Vec<Statement> {
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
     let down = pods_down(cluster, members);
@@ -91,7 +97,10 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
         cluster.graph.find("Service", service.pods.first()?.id.namespace.as_deref(), name).map(|it| &it.id)
     };
     let stopped: Vec<&ObjectRef> = services.iter().filter_map(id_of).collect();
-    all.extend(dependents::sentences(cluster, members, &stopped).into_iter().map(|phrase| hit(Topic::Other, phrase)));
+    let failing = dependents::failing(cluster, members, &stopped);
+    let mut seen = std::collections::BTreeSet::new();
+    affected.extend(failing.iter().map(|(link, _)| &link.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
+    all.extend(dependents::sentences(cluster, &failing).into_iter().map(|phrase| hit(Topic::Other, phrase)));
     if down.is_empty() {
         return all;
     }

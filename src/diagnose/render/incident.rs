@@ -20,7 +20,7 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
         story.still_works = cascade.effects.first().and_then(|at| story_of(*at)).unwrap_or_default().still_works;
     }
     let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
-    impact::add(cluster, &reasoned.replicas, &members, &mut story);
+    let affected = impact::add(cluster, &reasoned.replicas, &members, &mut story);
     // Use the risk of an effect if the root has none.
     if story.at_risk.is_empty() {
         story.at_risk = cascade.members().filter_map(story_of).map(|it| it.at_risk).find(|it| !it.is_empty()).unwrap_or_default();
@@ -40,6 +40,7 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
         confidence: if is_unproved { root.confidence.min(Confidence::Likely) } else { root.confidence },
         headline: root.title.clone(),
         hit: story.hit,
+        affected,
         still_works: story.still_works,
         at_risk: story.at_risk,
         alternatives: story.alternatives,

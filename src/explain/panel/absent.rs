@@ -17,6 +17,13 @@ pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef, has_pods: bool) {
         return unknown(draft, &id.name);
     }
     draft.title_of_object(id);
+    if id.is_outside_host() {
+        draft.inspection().is_down = false;
+        return draft.add_sentence(text!(
+            "This host is outside the cluster, so the text does not show its state.",
+            "这台主机在集群之外，文本中没有它的状态。"
+        ));
+    }
     let why = links.iter().find_map(|it| it.broken());
     let (kind, name) = (id.kind.name(), id.name.as_str());
     let sentence = match why {

@@ -17,7 +17,7 @@ use crate::{phrase, text};
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
-        "namespace" | "workloads" if has_namespace(draft, name) => namespace(draft, name),
+        "namespace" | "workloads" | "victims" if has_namespace(draft, name) => namespace(draft, name),
         "namespace" | "workloads" => areas::namespaces(draft),
         "control-plane" => areas::control_plane(draft),
         "services" => areas::services(draft),

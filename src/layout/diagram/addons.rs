@@ -9,6 +9,7 @@ use crate::layout::card::Card;
 use crate::layout::diagram::chips::{HIGH, LOW, NARROW, PAD, band_of_chips, folded, group, limited, per_row, strip_width, words};
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::map::Map;
 use crate::layout::geometry::Rect;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::scene::{Caption, Health};
@@ -41,13 +42,14 @@ pub(super) struct AddOns {
 }
 
 impl AddOns {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>) -> Self {
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, map: &Map) -> Self {
         let mut products: BTreeMap<(bool, Role, &str), Vec<&Pod>> = BTreeMap::new();
         for pod in report.cluster.pods.values().filter(|it| is_infrastructure(it)) {
             if let Some(it) = pod.component.as_ref().filter(|it| !is_in_control_plane(&report.cluster, pod, it.role)) {
                 products.entry((it.placement == Placement::PerNode, it.role, &it.product)).or_default().push(pod);
             }
         }
+        products.retain(|(_, role, _), pods| *role == Role::Dns || !pods.iter().all(|it| map.has_victim(&it.id)));
         let card = |((_, role, product), pods): ((bool, Role, &str), Vec<&Pod>)| {
             let mut card = group_card(report, &pods, None, Detail::Job)?;
             // The strip of the control plane has the ids of its own products.

@@ -15,8 +15,6 @@ use crate::model::part::PartId;
 pub(crate) const LOW: f32 = 32.0;
 /// Height of a chip with two lines.
 pub(crate) const HIGH: f32 = 46.0;
-/// Height of each line of fields, which follow below those two lines.
-pub(crate) const FIELD_LINE: f32 = 18.0;
 /// Font size of everything but titles.
 pub(crate) const SMALL: f32 = 12.0;
 pub(super) const GAP: f32 = 8.0;
@@ -38,20 +36,6 @@ pub(super) fn words(phrase: Phrase) -> Caption {
 
 pub(super) fn group(by: &str, name: &str) -> PartId {
     PartId::Group { by: by.to_owned(), name: name.to_owned() }
-}
-
-/// The height of a chip whose last `lines` captions are the fields of its object.
-pub(super) fn height_with_fields(lines: usize) -> f32 {
-    HIGH + lines as f32 * FIELD_LINE + 12.0
-}
-
-/// The captions of a chip's first two lines, and its lines of fields. Its height says how many of those it has.
-#[cfg(feature = "web")]
-pub(crate) fn split_fields(chip: &Part) -> (&[Caption], &[Caption]) {
-    let count = chip.captions.len();
-    let is_object = matches!(chip.id, PartId::Pod(_)) && chip.cells.is_none();
-    let lines = (1..count).find(|it| is_object && (height_with_fields(*it) - chip.rect.h).abs() < 0.5);
-    chip.captions.split_at(count - lines.unwrap_or(0))
 }
 
 /// How many chips of at least `min` fit into a row.

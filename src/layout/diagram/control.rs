@@ -58,7 +58,8 @@ pub(super) struct ControlPlane {
 }
 
 impl ControlPlane {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &mut OnNodes<'_>) -> Self {
+    /// Beside applications, a healthy control plane is unfolded only if there is room to spare.
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &mut OnNodes<'_>, has_applications: bool) -> Self {
         let cluster = &report.cluster;
         let topology = &cluster.topology;
         let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| on_nodes.machine(report, focus, &it.node)).collect();
@@ -85,10 +86,16 @@ impl ControlPlane {
             (None, 0) => None,
             (None, _) => Some((1, 0)),
         };
-        let max_level = if members.is_empty() { usize::from(entry.is_some()) } else { 3 };
+        let max_level = if members.is_empty() {
+            usize::from(entry.is_some() && (!has_applications || needed.is_some() || !cluster.endpoints.is_empty()))
+        } else {
+            3
+        };
         let wants = Wants {
             forced: if focus.is_opened(&group("control-plane", "+")) { max_level } else { 0 },
-            needed: needed.or(focus.is_empty().then_some((1, usize::MAX))).map(|(level, rank)| (level.min(max_level), rank)),
+            needed: needed
+                .or((focus.is_empty() && !has_applications).then_some((1, usize::MAX)))
+                .map(|(level, rank)| (level.min(max_level), rank)),
             useful: if needed.is_some() { max_level.min(2) } else { 0 },
             max_level,
         };

@@ -1,4 +1,5 @@
-//! The lines that only an incident shows, such as a lost heartbeat, a failed lookup, or the path from an effect to its cause.
+//! The lines that only an incident shows, such as a lost heartbeat or a failed lookup. Each is a known connection between two
+//! components. Cause and effect are shown by the numbers of the steps, never by a line.
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
@@ -6,7 +7,7 @@ use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
-use crate::layout::scene::{Drawn, Health, Part, Scene};
+use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::layout::site::{Site, Whereabouts, of_object};
 use crate::model::component::Role;
 use crate::model::part::PartId;
@@ -51,29 +52,25 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
     });
     let effects = focus.incident.into_iter().flat_map(|it| &it.effects).take(focus.findings.len());
     let dns = site_part(report, scene, Site::Dns).map(|it| &it.id);
-    let to_causes = effects.filter_map(|effect| {
-        let part = |at: usize| part_of(scene, &report.diagnosis.findings.get(at)?.subject);
-        // A node already has its pods as squares.
-        let cause = part(effect.cause).filter(|it| !matches!(it.id, PartId::Node(_)))?;
-        let subject = &report.diagnosis.findings.get(effect.finding)?.subject;
+    let lookups = effects.filter_map(|effect| {
+        let subject = |at: usize| report.diagnosis.findings.get(at).map(|it| &it.subject);
+        let cause = part_of(scene, subject(effect.cause)?).filter(|it| dns == Some(&it.id))?;
+        let victim = subject(effect.finding).filter(|it| of_object(&report.cluster, it) == Some(Site::Pod))?;
         // A failed lookup that the text shows already has its line, so this one is a presumption.
-        let is_lookup = dns == Some(&cause.id) && of_object(&report.cluster, subject) == Some(Site::Pod);
-        let label = is_lookup.then(|| words(text!("lookup likely fails", "解析可能失败").phrase()));
-        Some((part(effect.finding)?, cause, label, words(effect.because.clone())))
+        let label = words(text!("lookup likely fails", "解析可能失败").phrase());
+        Some((part_of(scene, victim)?, cause, Some(label), words(effect.because.clone())))
     });
-    // The two ends of a fault that no reference joins, such as a route and the rule that lacks its subset.
-    let to_other_end = focus.findings.first().and_then(|(root, _)| {
-        let other = root.also.first().filter(|it| root.also.len() == 1 && !matches!(it.kind, Kind::Pod | Kind::Node))?;
-        let own = |id| part_of(scene, id).filter(|it| it.is(id));
-        Some((own(&root.subject)?, own(other)?, None, words(root.title.clone())))
+    let is_webhook = |it: &&Part| it.health >= Health::Look && matches!(&it.id, PartId::Pod(id) if id.kind.name().contains("Webhook"));
+    let to_webhook = scene.parts.iter().find(is_webhook).zip(control_part(scene, Site::ApiServer)).map(|(webhook, server)| {
+        (server, webhook, None, words(text!("calls the webhook before it stores an object", "保存对象之前调用该 Webhook").phrase()))
     });
     let is_inside_node = |part: &Part| part.parent.and_then(|at| scene.parts.get(at)).is_some_and(|it| matches!(it.id, PartId::Node(_)));
     let limit = wires.len() + MAX_LINES;
-    for (from, to, label, purpose) in to_sites.chain(to_other_end).chain(to_causes) {
+    for (from, to, label, purpose) in to_sites.chain(to_webhook).chain(lookups) {
         let is_joined = wires.iter().any(|it| it.joins(&from.id, &to.id));
         // The control plane has its own lines, and a folded chip represents too many objects to be an endpoint.
         let is_own = is_inside_node(from) && !matches!(&from.id, PartId::Component { product, .. } if product == "kubelet");
-        let is_folded = matches!(from.id, PartId::Group { .. });
+        let is_folded = matches!(from.id, PartId::Group { .. }) && !matches!(from.shape, Shape::App(_));
         if wires.len() < limit && !is_joined && !is_own && !is_folded && !from.rect.overlaps(to.rect) {
             wires.push(Wire { label, purpose: Some(purpose), ..Wire::new(&from.id, &to.id, Health::Broken) });
         }
@@ -110,7 +107,6 @@ fn site_part<'a>(report: &Report, scene: &'a Scene, site: Site) -> Option<&'a Pa
             scene.parts.iter().find(|it| matches!(it.id, PartId::Product(_)) && role_of(it) == Some(Role::Dns))
         }
         Site::Node => find(scene, &group("nodes", "")),
-        Site::Registry => find(scene, &PartId::Component { product: "registry".to_owned(), node: String::new() }),
         Site::ApiServer => control_part(scene, site),
         _ => None,
     }

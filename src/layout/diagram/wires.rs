@@ -9,7 +9,7 @@ use crate::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
-/// Maximum number of lines in one diagram.
+/// Maximum number of routed lines in one diagram.
 const MAX_WIRES: usize = 120;
 const LABEL_HEIGHT: f32 = 16.0;
 /// Room for the cross on a broken line.
@@ -58,6 +58,7 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
     let obstacle = |it: &Part| if it.shape == Shape::Band { heading_rect(it) } else { it.rect };
     let mut taken: Vec<Rect> = scene.parts.iter().map(obstacle).collect();
     taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band).filter_map(cells_rect));
+    let limit = scene.edges.len() + MAX_WIRES;
     let mut router = Router::new(taken.clone(), scene.size);
     scene.parts.iter().filter(|it| it.shape == Shape::Band).for_each(|it| router.avoid_border(it.rect));
     let rect_of = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
@@ -71,7 +72,7 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
         let is_new = scene.edges.iter().all(|it| it.from != wire.from || it.to != wire.to);
         let Some((from, to)) = rect(&wire.from).zip(rect(&wire.to)).filter(|_| is_new && wire.from != wire.to) else { continue };
         let points = if wire.route == Route::FanOut { Some(fan_out(from, to)) } else { router.route(from, to) };
-        let Some(points) = points.filter(|_| scene.edges.len() < MAX_WIRES) else { continue };
+        let Some(points) = points.filter(|_| scene.edges.len() < limit) else { continue };
         let Wire { from, to, health, label, purpose, .. } = wire;
         scene.edges.push(Edge { from, to, points, health, label, purpose });
     }

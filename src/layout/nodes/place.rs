@@ -76,7 +76,7 @@ impl Grid {
         best.map_or_else(|| Self::with(plan, level, tile, 1), |(_, grid)| grid)
     }
 
-    fn with(plan: &Plan, level: Level, tile: f32, columns: usize) -> Self {
+    pub(super) fn with(plan: &Plan, level: Level, tile: f32, columns: usize) -> Self {
         let needs = plan.groups.iter().map(|it| heading_width(it, &level)).chain(plan.elsewhere.iter().map(|it| title_width(it, &level)));
         let width = needs.fold(span(columns, tile, &level), f32::max);
         let mut slots: Vec<Slot> = Vec::new();

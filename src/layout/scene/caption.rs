@@ -9,7 +9,7 @@ use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::request::Grouping;
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
-use crate::model::part::Section;
+use crate::model::part::{PartId, Section};
 
 /// The content of a caption. The painter puts it into words in the user's language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -178,6 +178,17 @@ pub enum Caption {
     },
     /// A text in both languages.
     Words(Phrase),
+    /// The ports of an application, such as `80, 443`.
+    Port(String),
+    /// A line with a field of an opened card.
+    Field(Phrase),
+    /// The purpose of an arrow of the application map.
+    Reference {
+        /// What the text declares or shows.
+        words: Phrase,
+        /// The part whose explanation has the proof.
+        proof: Option<Box<PartId>>,
+    },
 }
 
 /// The format of a time.

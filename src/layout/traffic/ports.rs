@@ -1,8 +1,13 @@
 //! The ports of a Service, from any output format.
 
 use crate::base::kind::Kind;
+use crate::layout::card::Card;
+use crate::layout::health::{Ranked, object_health};
 use crate::layout::objects::find_object;
+use crate::layout::scene::{Caption, Health};
 use crate::model::cluster::Other;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Its own ports: `80, 53/UDP`.
@@ -27,6 +32,30 @@ pub fn node_ports(it: &Other) -> String {
             .map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect())
     };
     of_cell.or_else(of_line).unwrap_or_else(|| numbered(it, "nodePort")).join(", ")
+}
+
+/// The card for the access from outside that a Service provides by itself.
+pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
+    let kind = it.field(&["TYPE", "Type", "spec.type"])?.value.as_str();
+    let product = match kind {
+        "LoadBalancer" => "load-balancer",
+        "NodePort" => "node-port",
+        _ => return None,
+    };
+    let names = ["EXTERNAL-IP", "LoadBalancer Ingress", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"];
+    let address = it.field(&names).map(|it| it.value.as_str());
+    let pending = address.is_some_and(|it| it.contains("pending"));
+    let captions = if kind == "LoadBalancer" {
+        let address = address.filter(|it| *it != "<none>").map(|it| it.split(' ').next().unwrap_or(it).to_owned());
+        std::iter::once(Caption::Verbatim(kind.to_owned())).chain(address.map(Caption::Verbatim)).collect()
+    } else {
+        vec![Caption::Verbatim(kind.to_owned()), Caption::NodePort(node_ports(it))]
+    };
+    let own = if pending { Health::Look } else { Health::Ok };
+    let health = if pending { object_health(report, &it.id, own) } else { own };
+    let node = ObjectRef::path(it.id.namespace.as_deref(), &it.id.name);
+    let id = PartId::Component { product: product.to_owned(), node };
+    Some(Card { health, objects: vec![it.id.clone()], ..Card::new(id, captions) })
 }
 
 /// The port of its pods, if there is only one.

@@ -7,11 +7,13 @@ use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
 use crate::layout::workloads::owner::{Place, Set, find_workload, of_object, owner_set};
 use crate::model::cluster::Other;
-use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::layout_workloads_gather::*;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::workloads::attach_guards;
 
 /// A workload before layout.
 #[derive(Debug)]
@@ -108,7 +110,7 @@ fn between_slot<'a, 'b>(
 }
 
 /// The order of kinds in a namespace: long-running workloads first, then jobs.
-const fn rank(kind: Option<&Kind>) -> u8 {
+pub(crate) const fn rank(kind: Option<&Kind>) -> u8 {
     match kind {
         Some(Kind::Deployment) => 0,
         Some(Kind::StatefulSet) => 1,
@@ -120,35 +122,4 @@ const fn rank(kind: Option<&Kind>) -> u8 {
         Some(_) => 6,
         None => 7,
     }
-}
-
-/// Assigns each autoscaler and budget to its workload; returns those without one, with their target.
-pub fn attach_guards<'a>(report: &'a Ranked<'a>, spaces: &mut Map<&'a str, Drafts<'a>>) -> Vec<(&'a Other, Option<ObjectRef>)> {
-    let mut alone = Vec::new();
-    for it in report.cluster.others_of(&Kind::HorizontalPodAutoscaler) {
-        let (_, target) = super::guards::scaler(report, it);
-        let draft = target.as_ref().and_then(|target| {
-            let key = (rank(Some(&target.kind)), target.name.clone(), Some(target.kind.clone()));
-            spaces.get_mut(it.id.namespace.as_deref().unwrap_or_default())?.get_mut(&key)
-        });
-        match draft {
-            Some(draft) => draft.scalers.push(it),
-            None => alone.push((it, target)),
-        }
-    }
-    for it in report.cluster.others_of(&Kind::PodDisruptionBudget) {
-        let mut any = false;
-        let drafts = spaces.get_mut(it.id.namespace.as_deref().unwrap_or_default());
-        for draft in drafts.into_iter().flat_map(Map::values_mut) {
-            let pod = draft.direct.first().or_else(|| draft.sets.values().find_map(|it| it.pods.first())).copied();
-            if let Some(how) = super::guards::guards(it, &draft.place.name, pod).filter(|_| !any) {
-                draft.budgets.push((it, how));
-                any = true;
-            }
-        }
-        if !any {
-            alone.push((it, None));
-        }
-    }
-    alone
 }

@@ -6,6 +6,7 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::model::graph::Relation;
 use crate::report::Report;
 
 /// Lines by source and number.
@@ -30,6 +31,8 @@ impl Kept {
                 cited.extend(finding.edits().iter().map(|it| place(it.span)));
             }
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
+            let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
+            log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
             for fact in &cluster.logs {
                 log_lines.push((place(fact.span), 0));
                 // The first and last line are enough; the others are the same.

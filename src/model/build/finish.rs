@@ -30,6 +30,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut seen = builder.seen;
     let mut logs = builder.logs;
     let texts = std::mem::take(&mut logs.texts);
+    let calls = std::mem::take(&mut logs.calls);
     let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
@@ -66,10 +67,11 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         }
     }
     let mut specs = builder.specs;
-    for cluster in &mut clusters {
+    for (at, cluster) in clusters.iter_mut().enumerate() {
         platform::platform(cluster);
         let own = specs.take(cluster);
-        cluster.graph = Graph::new(cluster, own, specs.notes.clone());
+        let calls = calls.iter().filter(|(part, _)| parts.get(*part).is_some_and(|it| it.cluster == at)).map(|(_, call)| call);
+        cluster.graph = Graph::new(cluster, own, specs.notes.clone(), &calls.collect::<Vec<_>>());
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.

@@ -1,14 +1,16 @@
 //! Groups log lines: lines with the same meaning in one log become one fact.
 
+use crate::base::span::Span;
 use crate::base::strings::{contains_word, same_but_for_digits};
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
+use crate::model::graph::LoggedCall;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
-use crate::parse::record::{Level, LogLine, LogRead};
+use crate::parse::record::{Level, LogLine, LogOf, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
 const MAX_FACTS: usize = 5_000;
@@ -23,6 +25,8 @@ pub(super) struct Logs {
     last: usize,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
+    /// The calls that logs show, each with its part.
+    pub calls: Vec<(u32, LoggedCall)>,
     /// The time of the next line, and whether it is from a journal.
     pub next_line: (Option<Clock>, bool),
 }
@@ -115,6 +119,14 @@ impl Logs {
         self.facts.push(Group { part, fact, pod, series, since: clock, last_line: line.span.last.max(line.span.line) });
     }
 
+    /// Adds the peer that a line of the last of `parts` parts names.
+    pub fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
+        let part = u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX);
+        if self.calls.len() < MAX_FACTS {
+            self.calls.extend(of.name.and_then(|pod| LoggedCall::new(ObjectRef::pod(of.namespace, pod), peer, span)).map(|it| (part, it)));
+        }
+    }
+
     /// Ends a log.
     pub fn read(&mut self, log: LogRead<'_>, part: u32) {
         let (end, _) = std::mem::take(&mut self.next_line);
@@ -142,6 +154,8 @@ impl Logs {
         self.facts.extend(facts.map(|group| Group { part: group.part.saturating_add(first_part), ..group }));
         let texts = next.texts.into_iter().take(MAX_FACTS.saturating_sub(self.texts.len()));
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
+        let calls = next.calls.into_iter().take(MAX_FACTS.saturating_sub(self.calls.len()));
+        self.calls.extend(calls.map(|(part, call)| (part.saturating_add(first_part), call)));
     }
 
     /// The maximum number of facts, if it is reached.

@@ -28,12 +28,14 @@ pub(super) fn topology(cluster: &Cluster) -> Topology {
         .map(|(role, _)| *role)
         .collect();
     let (etcd, etcd_evidence) = etcd_layout(cluster, &nodes, present.contains(&Role::Etcd));
+    // The advice for a missing component or a lost quorum is that of kubeadm, and wrong where OpenShift's operators manage them.
+    let is_openshift = STATIC.iter().any(|(_, product)| cluster.pods_in(Some(&format!("openshift-{product}"))).next().is_some());
     let presence = |role: Role, product: &str, node: &str| {
         if let Some(pod) = static_pod(cluster, product, node) {
             return Presence::Seen(pod.id.clone());
         }
         // A component is missing only if the list shows it on other nodes. If no node has it as a pod, it runs in another way.
-        let expected = present.contains(&role) && (role != Role::Etcd || etcd == EtcdLayout::Stacked);
+        let expected = !is_openshift && present.contains(&role) && (role != Role::Etcd || etcd == EtcdLayout::Stacked);
         match cluster.scope.covering(&Kind::Pod, Some(NAMESPACE)) {
             Some(list) if expected => {
                 Presence::Absent { expected: ObjectRef::pod(Some(NAMESPACE), format!("{product}-{node}")), list: list.span }
@@ -51,7 +53,7 @@ pub(super) fn topology(cluster: &Cluster) -> Topology {
             scheduler: presence(Role::Scheduler, "kube-scheduler", node),
         })
         .collect();
-    let quorum = quorum(cluster, &control_plane, etcd);
+    let quorum = quorum(cluster, &control_plane, etcd).filter(|_| !is_openshift);
     Topology { converged: converged(cluster, &nodes), quorum, control_plane, etcd, etcd_evidence }
 }
 
@@ -84,7 +86,11 @@ fn is_static(pod: &Pod) -> bool {
 
 fn static_pod<'a>(cluster: &'a Cluster, product: &str, node: &str) -> Option<&'a Pod> {
     let name = format!("{product}-{node}");
-    [Some(NAMESPACE), None].into_iter().find_map(|namespace| cluster.pods.get(&ObjectRef::pod(namespace, name.as_str())))
+    let pod = |namespace: Option<&str>, name: &str| cluster.pods.get(&ObjectRef::pod(namespace, name));
+    // OpenShift has a namespace for each component, and prefixes the name of its scheduler.
+    let own = format!("openshift-{product}");
+    let of_openshift = || pod(Some(&own), &name).or_else(|| pod(Some(&own), &format!("openshift-{name}")));
+    pod(Some(NAMESPACE), &name).or_else(|| pod(None, &name)).or_else(of_openshift)
 }
 
 /// How etcd runs, from pods and from `--etcd-servers`.

@@ -3,7 +3,7 @@
 
 mod configured;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
@@ -13,6 +13,12 @@ use crate::model::graph::link::{Link, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node, Spec};
 use crate::redact::is_host_variable;
+
+/// Words in the name of a variable whose address is not called: it is the program's own, or one that it accepts or passes on.
+const NOT_CALLED: [&str; 12] =
+    ["advertise", "advertised", "allowed", "audience", "bind", "callback", "cors", "listen", "origin", "origins", "public", "redirect"];
+/// Words in the name of a variable whose web address is called. Other web addresses are often links for users.
+const CALLED: [&str; 8] = ["api", "backend", "endpoint", "gateway", "proxy", "service", "upstream", "webhook"];
 
 /// The owner of each IP address. Pods on the host network share that of their node.
 pub(super) fn addresses(cluster: &Cluster, graph: &Graph) -> BTreeMap<String, ObjectRef> {
@@ -32,11 +38,13 @@ impl Graph {
         service.map(|it| &it.id).or_else(|| cluster.nodes.get(address.host).map(|it| &it.id))
     }
 
-    /// The names outside the cluster that environment variables and ConfigMaps hold.
+    /// The names outside the cluster that environment variables and ConfigMaps hold, or that logs connect to.
     pub(crate) fn external_hosts(&self) -> Vec<&str> {
-        let mut hosts = Vec::new();
+        let called = self.links().iter().filter(|it| it.relation == Relation::CallsOutside);
+        let mut hosts: Vec<&str> = called.map(|it| it.wanted.name.as_str()).collect();
         for spec in self.specs() {
-            let in_variables = spec.containers().into_iter().flat_map(|it| of_variables(&variables(self, spec, it)));
+            let values = spec.containers().into_iter().flat_map(|it| variables(self, spec, it));
+            let in_variables = values.flat_map(|(name, field)| in_variable(name, field).map(move |address| (field, address)));
             let addresses = in_variables.chain(configured::all_in(spec)).map(|(_, address)| address);
             hosts.extend(addresses.filter(|it| !it.is_ip() && self.service_name(spec.namespace(), it.host).is_none()).map(|it| it.host));
         }
@@ -81,6 +89,31 @@ pub(super) fn declared(graph: &Graph) -> Vec<Link> {
     links
 }
 
+/// The calls to hosts outside the cluster that workloads declare in variables. The hosts of the `known` routes are the cluster's own.
+pub(super) fn outside(graph: &Graph, known: &[Link]) -> Vec<Link> {
+    let own: BTreeSet<&str> = known.iter().flat_map(|it| graph.hosts(it)).collect();
+    let mut links = Vec::new();
+    for spec in graph.workloads() {
+        let mut seen = BTreeSet::new();
+        for (name, field, address) in spec.containers().into_iter().flat_map(|it| named_addresses(&variables(graph, spec, it))) {
+            let is_called = if address.scheme.starts_with("http") {
+                has_word(name, &CALLED)
+            } else {
+                address.port.is_some() || !address.scheme.is_empty()
+            };
+            let is_outside = !address.is_ip() && graph.service_name(spec.namespace(), address.host).is_none();
+            if is_called && is_outside && !own.contains(address.host) && seen.insert(address.host) {
+                links.push(call(spec, Relation::CallsOutside, field, &address, ObjectRef::outside_host(address.host)));
+            }
+        }
+    }
+    links
+}
+
+fn has_word(name: &str, wanted: &[&str]) -> bool {
+    name.split(['_', '.', '-']).any(|word| wanted.iter().any(|it| word.eq_ignore_ascii_case(it)))
+}
+
 fn link(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Option<Link> {
     let aliases = caller.pod_spec()?.select("hostAliases.*.hostnames.*");
     if aliases.iter().any(|it| it.text() == Some(address.host)) {
@@ -88,8 +121,12 @@ fn link(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Op
     }
     let by_ip = graph.by_ip.get(address.host).filter(|it| it.kind == Kind::Service).cloned();
     let wanted = by_ip.or_else(|| graph.service_name(caller.namespace(), address.host)).filter(|it| it.name != "kubernetes")?;
+    Some(call(caller, Relation::Calls, field, address, wanted))
+}
+
+fn call(caller: &Spec, relation: Relation, field: &Node, address: &Address<'_>, wanted: ObjectRef) -> Link {
     let port = address.port.map(|port| Node::new(field.key.clone(), field.span, Content::Plain(port.to_string())));
-    Some(Link { port, ..Link::new(&caller.id, Relation::Calls, field, wanted) })
+    Link { port, ..Link::new(&caller.id, relation, field, wanted) }
 }
 
 /// The variables that a container lists, each with the field that holds its value: its own, or one in a ConfigMap.
@@ -105,23 +142,42 @@ fn variables<'a>(graph: &'a Graph, workload: &Spec, container: &'a Node) -> Vec<
         .collect()
 }
 
-fn of_variables<'a>(variables: &[(&str, &'a Node)]) -> Vec<Found<'a>> {
+/// The addresses that a program calls. A switch such as `CACHE_ENABLED=false` turns off `CACHE_HOST`.
+fn of_variables<'a>(variables: &[(&'a str, &'a Node)]) -> Vec<Found<'a>> {
+    named_addresses(variables).into_iter().map(|(_, field, address)| (field, address)).collect()
+}
+
+/// Like [`of_variables`], with the name of each variable.
+fn named_addresses<'a>(variables: &[(&'a str, &'a Node)]) -> Vec<(&'a str, &'a Node, Address<'a>)> {
+    let is_off = |field: &Node| field.text().is_some_and(|it| it.eq_ignore_ascii_case("false"));
+    let switches = variables.iter().filter(|(_, field)| is_off(field));
+    let disabled: BTreeSet<String> =
+        switches.filter_map(|(name, _)| Some(name.to_ascii_lowercase().strip_suffix("enabled")?.to_owned())).collect();
     let ports: BTreeMap<String, &Node> =
         variables.iter().filter_map(|(name, field)| Some((name.to_ascii_lowercase().strip_suffix("port")?.to_owned(), *field))).collect();
     let mut found = Vec::new();
-    for &(name, field) in variables.iter().filter(|(name, _)| !name.to_ascii_uppercase().ends_with("NO_PROXY")) {
-        let value = field.text().unwrap_or_default();
+    for &(name, field) in
+        variables.iter().filter(|(name, _)| !name.to_ascii_uppercase().ends_with("NO_PROXY") && !has_word(name, &NOT_CALLED))
+    {
         // `DB_PORT` belongs to `DB_HOST` as `PGPORT` does to `PGHOST`, and may as well complete a URL without a port.
         let lower = name.to_ascii_lowercase();
         let stem = lower.strip_suffix("host").filter(|it| !it.is_empty()).or_else(|| lower.get(..=lower.rfind(['_', '.', '-'])?));
+        if stem.is_some_and(|it| disabled.contains(it)) {
+            continue;
+        }
         let port = stem.and_then(|it| ports.get(it)).map(|it| it.text());
-        let bare = Address::host(value).filter(|_| is_host_variable(name));
-        for address in Address::all_in(value).chain(bare) {
+        for address in in_variable(name, field) {
             let beside = || port.map_or(address.port_or_default(), |it| it?.parse().ok());
-            found.push((field, Address { port: address.port.or_else(beside), ..address }));
+            found.push((name, field, Address { port: address.port.or_else(beside), ..address }));
         }
     }
     found
+}
+
+/// Every address in a variable, whether it is called or not.
+fn in_variable<'a>(name: &str, field: &'a Node) -> impl Iterator<Item = Address<'a>> + use<'a> {
+    let value = field.text().unwrap_or_default();
+    Address::all_in(value).chain(Address::host(value).filter(|_| is_host_variable(name)))
 }
 
 fn of_command(container: &Node) -> Vec<Found<'_>> {

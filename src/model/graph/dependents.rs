@@ -22,7 +22,7 @@ impl Graph {
         let mut open: VecDeque<(&ObjectRef, usize)> = seen.iter().map(|id| (*id, 0)).collect();
         let mut found = Vec::new();
         while let Some((service, distance)) = open.pop_front() {
-            for link in self.links_to(service).filter(|it| matches!(it.relation, Relation::Calls | Relation::Routes)) {
+            for link in self.links_to(service).filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects | Relation::Routes)) {
                 // The members of a cluster, such as a database, call their own Service.
                 if self.services_of(&link.from).any(|own| own == service) {
                     continue;

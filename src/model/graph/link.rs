@@ -1,8 +1,16 @@
 //! An edge of the dependency graph.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
+use crate::phrase;
+
+/// The kind of a host outside the cluster.
+const HOST: &str = "Host";
+/// The key of a field that stands for a log line.
+pub(super) const LOG: &str = "log";
 
 /// One reference from an object to others.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +50,30 @@ pub(crate) enum Relation {
     Scales,
     /// Any other use: a certificate, a pull secret, a Role, a volume, a governing Service.
     Uses,
+    /// A workload has the address of a host outside the cluster in a variable, or its log names one.
+    CallsOutside,
+    /// A log shows that a workload connects to a Service or a pod, or fails to. No field declares it.
+    Connects,
+    /// An event shows that a quota, a webhook or a missing StorageClass blocks the holder, or which Service a webhook calls.
+    BlockedBy,
+}
+
+impl Relation {
+    /// Whether a field of the holder names an object of the cluster.
+    pub(crate) fn is_declared(self) -> bool {
+        !matches!(self, Self::CallsOutside | Self::Connects | Self::BlockedBy)
+    }
+}
+
+impl ObjectRef {
+    /// A host outside the cluster, as the target of a link.
+    pub(crate) fn outside_host(host: &str) -> Self {
+        Self::cluster_scoped(Kind::Other(HOST.to_owned()), host.to_ascii_lowercase())
+    }
+
+    pub(crate) fn is_outside_host(&self) -> bool {
+        self.namespace.is_none() && self.kind.name() == HOST
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,6 +114,35 @@ impl Link {
             is_optional: false,
             targets: Vec::new(),
             state: State::NotPasted,
+        }
+    }
+
+    /// The objects at which it ends. For a misspelt name or selector, that is the evident counterpart.
+    pub(crate) fn ends(&self) -> Vec<&ObjectRef> {
+        match &self.state {
+            State::Broken(Break::NearMiss(it) | Break::OtherNamespace(it)) => vec![it],
+            _ if self.targets.is_empty() && !self.wanted.name.is_empty() => vec![&self.wanted],
+            _ => self.targets.iter().collect(),
+        }
+    }
+
+    /// What its holder does with the target, and how that is known: `calls cart:7070`.
+    pub(crate) fn purpose(&self) -> Phrase {
+        let port = self.port.as_ref().and_then(Node::literal).map(|it| format!(":{it}")).unwrap_or_default();
+        let target = format!("{}{port}", self.wanted.name);
+        match self.relation {
+            Relation::Routes => phrase!("routes requests to {target}", "把请求转发到 {target}", target = target),
+            Relation::Attaches => phrase!("attaches to the gateway {target}", "挂载到网关 {target}", target = target),
+            Relation::Selects => phrase!("selects by labels", "按标签选择"),
+            Relation::CallsOutside if self.field.key == LOG => {
+                phrase!("connects to {target}, according to its log", "据日志连接 {target}", target = target)
+            }
+            Relation::Connects => phrase!("connects to {target}, according to its log", "据日志连接 {target}", target = target),
+            Relation::Calls | Relation::CallsOutside => phrase!("is configured to call {target}", "按配置访问 {target}", target = target),
+            Relation::Needs => phrase!("cannot start without {target}", "缺少 {target} 就无法启动", target = target),
+            Relation::Scales => phrase!("scales {target}", "伸缩 {target}", target = target),
+            Relation::Uses => phrase!("refers to {target}", "引用 {target}", target = target),
+            Relation::BlockedBy => phrase!("depends on {target}, according to an event", "据事件依赖 {target}", target = target),
         }
     }
 

@@ -14,6 +14,7 @@ use crate::parse::log::event::warning;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::owner::Owner;
+use crate::parse::log::peer::peer;
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
@@ -33,6 +34,10 @@ const MAX_REQUESTED_LOG_LINES: u32 = 60;
 
 /// Longer logs are not searched for a message that repeats at their end.
 const MAX_LINES_FOR_RUNS: u32 = 500;
+/// Programs log their connections when they start. Later lines are not searched for peers unless they report a problem.
+const MAX_STARTUP_LINES: u32 = 200;
+/// Maximum number of distinct peers in one log.
+const MAX_PEERS: usize = 32;
 /// Fewer repetitions are no pattern.
 const MIN_REPEATS: u64 = 3;
 
@@ -73,6 +78,8 @@ pub struct LogReading {
     /// The last line that has a log format.
     last_line: String,
     units: UnitReader,
+    /// The peers that have produced a record.
+    peers: Vec<String>,
 }
 
 impl LogReading {
@@ -96,6 +103,7 @@ impl LogReading {
             run: Run::default(),
             last_line: String::new(),
             units: UnitReader::default(),
+            peers: Vec::new(),
         }
     }
 
@@ -209,6 +217,12 @@ impl LogReading {
         }
         let level = if line.level == Level::Unknown && reports_failure(line.rest) { Level::Error } else { line.level };
         let of = self.owner.owner_of(line);
+        let may_name_peer =
+            of.name.is_some() && (self.rows <= MAX_STARTUP_LINES || level >= Level::Warning) && self.peers.len() < MAX_PEERS;
+        if may_name_peer && let Some(peer) = peer(line.rest).filter(|it| self.peers.iter().all(|known| known != it)) {
+            self.peers.push(peer.to_owned());
+            sink.record(Record::LogPeer(of, peer, span));
+        }
         let signature = signature(text, level, &of);
         if signature.is_none() && level < Level::Warning {
             if !self.has_emitted && self.rows <= MAX_LINES_FOR_RUNS && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {

@@ -1,7 +1,7 @@
 //! The camera: converts between scene units and pixels, and implements pan and zoom.
 
+use crate::export::svg::decimal::hundredths;
 use crate::layout::geometry::{Point, Rect, Size};
-use crate::ui::diagram::decimal::hundredths;
 use crate::ui::route::Look;
 
 #[doc(hidden)]

@@ -42,34 +42,31 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
             }
         };
         for object in &it.objects {
-            // Prefer the object's own part, then the chip of its workload, then its square, then any part that lists it.
-            let is_chip = it.shape == Shape::Chip && matches!(it.id, PartId::Pod(_) | PartId::Product(_));
-            offer(
-                object,
-                if it.is(object) {
-                    0
-                } else if is_chip {
-                    1
-                } else {
-                    2 + it.objects.len()
-                },
-                None,
-            );
+            // Prefer the object's own part or card, then the chip of its workload, then its square, then any part that lists it.
+            let distance = match (it.shape, &it.id) {
+                _ if it.is(object) => 0,
+                (Shape::App(_), _) => 0,
+                (Shape::Chip, PartId::Pod(_) | PartId::Product(_)) => 1,
+                _ => 2 + it.objects.len(),
+            };
+            offer(object, distance, None);
         }
         for (cell, (object, _)) in it.cells.iter().flat_map(|it| &it.of).enumerate() {
             offer(object, 2, Some(cell));
         }
     }
     let mut places = Vec::new();
-    let place_of = |about: &Vec<ObjectRef>| {
-        let drawn = |it: &ObjectRef| found.get(it).copied().flatten().map(|(_, located)| located);
+    let place_of = |about: &Vec<ObjectRef>, places: &[(usize, Located)]| {
+        let is_free = |it: &Located| !takes_one(scene, *it) || places.iter().all(|(_, taken)| taken != it);
+        let drawn = |it: &ObjectRef| found.get(it).copied().flatten().map(|(_, located)| located).filter(is_free);
         let (subject, also) = about.split_first()?;
         // A finding about several objects, such as etcd members, is marked on a part that contains all of them.
-        drawn(subject).or_else(|| all_of(scene, also)).or_else(|| also.iter().find_map(drawn))
+        drawn(subject).or_else(|| all_of(scene, also).filter(is_free)).or_else(|| also.iter().find_map(drawn))
     };
     for (at, step) in steps.iter().enumerate() {
         let before = places.len();
-        for located in step.about.iter().filter_map(place_of) {
+        for about in &step.about {
+            let Some(located) = place_of(about, &places) else { continue };
             let place = (at, kubelet_at_fault(scene, located).filter(|_| step.after.is_none()).unwrap_or(located));
             if places.len() - before < MAX_MARKERS && !places.contains(&place) {
                 places.push(place);
@@ -77,6 +74,12 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
         }
     }
     places
+}
+
+/// Whether a place shows only the number of its first step, as the cards of the map and the folded chips do.
+fn takes_one(scene: &Scene, place: Located) -> bool {
+    let part = scene.parts.get(place.part).filter(|_| place.cell.is_none());
+    part.is_some_and(|it| matches!((it.shape, &it.id), (Shape::App(_), _) | (Shape::Chip, PartId::Group { .. })))
 }
 
 /// The kubelet of the node at this place, if it is the cause. Every other kubelet is drawn as inferred.
@@ -110,6 +113,8 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Ve
         let rect = located.rect(scene).unwrap_or_default();
         // The left corner of a chip has its icon, and the title of its lane is above it. There, numbers are placed from the right.
         let (x, y, step) = if scene.is_fitted() { (rect.right() - 30.0, rect.y - 1.0, -1.0) } else { (rect.x, rect.y, 1.0) };
+        let is_card = scene.parts.get(located.part).is_some_and(|it| matches!(it.shape, Shape::App(_)));
+        let x = if is_card { rect.right() - 8.0 } else { x };
         let y = if scene.is_fitted() && located.cell.is_none() && covers_heading(scene, x, y) { y + BELOW_HEADING } else { y };
         let mut at = Point { x: (x - camera.corner.x) * camera.scale + 2.0, y: (y - camera.corner.y) * camera.scale + 2.0 };
         let meets = |at: Point| taken.iter().any(|it| (it.x - at.x).abs() < 2.0 * RADIUS && (it.y - at.y).abs() < 2.0 * RADIUS);

@@ -46,6 +46,12 @@ impl Marks {
         self.fates.is_ahead(part)
     }
 
+    /// The scene as a simulated failure leaves it; `None` if there is none.
+    #[cfg(feature = "web")]
+    pub(crate) fn applied_to(&self, scene: &crate::layout::scene::Scene) -> Option<crate::layout::scene::Scene> {
+        (!self.fates.is_empty()).then(|| crate::ui::diagram::simulated::simulated(scene, &self.fates))
+    }
+
     fn find(&self, object: &ObjectRef) -> Option<(Trend, ObjectChange)> {
         let at = self.of.binary_search_by(|(have, ..)| have.cmp(object)).ok()?;
         self.of.get(at).map(|(_, trend, fate)| (*trend, *fate))

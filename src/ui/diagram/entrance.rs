@@ -1,10 +1,13 @@
 //! The initial camera and keyboard position for a scene.
 
 use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::scene::{Drawn, Health, Scene};
+use crate::layout::scene::{Drawn, Health, Scene, Shape};
 use crate::model::part::PartId;
 use crate::ui::diagram::beyond::is_fault;
 use crate::ui::diagram::camera::Camera;
+
+/// A viewport below this width, in pixels, is a phone's.
+pub(crate) const NARROW_WINDOW: f32 = 600.0;
 
 /// The part that gets the keyboard focus first: the first missing part, or else the first focusable one.
 pub fn first_part(scene: &Scene) -> usize {
@@ -31,10 +34,12 @@ pub fn is_large(scene: &Scene) -> bool {
     scene.shapes() > LIVE_SHAPES && !scene.is_fitted()
 }
 
-/// The initial camera. A fitted scene takes the width of the viewport, and a large one is shown whole.
+/// The initial camera. A fitted scene takes the width of the viewport. A large scene is shown whole, and so are the nodes,
+/// except on a phone, where they are a column that takes the width.
 pub fn first_camera(scene: &Scene, window: Size) -> Camera {
     if scene.is_fitted() {
         return Camera { corner: Point::default(), scale: window.w / scene.size.w, window };
     }
-    Camera::start(scene.size, window, (!is_large(scene)).then(|| first_sight(scene)))
+    let is_whole = is_large(scene) || window.w >= NARROW_WINDOW && scene.parts.iter().any(|it| it.shape == Shape::Tile);
+    Camera::start(scene.size, window, (!is_whole).then(|| first_sight(scene)))
 }

@@ -1,5 +1,7 @@
 //! The effects of a simulated failure on the parts of a scene.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
 use crate::base::order::Map;
@@ -23,19 +25,33 @@ pub struct Fates {
     of_nodes: bool,
     /// Whether the cluster no longer accepts writes.
     halted: bool,
+    /// The Services, callers and routes that fail while one of the pods behind them does.
+    affected: BTreeSet<ObjectRef>,
 }
 
 impl Fates {
     /// `of` holds the fates up to the current moment.
     pub fn new(of: Map<ObjectRef, Fate>, halted: bool) -> Self {
         let of_nodes = of.iter().any(|(id, fate)| id.kind == Kind::Node && is_lost(*fate));
-        Self { of, arrivals: Map::new(), of_nodes, halted }
+        Self { of, arrivals: Map::new(), of_nodes, halted, affected: BTreeSet::new() }
     }
 
     /// Adds the number of pods that each node has received.
     #[must_use]
     pub fn with_arrivals(self, arrivals: Map<ObjectRef, usize>) -> Self {
         Self { arrivals, ..self }
+    }
+
+    /// Adds what users lose, if one of its pods is out of service now.
+    #[must_use]
+    pub(crate) fn with_affected(self, objects: &[ObjectRef]) -> Self {
+        let is_lost = objects.iter().any(|id| self.fails(id));
+        Self { affected: objects.iter().filter(|it| is_lost && it.kind != Kind::Pod).cloned().collect(), ..self }
+    }
+
+    /// Whether an object does not work now.
+    pub(crate) fn fails(&self, id: &ObjectRef) -> bool {
+        self.of.get(id).is_some_and(|it| is_lost(*it) || *it == Fate::Stuck) || self.affected.contains(id)
     }
 
     /// Whether nothing fails.

@@ -7,8 +7,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::{DomRect, Element};
 use yew::prelude::*;
 
+use crate::export::svg::decimal::tenths;
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::decimal::tenths;
 
 /// A gesture counts as paused after this long without movement.
 const PAUSE_MS: u32 = 150;

@@ -4,20 +4,29 @@ use yew::prelude::*;
 
 use crate::base::i18n::{Lang, Text};
 use crate::base::kind::Kind;
+use crate::export::svg::chip::is_stateless_group;
+use crate::export::svg::icon;
+use crate::export::svg::labels::{health, presence};
+use crate::export::svg::shapes::path;
+use crate::export::svg::tree::Svg;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::text;
-use crate::ui::diagram::labels::{health, presence};
-use crate::ui::diagram::paint::icon;
-use crate::ui::diagram::paint::svg::path;
 
 /// The symbols that this scene uses, in one row.
 pub fn legend(scene: &Scene, lang: Lang) -> Html {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));
     let has_icon = |part: &&Part| part.focusable && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_)));
+    // A card of the map has no icon for an unknown state.
+    let shows = |part: &Part, it: Health| {
+        part.health == it && (it != Health::Unknown || !matches!(part.shape, Shape::App(_)) && !is_stateless_group(part))
+    };
     let uses_health =
-        |it: Health| squares(it) || scene.parts.iter().filter(has_icon).any(|part| part.health == it && part.presence != Drawn::NotShown);
+        |it: Health| squares(it) || scene.parts.iter().filter(has_icon).any(|part| shows(part, it) && part.presence != Drawn::NotShown);
+    let has_question_mark =
+        scene.parts.iter().any(|it| it.presence == Drawn::NotShown && !matches!(it.shape, Shape::App(_)) && it.id != PartId::NotShown);
+    let has_map = scene.parts.iter().any(|it| matches!(it.shape, Shape::App(_)) && it.id.opened().is_some());
     let uses = |it: Drawn| scene.parts.iter().any(|part| part.presence == it);
     let ranks = [Health::Ok, Health::Look, Health::Broken].into_iter().filter(|it| uses_health(*it));
     html! {
@@ -26,7 +35,7 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if uses(Drawn::Absent) {
                 { entry(path("dg-legend-absent", "M3 3h18v14h-18z"), presence(Drawn::Absent).unwrap_or(health(Health::Broken)), lang) }
             }
-            if uses(Drawn::NotShown) || scene.is_fitted() && uses_health(Health::Unknown) {
+            if has_question_mark || scene.is_fitted() && uses_health(Health::Unknown) {
                 { entry(icon::state(Health::Unknown, Drawn::NotShown, 12.0, 10.0), text!("state not shown", "未展示状态"), lang) }
             }
             if uses(Drawn::Inferred) {
@@ -41,10 +50,13 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if !scene.is_fitted() && scene.parts.iter().any(|part| part.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
                 { entry(icon::restarts(12.0, 10.0), text!("restarts", "重启次数"), lang) }
             }
+            if has_map {
+                <li>{ text!("Select an arrow to see its proof, or a card twice to open it.", "选择箭头可查看依据；再次选择卡片可将其展开。").get(lang) }</li>
+            }
         </ul>
     }
 }
 
-fn entry(sign: Html, words: Text, lang: Lang) -> Html {
+fn entry(sign: Svg, words: Text, lang: Lang) -> Html {
     html! { <li><svg viewBox="0 0 24 20" width="24" height="20" aria-hidden="true">{ sign }</svg>{ words.get(lang) }</li> }
 }

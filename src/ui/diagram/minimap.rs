@@ -6,13 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use crate::base::i18n::Lang;
+use crate::export::svg::decimal::tenths;
+use crate::export::svg::parts::health_class;
+use crate::export::svg::shapes::n;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Health, Scene};
 use crate::text;
 use crate::ui::diagram::camera::{Camera, clamp};
-use crate::ui::diagram::decimal::tenths;
-use crate::ui::diagram::paint::health_class;
-use crate::ui::diagram::paint::svg::n;
 
 const MAX_FAULTS: usize = 150;
 

@@ -8,9 +8,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 use crate::base::i18n::Lang;
+use crate::export::svg::labels::label;
 use crate::layout::scene::{Health, Scene, Shape};
 use crate::text;
-use crate::ui::diagram::labels::label;
 
 /// The table view lists the rest.
 const MAX_ROWS: usize = 200;

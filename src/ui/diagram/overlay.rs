@@ -6,6 +6,9 @@ use crate::base::i18n::Lang;
 use crate::base::visible::reveal_for_page;
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::line;
+use crate::export::svg::decimal::tenths;
+use crate::export::svg::labels::{health, label};
+use crate::export::svg::shapes::{circle, n, path, text_at};
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
@@ -14,10 +17,7 @@ use crate::phrase;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::{RADIUS, Step, arrows, numbers};
-use crate::ui::diagram::decimal::tenths;
-use crate::ui::diagram::labels::{health, label};
 use crate::ui::diagram::locate::Located;
-use crate::ui::diagram::paint::svg::{circle, n, path, text_at};
 use crate::ui::diagram::steer::Direction;
 
 /// The offset at which most of a lane's name has scrolled out of view.

@@ -34,6 +34,15 @@ pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {
     path
 }
 
+/// For each part, whether a card touches it: the card itself, the ends of its [`lines`], and what is inside or around these.
+#[cfg(any(feature = "web", test))]
+pub(super) fn touched(scene: &Scene, card: usize) -> Vec<bool> {
+    let edges = lines(scene, card).into_iter().filter_map(|at| scene.edges.get(at));
+    let ends: Vec<&PartId> = edges.flat_map(|it| [&it.from, &it.to]).collect();
+    let own: Vec<usize> = (0..).zip(&scene.parts).filter(|(at, it)| *at == card || ends.contains(&&it.id)).map(|(at, _)| at).collect();
+    (0..scene.parts.len()).map(|at| own.iter().any(|it| *it == at || is_inside(scene, *it, at) || is_inside(scene, at, *it))).collect()
+}
+
 fn is_inside(scene: &Scene, mut at: usize, outer: usize) -> bool {
     while let Some(parent) = scene.parts.get(at).and_then(|it| it.parent) {
         if parent == outer {
@@ -75,5 +84,6 @@ mod tests {
             assert_eq!(lines(&scene, at), path, "{part}");
         }
         assert!(lines(&scene(), 99).is_empty());
+        assert_eq!(touched(&scene(), 1), [true, true, true, true, false, false], "a touches b with its area, and c");
     }
 }

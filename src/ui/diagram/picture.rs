@@ -1,18 +1,22 @@
 //! The SVG content of a scene. It does not depend on the camera, so panning and zooming do not render it again.
 
 use yew::prelude::*;
-use yew::virtual_dom::VNode;
 
 use crate::base::i18n::Lang;
+use crate::export::svg::edge::edge_in;
+use crate::export::svg::labels::label;
+use crate::export::svg::parts::{content, part_classes};
+#[doc(hidden)]
+pub use crate::export::svg::parts::{is_ground, shape_class};
+use crate::export::svg::shapes::{grown, rect};
+use crate::export::svg::tree::Svg;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Edge, Part, Shape};
+use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
-use crate::ui::diagram::labels::label;
 use crate::ui::diagram::locate::Located;
-use crate::ui::diagram::paint;
-use crate::ui::diagram::paint::svg::{grown, rect};
-use crate::ui::diagram::path::lines;
+use crate::ui::diagram::path::{lines, touched};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;
 
@@ -23,7 +27,7 @@ pub struct PictureProps {
     /// The selected part or square.
     pub selected: Option<Located>,
     pub emphasis: Emphasis,
-    /// Index of the edge under the pointer.
+    /// Index of the edge that is under the pointer, or else selected.
     pub line: Option<usize>,
     /// Index of the part that is in the tab order.
     pub active: usize,
@@ -42,14 +46,19 @@ pub fn element_id(index: usize) -> String {
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let hovered = use_state(|| None::<usize>);
-    let scene = &props.scene;
-    let lifted = props.emphasis.lifted(scene);
+    let simulated = props.emphasis.marks.applied_to(&props.scene);
+    let scene = simulated.as_ref().unwrap_or(&props.scene);
+    let selected_card =
+        props.selected.map(|it| it.part).filter(|at| scene.parts.get(*at).is_some_and(|it| matches!(it.shape, Shape::App(_))));
+    let touches =
+        selected_card.filter(|_| !props.emphasis.searched && simulated.is_none()).map(|at| (touched(scene, at), lines(scene, at)));
+    let lifted = touches.as_ref().map_or_else(|| props.emphasis.lifted(scene), |(parts, _)| parts.clone());
     // Highlight the path of the hovered part, or else of the selected one.
     let path = hovered.or(props.selected.map(|it| it.part)).map_or_else(Vec::new, |part| lines(scene, part));
     let edge_class = |at: usize, edge: &Edge| {
         if path.contains(&at) || props.line == Some(at) {
             "is-near"
-        } else if lifted.is_empty() || props.emphasis.highlights_edge(edge) {
+        } else if lifted.is_empty() || touches.as_ref().map_or_else(|| props.emphasis.highlights_edge(edge), |(_, own)| own.contains(&at)) {
             ""
         } else {
             "is-dim"
@@ -60,17 +69,14 @@ pub fn Picture(props: &PictureProps) -> Html {
         let located = props.selected.filter(|it| it.part == i);
         let selected = located.is_some();
         let class = classes!(
-            "dg-part",
-            shape_class(part.shape),
-            paint::health_class(part.health),
-            paint::presence_class(part.presence),
+            part_classes(part),
             dim.then_some("is-dim"),
             (!dim && props.emphasis.lifts(&part.id)).then_some("is-lifted"),
             selected.then_some("is-selected"),
             props.emphasis.marks.is_off(part).then_some("is-off"),
             is_arrival(part).then_some("is-arrival"),
         );
-        let inner = paint::content(scene, part, props.lang);
+        let inner = content(scene, part, props.lang);
         let key = part_word(&part.id);
         if !part.focusable {
             return html! { <g {key} {class} aria-hidden="true">{ inner }</g> };
@@ -103,23 +109,22 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <>
             { for groups.map(|(i, part)| draw(i, part)) }
-            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge_in(scene, it, edge_class(i, it), props.lang)) }</g>
+            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| edge_in(scene, it, edge_class(i, it), props.lang)) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
             // Marks are drawn last. Screen readers get them from the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
-                { for scene.parts.iter().filter_map(|part| Some(paint::change::mark(part, &props.emphasis.marks.mark_of(part)?, props.lang))) }
+                { for scene.parts.iter().filter_map(|part| Some(badge::mark(part, &props.emphasis.marks.mark_of(part)?, props.lang))) }
             </g>
         </>
     }
 }
 
 /// The text in painted elements.
-fn written(node: &VNode) -> String {
-    match node {
-        VNode::VTag(tag) => tag.children().map(written).unwrap_or_default(),
-        VNode::VText(text) => text.text.to_string(),
-        VNode::VList(list) => list.iter().map(written).collect(),
-        _ => String::new(),
+fn written(svg: &Svg) -> String {
+    match svg {
+        Svg::Element { inside, .. } => written(inside),
+        Svg::Text(text) => text.clone(),
+        Svg::List(all) => all.iter().map(written).collect(),
     }
 }
 
@@ -129,7 +134,7 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
     let (radius, by) = match part.shape {
         Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
         Shape::Tile if part.rect.w < 115.0 => (3.0, 1.5),
-        Shape::Chip | Shape::Band => (10.0, 2.0),
+        Shape::Chip | Shape::Band | Shape::App(_) => (10.0, 2.0),
         _ => (13.0, 4.0),
     };
     let at: Rect = grown(part.rect, by);
@@ -141,31 +146,5 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
             }
             { rect("dg-focus", at, radius) }
         </>
-    }
-}
-
-/// Whether a shape is painted below the edges.
-pub fn is_ground(shape: Shape) -> bool {
-    matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
-}
-
-pub fn shape_class(shape: Shape) -> &'static str {
-    match shape {
-        Shape::Group => "dg-group",
-        Shape::Section => "dg-section",
-        Shape::Card => "dg-card",
-        Shape::Client => "dg-is-client",
-        Shape::Endpoint => "dg-is-endpoint",
-        Shape::Gauge { .. } => "dg-gauge",
-        Shape::Note => "dg-is-note",
-        Shape::Tile => "dg-tile",
-        Shape::Meter { .. } => "dg-meter",
-        Shape::Lane => "dg-lane",
-        Shape::Mark => "dg-mark",
-        Shape::Tick => "dg-tick",
-        Shape::Band => "dg-group dg-band",
-        Shape::Chip => "dg-card dg-chip",
-        Shape::Callout => "dg-callout",
-        Shape::Label => "dg-label",
     }
 }

@@ -8,12 +8,12 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use crate::base::i18n::Lang;
 use crate::base::strings::truncate;
 use crate::export::captions::caption_text;
+use crate::export::svg::decimal::tenths;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::nodes::level::Level;
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};
 

@@ -3,21 +3,23 @@
 use yew::{Html, classes, html};
 
 use crate::base::i18n::Lang;
+use crate::export::svg::decimal::tenths;
+use crate::export::svg::edge::edge_in;
+use crate::export::svg::labels::label;
+use crate::export::svg::parts::{content, is_ground, part_classes};
+use crate::export::svg::shapes::hatch;
+use crate::export::svg::tree::Svg;
 use crate::layout::scene::{Edge, Part, Scene};
 use crate::model::part::PartId;
 use crate::text;
+use crate::ui::diagram::badge;
 use crate::ui::diagram::changes::Marks;
-use crate::ui::diagram::decimal::tenths;
-use crate::ui::diagram::labels::label;
-use crate::ui::diagram::paint;
-use crate::ui::diagram::paint::svg::hatch;
-use crate::ui::diagram::picture::{is_ground, shape_class};
 
 const HIDDEN: &str = "is-hidden";
 
 /// Paints a scene. `class_of` adds a CSS class to each part, and parts that are `is-hidden` are omitted with their edges.
 pub fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
-    still_with(scene, lang, marks, class_of, paint::content)
+    still_with(scene, lang, marks, class_of, content)
 }
 
 /// Like [`still`], with another painter for the content of the parts.
@@ -26,12 +28,11 @@ pub(crate) fn still_with(
     lang: Lang,
     marks: &Marks,
     class_of: &dyn Fn(&Part) -> &'static str,
-    content: fn(&Scene, &Part, Lang) -> Html,
+    content: fn(&Scene, &Part, Lang) -> Svg,
 ) -> Html {
     let shown: Vec<(&Part, &'static str)> = scene.parts.iter().map(|it| (it, class_of(it))).filter(|(_, class)| *class != HIDDEN).collect();
     let draw = |(part, own): &(&Part, &'static str)| {
-        let class =
-            classes!("dg-part", shape_class(part.shape), paint::health_class(part.health), paint::presence_class(part.presence), *own);
+        let class = classes!(part_classes(part), *own);
         html! { <g {class}>if part.focusable { <title>{ label(scene, part, lang) }</title> }{ content(scene, part, lang) }</g> }
     };
     let is_shown = |id: &PartId| shown.iter().any(|(it, _)| it.id == *id);
@@ -41,9 +42,9 @@ pub(crate) fn still_with(
         <svg class="dg-still dg-words" viewBox={view} role="img" aria-label={text!("Cluster diagram", "集群图").get(lang)}>
             { hatch() }
             { for shown.iter().filter(|(it, _)| is_ground(it.shape)).map(draw) }
-            { for edges.map(|it| paint::edge::edge_in(scene, it, "", lang)) }
+            { for edges.map(|it| edge_in(scene, it, "", lang)) }
             { for shown.iter().filter(|(it, _)| !is_ground(it.shape)).map(draw) }
-            { for shown.iter().filter_map(|(part, _)| Some(paint::change::mark(part, &marks.mark_of(part)?, lang))) }
+            { for shown.iter().filter_map(|(part, _)| Some(badge::mark(part, &marks.mark_of(part)?, lang))) }
         </svg>
     }
 }

@@ -6,6 +6,7 @@ use crate::base::i18n::{Lang, Phrase};
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
 use crate::export::captions::{caption_text, quorum};
+use crate::export::svg::labels::label;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{caption_ems, ems, quorum_ems, wrap};
@@ -14,7 +15,6 @@ use crate::layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape}
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::{PartId, Section};
-use crate::ui::diagram::labels::label;
 use crate::ui::diagram::steer::{self, Direction};
 
 const ROLES: [Role; 21] = [

@@ -5,6 +5,10 @@ use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
 use crate::export::edge_purposes::line_at;
+use crate::export::svg::decimal::tenths;
+use crate::export::svg::labels::label;
+use crate::export::svg::parts::is_ground;
+use crate::export::svg::shapes::hatch;
 use crate::layout::geometry::{Point, Size};
 use crate::layout::scene::Shape;
 use crate::model::part::PartId;
@@ -12,19 +16,16 @@ use crate::text;
 use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::places;
-use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
 use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
 use crate::ui::diagram::glide::{GLIDING, bounds, transform, use_glide, use_stable};
-use crate::ui::diagram::labels::label;
 use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::minimap::minimap;
 use crate::ui::diagram::mirror::mirror;
 use crate::ui::diagram::overlay::{PointerTarget, beyond_marks, chain, fault_names, lane_names, tooltip};
-use crate::ui::diagram::paint::svg::hatch;
-use crate::ui::diagram::picture::{Picture, is_ground};
+use crate::ui::diagram::picture::Picture;
 use crate::ui::diagram::pixels::Pixels;
 use crate::ui::diagram::pointer::Pointers;
 use crate::ui::diagram::raster::part_at;
@@ -136,7 +137,7 @@ pub fn View(props: &ViewProps) -> Html {
         })
     };
     let onwheel = {
-        let (canvas, latest, set, glide) = (canvas.clone(), latest.clone(), set.clone(), glide.clone());
+        let (canvas, latest, set, glide, scene) = (canvas.clone(), latest.clone(), set.clone(), glide.clone(), scene.clone());
         Callback::from(move |event: WheelEvent| {
             let (Some(now), Some(canvas)) = (*latest.borrow(), canvas.cast::<Element>()) else { return };
             // If the page scrolls, the wheel zooms only with Ctrl, which is also how browsers report a pinch.
@@ -148,6 +149,11 @@ pub fn View(props: &ViewProps) -> Html {
             let unit = [1.0, 16.0, 400.0].get(event.delta_mode() as usize).copied().unwrap_or(1.0);
             let factor = (-px(event.delta_y()) * unit * 0.0016).clamp(-0.5, 0.5).exp();
             glide.emit(now);
+            // A map that is as wide as the window and higher scrolls like a page.
+            if !event.ctrl_key() && scene.is_fitted() && size.h * now.window.w / size.w > now.window.h + 1.0 {
+                let top = (now.corner.y + px(event.delta_y()) * unit / now.scale).min(size.h - now.window.h / now.scale).max(0.0);
+                return set.emit(Camera { corner: Point { y: top, ..now.corner }, ..now });
+            }
             set.emit(now.zoomed(size, pixel(&canvas, &event), factor));
         })
     };
@@ -208,6 +214,11 @@ pub fn View(props: &ViewProps) -> Html {
                 return;
             }
             let point = canvas.cast::<Element>().zip(*latest.borrow()).map(|(canvas, now)| now.to_scene(pixel(&canvas, &event)));
+            let is_free = index.and_then(|at| scene.parts.get(at)).is_none_or(|it| is_ground(it.shape));
+            let arrow = point.filter(|_| is_free).and_then(|point| scene.edges.get(line_at(&scene, point, 6.0)?)?.proof());
+            if let Some(proof) = arrow {
+                return on_select.emit(Some(proof.clone()));
+            }
             let under = point.filter(|_| large || index.is_some()).and_then(|point| part_at(&scene, point));
             let part = index.or(under.map(|(part, _)| part));
             let cell = under.filter(|(at, _)| Some(*at) == part).and_then(|(_, cell)| cell);
@@ -243,7 +254,7 @@ pub fn View(props: &ViewProps) -> Html {
                 on_move.emit(which);
             } else if key == "Enter" || key == " " {
                 let part = scene.parts.get(*active);
-                entered.replace(part.filter(|it| it.shape == Shape::Chip).map(|it| it.id.clone()));
+                entered.replace(part.filter(|it| matches!(it.shape, Shape::Chip | Shape::Band | Shape::App(_))).map(|it| it.id.clone()));
                 on_select.emit(part.map(|it| it.id.clone()));
             } else if key == "Escape" {
                 on_select.emit(None);
@@ -320,12 +331,14 @@ pub fn View(props: &ViewProps) -> Html {
         let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
         let class =
             classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING), far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
+        let line = hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None });
+        let line = line.or_else(|| scene.edges.iter().position(|it| it.proof().is_some_and(|proof| Some(proof) == selected.as_ref())));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
             <svg key="shapes" ref={canvas} {class} {style} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
                 {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick}>
                 { hatch() }
-                <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} line={hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None })}
+                <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} {line}
                     {on_pick} {on_focus} />
             </svg>
         }

@@ -8,6 +8,7 @@ use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::ui::context::App;
 use crate::ui::incidents::strings as incidents;
+use crate::ui::state::analysis::Analysis;
 use crate::ui::widgets::prose::prose;
 
 /// Which sentences of each row to show.
@@ -57,11 +58,20 @@ pub fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
     if rows.is_empty() {
         return Html::default();
     }
+    // In the diagram, the affected callers and routes have the number after that of the last effect.
+    let of_analysis = |analysis: &Analysis| {
+        let at = analysis.brief.diagnosis.incidents.iter().position(|it| it.root == incident.root && !it.affected.is_empty())?;
+        Some(analysis.effects(at).count() + 2)
+    };
+    let number = app.state.analysis.as_deref().and_then(of_analysis).filter(|_| which != Rows::Rest);
     html! {
         <dl class={classes!("impact", (which == Rows::First).then_some("verdict-impact"))}>
             { for rows.iter().map(|row| html! {
                 <div class={row.class}>
-                    <dt>{ app.t(row.label) }</dt>
+                    <dt>
+                        { app.t(row.label) }
+                        if let Some(number) = number.filter(|_| row.class == "is-hit") { <span class="impact-number" aria-hidden="true" data-number={number.to_string()} /> }
+                    </dt>
                     { for row.phrases.iter().map(|it| html! { <dd>{ prose(&app.p(it)) }</dd> }) }
                 </div>
             }) }

@@ -14,7 +14,7 @@ use crate::ui::incidents::dismissal::dismissed;
 use crate::ui::incidents::gaps::gaps;
 use crate::ui::incidents::list::incident_list;
 use crate::ui::incidents::notes::{hardening, notes, unexplained};
-use crate::ui::incidents::overview::overview;
+use crate::ui::incidents::overview::{about_cluster, overview};
 use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::incidents::trail::trail;
@@ -34,6 +34,8 @@ pub fn findings(app: &App) -> Html {
     let comparing = !app.state.beside.is_empty();
     // Without an incident, the missing output is the next step, so the gaps are shown outside the fold.
     let gaps_matter = diagnosis.troubled && diagnosis.incidents.is_empty();
+    // Without a fault, the column has room for the cluster itself.
+    let is_calm = diagnosis.incidents.is_empty() && !diagnosis.troubled && !analysis.brief.empty;
     let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
     html! {
         <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
@@ -49,6 +51,7 @@ pub fn findings(app: &App) -> Html {
                 } else {
                     { trail(app) }
                     { unexplained(app, &diagnosis.unexplained) }
+                    if is_calm { { about_cluster(app) } }
                     if app.state.view == View::Fault { { fault_view(app) } }
                 }
             </div>
@@ -62,7 +65,7 @@ pub fn findings(app: &App) -> Html {
                 <details class="fold findings-more">
                     <summary>{ app.t(incidents::MORE) }</summary>
                     if !gaps_matter { { gaps(app) } }
-                    { weak_points(app) }
+                    if !is_calm { { weak_points(app) } }
                     { hardening(app, diagnosis) }
                     { overview(app) }
                     { unread_files(app, sources) }

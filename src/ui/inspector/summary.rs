@@ -7,7 +7,8 @@ use crate::explain::article::Article;
 use crate::explain::explanation::Explanation;
 use crate::explain::reference::entry::{CHECK, WITHOUT};
 use crate::explain::reference::topic;
-use crate::export::edge_purposes::lines_of;
+use crate::export::edge_purposes::line;
+use crate::layout::scene::Edge;
 use crate::model::part::PartId;
 use crate::ui::compare::view::of_selected;
 use crate::ui::context::App;
@@ -17,6 +18,7 @@ use crate::ui::inspector::facts::section;
 use crate::ui::inspector::reach::reach;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::Column;
+use crate::ui::state::msg::Msg;
 use crate::ui::whatif::view::what_can_happen;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::evidence_list;
@@ -72,13 +74,23 @@ fn article(app: &App, article: &Article, seen: &Seen) -> Html {
     }
 }
 
-/// The purposes of the part's edges, for users who cannot hover over them.
+/// The purposes of the part's edges, for users who cannot point at them. Those of the map lead to their proof.
 fn lines(app: &App, part: &PartId) -> Html {
-    let connections = app.state.scene().map(|scene| lines_of(&scene, part, app.lang())).unwrap_or_default();
+    let Some(scene) = app.state.scene() else { return Html::default() };
+    let entry = |edge: &Edge| {
+        let words = line(&scene, edge, app.lang())?;
+        Some(match edge.proof() {
+            Some(proof) => {
+                html! { <li><button type="button" class="link-button" onclick={app.on(Msg::Select(Some(proof.clone())))}>{ words }</button></li> }
+            }
+            None => html! { <li>{ words }</li> },
+        })
+    };
+    let connections: Vec<Html> = scene.edges.iter().filter(|it| it.from == *part || it.to == *part).filter_map(entry).collect();
     html! {
         if !connections.is_empty() {
             <h3>{ app.t(details::LINES) }</h3>
-            <ul class="plain-list">{ for connections.into_iter().map(|it| html! { <li>{ it }</li> }) }</ul>
+            <ul class="plain-list">{ for connections }</ul>
         }
     }
 }

@@ -137,7 +137,7 @@ impl AppState {
 
 /// The choice that a chip represents without sharing its id: the only choice among a workload's pods, or the enclosing node.
 fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<usize> {
-    let part = scene.parts.iter().find(|it| it.id == *id && it.shape == Shape::Chip)?;
+    let part = scene.parts.iter().find(|it| it.id == *id && matches!(it.shape, Shape::Chip | Shape::App(_)))?;
     let mut held = part.objects.iter().filter_map(|it| question.choice_of(&PartId::Pod(it.clone())));
     match held.next() {
         Some(first) => held.all(|it| it == first).then_some(first),
@@ -150,6 +150,9 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
     let mut scene = scene.clone();
     for part in &mut scene.parts {
         part.health = Health::Unknown;
+        if let Shape::App(face) = &mut part.shape {
+            face.is_muted = false;
+        }
         // Drawing a part as missing would also give an answer away.
         if part.presence == Drawn::Absent {
             part.presence = Drawn::Seen;

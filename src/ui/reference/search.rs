@@ -1,15 +1,17 @@
-//! The search field. It dims what does not match in the diagram, and lists matching reference entries.
+//! The search field. It dims what does not match in the diagram, and lists the matching objects and reference entries.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::base::visible::reveal_for_page;
 use crate::explain::reference::search as find;
 use crate::layout::request::{Grouping, Picture};
+use crate::model::object_ref::ObjectRef;
+use crate::text;
 use crate::ui::context::App;
 use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::reference::search_strings;
-use crate::ui::reference::strings::REFERENCE;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
@@ -21,17 +23,26 @@ pub fn search(app: &App) -> Html {
         |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
     let oninput = app.on_with(move |event: InputEvent| Msg::Find(value(&event)));
     let count = app.state.found().map(|found| app.p(&search_strings::found(&found.len())));
-    let hits = find(&app.state.find, MAX_HITS);
+    let (objects, hits) = (app.state.best_matches(MAX_HITS), find(&app.state.find, MAX_HITS));
+    let object = |(at, id): (usize, &ObjectRef)| {
+        let place = id.namespace.as_ref().map(|it| format!(" · {it}")).unwrap_or_default();
+        html! {
+            <li><button type="button" id={hit_id(at)} onclick={app.on(Msg::Found(id.clone()))}>
+                { reveal_for_page(&id.name) }<span class="soft">{ reveal_for_page(&format!("{}{place}", id.kind.name())) }</span>
+            </button></li>
+        }
+    };
     html! {
         <search class="find" onkeydown={move_focus(app)}>
             <input id={SEARCH_FIELD} type="search" placeholder={app.t(search_strings::FIND)} aria-label={app.t(search_strings::FIND)} title={app.t(search_strings::HOW)}
                 value={app.state.find.clone()} {oninput} autocomplete="off" spellcheck="false" />
             <span class="soft" role="status">{ count }</span>
-            if !hits.is_empty() {
+            if !hits.is_empty() || !objects.is_empty() {
                 // Some browsers do not focus a clicked link. The list then takes the focus, and so stays open.
-                <ul class="find-entries" tabindex="-1" aria-label={app.t(REFERENCE)}>
+                <ul class="find-entries" tabindex="-1" aria-label={app.t(text!("Matches", "匹配项"))}>
+                    { for objects.iter().enumerate().map(object) }
                     { for hits.iter().enumerate().map(|(at, it)| html! {
-                        <li><a id={hit_id(at)} href={["#ref=", &it.id].concat()}>{ it.name.get(app.lang()) }<span class="soft">{ app.t(it.group.name()) }</span></a></li>
+                        <li><a id={hit_id(objects.len() + at)} href={["#ref=", &it.id].concat()}>{ it.name.get(app.lang()) }<span class="soft">{ app.t(it.group.name()) }</span></a></li>
                     }) }
                 </ul>
             }
@@ -61,10 +72,13 @@ fn move_focus(app: &App) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Opens the first entry for the text in the field. The list on the page can still be that of an earlier text.
+/// Opens the first match for the text in the field. The list on the page can still be that of an earlier text.
 fn open_first(app: &App, target: &Element) {
     let Some(field) = target.dyn_ref::<HtmlInputElement>() else { return };
-    if let Some(hit) = find(&field.value(), 1).into_iter().next() {
+    let is_current = app.state.told.found.as_ref().is_some_and(|(query, _)| query == field.value().trim());
+    if let Some(id) = app.state.best_matches(1).pop().filter(|_| is_current) {
+        app.send(Msg::Found(id));
+    } else if let Some(hit) = find(&field.value(), 1).into_iter().next() {
         app.send(Msg::Refer(Some(hit.id)));
     }
 }

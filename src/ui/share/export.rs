@@ -201,7 +201,7 @@ async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
     let captions = scene.parts.iter_mut().flat_map(|it| &mut it.captions);
     let texts = captions.filter_map(|it| match it {
         Caption::Name(text) | Caption::Verbatim(text) => Some(text),
-        Caption::Words(phrase) => Some(if app.lang() == Lang::En { &mut phrase.en } else { &mut phrase.zh }),
+        Caption::Words(phrase) | Caption::Field(phrase) => Some(if app.lang() == Lang::En { &mut phrase.en } else { &mut phrase.zh }),
         _ => None,
     });
     let texts: Vec<&mut String> = texts.filter(|it| it.len() > NEVER_CUT).collect();

@@ -1,9 +1,10 @@
-//! Keeps the URL and the state in sync, so that a link reopens the same view and Back closes the inspector.
+//! Keeps the URL and the state in sync, so that a link reopens the same view and Back closes the inspector or leaves a namespace.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
+use crate::layout::request::only_namespace;
 use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
 use crate::ui::route::Route;
@@ -35,7 +36,7 @@ pub fn use_fragment(app: &App) {
     use_effect_with(app.state.route(), write);
 }
 
-/// Pushes a history entry when the selection or the reference entry changes, or a drill starts or ends. Other changes replace
+/// Pushes a history entry when the selection, the namespace or the reference entry changes, or a drill starts or ends. Others replace
 /// the current entry, as does completing a URL that named only a reference entry.
 fn write(route: &Route) {
     let before = current_route();
@@ -45,7 +46,8 @@ fn write(route: &Route) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let fragment = route.fragment();
     let drilled = |it: &Route| it.payload.as_deref().is_some_and(is_drill);
-    let stays = before.selection == route.selection && drilled(&before) == drilled(route);
+    let is_same_place = before.selection == route.selection && only_namespace(&before.toggled) == only_namespace(&route.toggled);
+    let stays = is_same_place && drilled(&before) == drilled(route);
     let same = before.reference == route.reference && (stays || before.only_refers());
     let written = if same {
         history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))

@@ -39,8 +39,8 @@ pub fn use_keys(app: &App) {
                     }
                     "?" if !typing => dispatcher.dispatch(Msg::Overlay(Some(Overlay::Keys))),
                     key => match View::of_key(key).filter(|_| !typing) {
-                        // Only URLs from earlier releases open the fault view.
-                        Some(View::Fault) => dispatcher.dispatch(Msg::View(View::Architecture)),
+                        // Only URLs from earlier releases open these views.
+                        Some(View::Fault | View::Traffic | View::Workloads) => dispatcher.dispatch(Msg::View(View::Architecture)),
                         Some(View::Lesson) => {
                             dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::End));
                             dispatcher.dispatch(Msg::View(View::Lesson));

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::kind::Kind;
 use crate::layout::request::Picture;
-use crate::layout::scene::{Caption, Scene, Shape};
+use crate::layout::scene::{Caption, Face, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::diagram::sheet::Sheet;
@@ -100,14 +100,30 @@ fn lacks(scene: &Scene) -> Vec<&'static str> {
     scene.parts.iter().flat_map(|it| &it.captions).filter_map(command).collect()
 }
 
-/// Handles a click on a part. A folded chip of the architecture opens at once. In other views, a second click toggles an area.
+/// Handles a click on a part. A namespace or a folded chip of the architecture opens at once. A second click opens a card of the map, or
+/// toggles an area of another view.
 fn pick(app: &App, scene: &Sheet) -> Callback<Option<PartId>> {
     let (selected, scene) = (app.state.selected.clone(), scene.clone());
+    // In a lesson or a what-if, a click answers a question or chooses what fails.
+    let may_open_cards = app.state.view != View::Lesson && app.state.whatif.is_none();
     app.on_with(move |part: Option<PartId>| {
         let drawn = scene.parts.iter().find(|it| Some(&it.id) == part.as_ref());
-        let is_chip = drawn.is_some_and(|it| it.shape == Shape::Chip && matches!(it.captions.last(), Some(Caption::Fold(_))));
+        let is_folded = scene.is_fitted() && drawn.is_some_and(|it| matches!(it.captions.last(), Some(Caption::Fold(_))));
+        let is_card = may_open_cards && drawn.is_some_and(|it| matches!(it.shape, Shape::App(_)));
+        let is_small =
+            |it: &Part| matches!(it.shape, Shape::App(_)) && it.rect.h <= Face::SMALL && it.parent == drawn.and_then(|it| it.parent);
         match part {
-            Some(group @ PartId::Group { .. }) if is_chip || !scene.is_fitted() && selected.as_ref() == Some(&group) => Msg::Toggle(group),
+            Some(PartId::Group { by, name })
+                if is_folded
+                    && !["", "+"].contains(&name.as_str())
+                    && (by == "namespace" || by == "workloads" && scene.parts.iter().any(is_small)) =>
+            {
+                Msg::Namespace(Some(name))
+            }
+            Some(group @ PartId::Group { .. }) if is_folded || !scene.is_fitted() && selected.as_ref() == Some(&group) => {
+                Msg::Toggle(group)
+            }
+            Some(card) if is_card && selected.as_ref() == Some(&card) => card.opened().map_or(Msg::Select(Some(card)), Msg::Toggle),
             part => Msg::Select(part),
         }
     })

@@ -1,11 +1,10 @@
-//! The bar above the diagram: view tabs, search, the namespace filter and full screen.
+//! The bar above the diagram: view tabs, the breadcrumb, search, the namespace filter and full screen.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::base::kind::Kind;
 use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
@@ -16,20 +15,14 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 
 /// The views that can have a tab.
-const TABS: [(View, Text); 6] = [
-    (View::Architecture, page::ARCHITECTURE),
-    (View::Nodes, page::NODES),
-    (View::Traffic, page::TRAFFIC),
-    (View::Workloads, page::WORKLOADS),
-    (View::Timeline, page::TIMELINE),
-    (View::Table, page::TABLE),
-];
+const TABS: [(View, Text); 4] =
+    [(View::Architecture, page::ARCHITECTURE), (View::Nodes, page::NODES), (View::Timeline, page::TIMELINE), (View::Table, page::TABLE)];
 
 /// The bar. `switch` toggles full screen, and `full` is its current state.
 pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let shown = match app.state.view {
-        View::Fault => View::Architecture,
+        View::Fault | View::Traffic | View::Workloads => View::Architecture,
         View::Lesson if app.state.whatif.is_some() => View::Architecture,
         view => view,
     };
@@ -39,6 +32,7 @@ pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
     html! {
         <div class="stage-bar">
             <nav class="tabs" aria-label={app.t(page::VIEWS)}>{ for tabs.map(|(view, text)| tab(app, view, text, view == shown)) }</nav>
+            if shown == View::Architecture { { breadcrumb(app) } }
             // The table and the reference have a field of their own.
             if shown != View::Table && app.state.reference.is_none() { { search(app) } }
             if shown != View::Table { { namespace_filter(app) } }
@@ -46,6 +40,18 @@ pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
                 { icon(glyph) }<span class="label">{ app.t(label) }</span>
             </button>
         </div>
+    }
+}
+
+/// The way from the open namespace back to the cluster; nothing on the cluster level.
+fn breadcrumb(app: &App) -> Html {
+    let Some(name) = app.state.namespace() else { return Html::default() };
+    html! {
+        <nav class="breadcrumb" aria-label={app.t(page::LEVEL)}>
+            <button type="button" class="link-button" onclick={app.on(Msg::Namespace(None))}>{ app.t(page::CLUSTER) }</button>
+            <span aria-hidden="true">{ "›" }</span>
+            <span aria-current="location">{ reveal_for_page(name) }</span>
+        </nav>
     }
 }
 
@@ -59,19 +65,9 @@ fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool
     let summary = &analysis.brief;
     let blocks = || summary.sources.iter().flat_map(|it| &it.blocks);
     let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
-    // A block of several kinds names none, but the architecture draws its objects.
-    let has = |kinds: &[Kind]| {
-        blocks().filter_map(|it| it.resource.as_deref()).any(|resource| kinds.iter().any(|kind| kind.plural() == resource))
-            || (lists_objects() && analysis.scene.parts.iter().flat_map(|it| &it.objects).any(|it| kinds.contains(&it.kind)))
-    };
     match view {
-        View::Fault | View::Architecture => true,
+        View::Fault | View::Architecture | View::Traffic | View::Workloads => true,
         View::Nodes | View::Lesson => !summary.empty,
-        View::Traffic => has(&[Kind::Service, Kind::Ingress]),
-        View::Workloads => {
-            (!summary.empty && has(&[Kind::Pod]))
-                || has(&[Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicaSet, Kind::Job, Kind::CronJob])
-        }
         View::Timeline => summary.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),
         View::Table => !summary.empty || lists_objects(),
     }

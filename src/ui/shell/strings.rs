@@ -1,6 +1,9 @@
 //! User-facing text of the frame: title, top bar and tabs.
 
 use crate::base::i18n::Text;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::views::{TRAFFIC, WORKLOADS};
 use crate::text;
 
 pub const TITLE: Text = text!("Porthole: see a cluster from its kubectl output", "Porthole：从 kubectl 输出看懂集群");
@@ -28,8 +31,10 @@ pub const RESULT: Text = text!("Your cluster", "你的集群");
 pub const VIEWS: Text = text!("Views", "视图");
 pub const ARCHITECTURE: Text = text!("Architecture", "架构图");
 pub const NODES: Text = text!("Nodes", "节点");
-pub const TRAFFIC: Text = text!("Traffic", "流量");
-pub const WORKLOADS: Text = text!("Workloads", "工作负载");
+#[cfg(feature = "web")]
+pub(super) const LEVEL: Text = text!("Level of the diagram", "图的层级");
+#[cfg(feature = "web")]
+pub(super) const CLUSTER: Text = text!("Cluster", "集群");
 pub const TIMELINE: Text = text!("Timeline", "时间线");
 pub const TABLE: Text = text!("Table", "表格");
 pub const LESSON: Text = text!("Lesson", "课堂问答");

@@ -1,4 +1,4 @@
-//! The small live diagram of the start page: invented manifests, analysed and drawn like any paste.
+//! The small live diagram of the start page: an invented bookshop, analysed and drawn like any paste.
 
 use std::rc::Rc;
 
@@ -38,7 +38,13 @@ pub fn StartPreview(props: &StartPreviewProps) -> Html {
     use_effect_with((), move |()| {
         spawn_local(async move {
             // The box in start.css has the same proportions.
-            let request = DiagramRequest { width: 560, height: 380, incident: Some(0), ..DiagramRequest::default() };
+            let request = DiagramRequest {
+                width: 560,
+                height: 440,
+                incident: Some(0),
+                namespace: Some("books".to_owned()),
+                ..DiagramRequest::default()
+            };
             let answer = client.sample(PREVIEW.1, &request).await;
             setter.set(answer.map_or(Preview::Failed, |it| Preview::Ready(Rc::new(it))));
         });

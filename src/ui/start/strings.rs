@@ -43,7 +43,7 @@ pub const COLLECT_SHARING: Text = text!(
 );
 pub const COLLECT_SHELL: Text = text!("Shell", "使用的 Shell");
 pub const COLLECT_COMMAND: Text = text!("the collection command", "收集命令");
-pub const PREVIEW: Text = text!("Example: three manifests", "示例：三份清单");
+pub const PREVIEW: Text = text!("Example: manifests and a list of pods", "示例：清单和 Pod 列表");
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");
 pub const COMMANDS: Text = text!("What to run and paste", "执行这些命令，再粘贴输出");

@@ -5,8 +5,10 @@ use yew::prelude::*;
 use crate::base::i18n::Text;
 use crate::export::about;
 use crate::teach::examples::{EXAMPLES, Example};
+use crate::text;
 use crate::ui::context::App;
 use crate::ui::drill::gallery::gallery_offer;
+use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::Origin;
 use crate::ui::reference::view::start_section;
 use crate::ui::start::collect::CollectPanel;
@@ -36,6 +38,7 @@ pub fn start(app: &App) -> Html {
             <div class="start-hero">
                 <h1>{ app.t(start::PROMISE) }</h1>
                 <p class="start-how">{ app.t(start::HOW) }</p>
+                <p class="start-private">{ icon(Glyph::Lock) }{ app.t(text!("Nothing is uploaded. Your text stays in this page.", "不会上传任何内容，你的文本只留在这个页面中。")) }</p>
             </div>
             <div class="start-first">
                 <div class="start-input">

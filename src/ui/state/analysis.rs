@@ -110,7 +110,7 @@ impl Analysis {
         effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b)).filter(move |group| group.iter().any(is_step))
     }
 
-    /// The steps of an incident for the diagram: the root, then the effects, numbered as in the incident's card.
+    /// The steps of an incident for the diagram: the root, the effects, and then the impact, numbered as in the incident's card.
     pub fn chain(&self, incident: usize) -> Vec<Step> {
         let Some(root) = self.brief.diagnosis.incidents.get(incident).map(|it| it.root) else { return Vec::new() };
         let mut members = vec![vec![root]];
@@ -121,6 +121,10 @@ impl Analysis {
             steps.push(Step { after: after.or(Some(0)), about: self.about(&findings) });
             members.push(findings);
         }
+        let affected = self.brief.diagnosis.incidents.get(incident).map_or(&[][..], |it| &it.affected);
+        // The entry is the last in that list, and must get one of the few markers.
+        let ends = affected.iter().rev().take(1).chain(affected);
+        steps.extend((!affected.is_empty()).then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
         steps
     }
 

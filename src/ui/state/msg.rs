@@ -7,6 +7,7 @@ use crate::base::span::Span;
 use crate::diagnose::dismissal::Dismissal;
 use crate::layout::request::Grouping;
 use crate::link::notes::Notes;
+use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::parse::correction::Correction;
 use crate::redact::aliases::HideOptions;
@@ -81,6 +82,8 @@ pub enum Msg {
     View(View),
     /// The search query changed.
     Find(String),
+    /// A match of the search was chosen.
+    Found(ObjectRef),
     /// The user moved the camera. `None` is the initial position.
     Look(Option<Look>),
     /// Changes the grouping of nodes.

@@ -14,6 +14,7 @@ use crate::model::part::PartId;
 use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
+use crate::ui::diagram::entrance::NARROW_WINDOW;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::state::view::View;
@@ -119,7 +120,8 @@ impl AppState {
     /// The request for the current view's scene; `None` for the architecture and the table.
     pub fn layout_request(&self) -> Option<LayoutRequest> {
         let picture = self.view.picture().filter(|it| *it != Picture::Architecture)?;
-        Some(LayoutRequest { picture, grouping: self.grouping, toggled: self.toggled.clone(), narrow: false })
+        let narrow = picture == Picture::Nodes && self.room.is_some_and(|(width, _)| (width as f32) < NARROW_WINDOW);
+        Some(LayoutRequest { picture, grouping: self.grouping, toggled: self.toggled.clone(), narrow })
     }
 
     /// The request for the table's rows; `None` in other views.

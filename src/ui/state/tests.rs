@@ -293,6 +293,7 @@ fn with_incidents() -> AppState {
         confidence: Confidence::Certain,
         headline: phrase(),
         hit: Vec::new(),
+        affected: Vec::new(),
         still_works: Vec::new(),
         at_risk: Vec::new(),
         alternatives: Vec::new(),

@@ -12,9 +12,9 @@ pub enum View {
     Architecture,
     /// Nodes with their pods.
     Nodes,
-    /// Ingresses and Services with their backends.
+    /// The architecture. Only URLs from earlier releases have this name.
     Traffic,
-    /// Owners and their pods.
+    /// The same as `Traffic`.
     Workloads,
     /// Events along a time axis.
     Timeline,
@@ -56,10 +56,8 @@ impl View {
     /// The diagram that the view shows; `None` for the table.
     pub const fn picture(self) -> Option<Picture> {
         match self {
-            Self::Fault | Self::Architecture | Self::Lesson => Some(Picture::Architecture),
+            Self::Fault | Self::Architecture | Self::Traffic | Self::Workloads | Self::Lesson => Some(Picture::Architecture),
             Self::Nodes => Some(Picture::Nodes),
-            Self::Traffic => Some(Picture::Traffic),
-            Self::Workloads => Some(Picture::Workloads),
             Self::Timeline => Some(Picture::Timeline),
             Self::Table => None,
         }

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use crate::base::kind::Kind;
 use crate::base::visible::reveal_for_page;
+use crate::export::svg::labels;
 use crate::layout::scene::Health;
 use crate::layout::table::{Column, Row, Rows};
 use crate::ui::context::App;
-use crate::ui::diagram::labels;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;

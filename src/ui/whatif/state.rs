@@ -193,7 +193,7 @@ impl AppState {
             }
         }
         let failed = course.moments.iter().flat_map(|it| &it.touched).map(|(id, _)| id.clone()).next();
-        let fates = Fates::new(fates, course.loss.grave == 3).with_arrivals(arrivals);
+        let fates = Fates::new(fates, course.loss.grave == 3).with_arrivals(arrivals).with_affected(&course.affected);
         it.drawn = Some(Drawn { marks: Rc::new(Marks::of_fates(fates)), failed, begun, course });
     }
 

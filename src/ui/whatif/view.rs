@@ -234,10 +234,14 @@ pub fn weak_points(app: &App) -> Html {
     html! {
         <details class="gaps">
             <summary><h3>{ icon(Glyph::Info) }{ app.t(strings::WEAK) }</h3></summary>
-            { weak(app, 3) }
-            <button type="button" class="button" onclick={send(app, WhatIfMsg::Open)}>{ app.t(strings::TRY) }</button>
+            { worst_points(app) }
         </details>
     }
+}
+
+/// The worst single points of failure, and the button that simulates others.
+pub(crate) fn worst_points(app: &App) -> Html {
+    html! { <>{ weak(app, 3) }<button type="button" class="button" onclick={send(app, WhatIfMsg::Open)}>{ app.t(strings::TRY) }</button></> }
 }
 
 /// The inspector's buttons that simulate a failure of a part.

@@ -34,27 +34,22 @@ pub fn use_answers(app: &App) {
     });
 }
 
-/// Lays out the other views of a large cluster once the architecture is shown, one at a time, so that other requests can go in between.
+/// Lays out the nodes of a large cluster once the architecture is shown.
 #[hook]
 pub(crate) fn use_prepared_views(app: &App) {
-    let current = use_mut_ref(|| None::<u32>);
     let is_large = app.state.inputs.iter().map(|it| it.bytes).sum::<u64>() >= MIN_BYTES_TO_PREPARE;
     let app = app.clone();
     use_effect_with(app.answerable_run().filter(|_| is_large && app.state.told.diagram.is_some()), move |run| {
-        let run = *run;
-        *current.borrow_mut() = run;
-        if run.is_some() {
+        if let Some(run) = *run {
             spawn_local(async move {
-                for picture in [Picture::Nodes, Picture::Traffic, Picture::Workloads] {
-                    let request =
-                        LayoutRequest { picture, grouping: app.state.grouping, toggled: app.state.toggled.clone(), narrow: false };
-                    let is_current = *current.borrow() == run;
-                    if !is_current {
-                        return;
-                    }
-                    if let (Err(fault), Some(run)) = (app.services.client.prepare_scene(&request).await, run) {
-                        return app.send(Msg::Failed(run, fault));
-                    }
+                let request = LayoutRequest {
+                    picture: Picture::Nodes,
+                    grouping: app.state.grouping,
+                    toggled: app.state.toggled.clone(),
+                    narrow: false,
+                };
+                if let Err(fault) = app.services.client.prepare_scene(&request).await {
+                    app.send(Msg::Failed(run, fault));
                 }
             });
         }

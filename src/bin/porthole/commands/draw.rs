@@ -1,9 +1,10 @@
-//! `porthole draw`: a diagram for Mermaid or draw.io.
+//! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
 use porthole::export::captions::caption_text;
 use porthole::export::drawio::drawio;
 use porthole::export::mermaid::mermaid;
+use porthole::internal::svg_file;
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::text;
@@ -18,11 +19,18 @@ use crate::report::exit_code;
 pub const DRAW: Command = Command {
     name: "draw",
     operands: PATHS,
-    summary: text!("export a diagram for Mermaid or draw.io", "画出集群，供 Mermaid 或 draw.io 使用"),
-    paragraphs: &[text!("Exports a cluster diagram for Mermaid or draw.io.", "把集群画成其他程序可以打开的图。"), LARGEST_CLUSTER],
+    summary: text!("export a diagram as SVG, Mermaid or draw.io", "把集群图导出为 SVG、Mermaid 或 draw.io"),
+    paragraphs: &[
+        text!("Exports a cluster diagram as an SVG picture, or for Mermaid or draw.io.", "把集群画成其他程序可以打开的图。"),
+        LARGEST_CLUSTER,
+    ],
     flags: &[DRAWING_FORMAT, VIEW, MASK],
     tables: &[],
-    examples: &["porthole draw outputs/ > cluster.mmd", "porthole draw -o drawio --view nodes outputs/ > nodes.drawio"],
+    examples: &[
+        "porthole draw outputs/ > cluster.mmd",
+        "porthole draw -o svg manifests/ > map.svg",
+        "porthole draw -o drawio --view nodes outputs/ > nodes.drawio",
+    ],
     run: draw,
 };
 
@@ -33,6 +41,7 @@ fn draw(options: &Options) -> Result<u8, Phrase> {
     print(&match options.drawing {
         Drawing::Mermaid => mermaid(&scene, &translate, options.lang),
         Drawing::Drawio => drawio(&scene, &translate, options.lang),
+        Drawing::Svg => svg_file(&scene, options.lang),
     })?;
     Ok(exit_code(&report, None))
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::kind::Kind;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
-use crate::model::graph::calls::{Found, of_variables};
+use crate::model::graph::calls::{Found, in_variable, of_variables};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Node, Spec};
 use crate::redact::is_host_variable;
@@ -40,7 +40,8 @@ pub(super) fn calls(graph: &Graph) -> impl Iterator<Item = (&Spec, Found<'_>)> {
 /// Every address in an object, if it is a ConfigMap.
 pub(super) fn all_in(spec: &Spec) -> Vec<Found<'_>> {
     let entries = if spec.id.kind == Kind::ConfigMap { spec.root.select("data.*") } else { Vec::new() };
-    as_variables(&entries).into_iter().chain(entries.iter().flat_map(|it| in_file(it))).collect()
+    let settings = entries.iter().flat_map(|&field| in_variable(&field.key, field).map(move |address| (field, address)));
+    settings.chain(entries.iter().flat_map(|it| in_file(it))).collect()
 }
 
 /// The names of the ConfigMaps that a workload reads whole.

@@ -1,0 +1,39 @@
+//! Explains an arrow of the application map, with the lines that prove it.
+
+use crate::base::i18n::Phrase;
+use crate::explain::panel::draft::Draft;
+use crate::explain::panel::facts::{link_with_kind, list};
+use crate::explain::panel::unknown;
+use crate::model::graph::{Link, Relation, State};
+use crate::model::part::PartId;
+use crate::{phrase, text};
+
+/// An event can repeat a link many times.
+const MAX_PROOFS: usize = 4;
+
+/// `name` is that of the arrow's group.
+pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
+    let is_own = |it: &&Link| name.ends_with(&it.wanted.name) && PartId::arrow(&it.from, &it.wanted) == *part;
+    let links: Vec<&Link> = draft.cluster().graph.links().iter().filter(is_own).take(MAX_PROOFS).collect();
+    let Some(first) = links.first() else { return unknown(draft, name) };
+    let (from, ends) = (first.from.workload().1, first.ends());
+    let to = ends.first().map_or("", |it| it.workload().1);
+    let kind = match first.relation {
+        Relation::Calls | Relation::CallsOutside | Relation::Connects => text!("Call", "调用"),
+        Relation::Routes | Relation::Attaches => text!("Route", "路由"),
+        _ => text!("Reference", "引用"),
+    };
+    draft.title(Phrase::untranslated(format!("{from} → {to}")), kind);
+    for link in &links {
+        draft.add_evidence(link.field.span, link.purpose());
+    }
+    draft.add_sentence(phrase!("{from} {purpose}.", "{from} {purpose}。", from = from, purpose = first.purpose()));
+    if first.state == State::NotPasted && !first.wanted.is_outside_host() {
+        draft.add_sentence(text!("The target is not in the text.", "文本中没有它的目标。"));
+    }
+    if first.broken().is_some() {
+        draft.add_serious_findings(&first.from);
+    }
+    draft.add_section(list(text!("From", "起点"), [link_with_kind(&first.from)]));
+    draft.add_section(list(text!("To", "终点"), ends.into_iter().map(link_with_kind)));
+}

@@ -1,0 +1,76 @@
+//! Paints a card of the application map: its icon and name, its pods and port, its state, and the fields of an opened card.
+
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
+use crate::export::svg::chip::{BOLD, fit, fit_name, fitting};
+use crate::export::svg::icon;
+use crate::export::svg::shapes::{n, path, rect, text, text_to};
+use crate::export::svg::symbols::symbol;
+use crate::export::svg::tile::dots;
+use crate::export::svg::tree::{Svg, svg};
+use crate::layout::diagram::chips::SMALL;
+use crate::layout::measure::ems;
+use crate::layout::scene::{Caption, Drawn, Face, Health, Part, Symbol};
+
+pub(super) fn card(part: &Part, face: Face, lang: Lang) -> Svg {
+    let r = part.rect;
+    let radius = match face.symbol {
+        Symbol::Entry | Symbol::Outside => 20.0,
+        Symbol::Database | Symbol::Queue => 15.0,
+        Symbol::Config | Symbol::Secret | Symbol::Volume | Symbol::Guard | Symbol::Other => 3.0,
+        _ => 8.0,
+    };
+    let frame = rect(if face.symbol == Symbol::Outside { "dg-box is-outside" } else { "dg-box" }, r, (r.h / 2.0).min(radius));
+    let name = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    let is_small = r.h <= Face::SMALL;
+    let is_alone = is_small || part.captions.len() == 1 && part.cells.is_none() && r.h <= Face::PLAIN;
+    let y = if is_alone { r.center().y } else { r.y + 17.0 };
+    let opens = part.captions.last() == Some(&Caption::Fold(true));
+    let room = r.w - Face::INDENT - if opens { 20.0 } else { 6.0 };
+    let (class, size) = if is_small { ("dg-small-name", SMALL) } else { ("dg-title", BOLD) };
+    svg![
+        frame,
+        symbol(face.symbol, r.x + 18.0, y),
+        badge(part, face, y),
+        text(class, r.x + Face::INDENT, y + 4.5, fit_name(&name, room, size)),
+        opens.then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(r.right() - 15.0), n(y - 4.0)))),
+        (!is_alone).then(|| body(part, lang)),
+    ]
+}
+
+/// The state, at the corner of the icon. Healthy dots need no badge, and neither does an object without a state.
+fn badge(part: &Part, face: Face, y: f32) -> Option<Svg> {
+    let is_shown = part.health >= Health::Look || part.health == Health::Ok && part.cells.is_none() && face.symbol.is_workload();
+    let transform = format!("translate({} {}) scale(.68)", n(part.rect.x + 24.0), n(y + 6.0));
+    is_shown.then(|| Svg::group(icon::state(part.health, Drawn::Seen, 0.0, 0.0)).with("class", "dg-badge").with("transform", transform))
+}
+
+/// Everything below the name.
+fn body(part: &Part, lang: Lang) -> Svg {
+    let r = part.rect;
+    let (mut port, mut details, mut fields) = (None, Vec::new(), Vec::new());
+    for caption in part.captions.iter().skip(1) {
+        match caption {
+            Caption::Port(_) => port = Some(caption_text(caption, lang)),
+            Caption::Field(_) => fields.push(caption_text(caption, lang)),
+            Caption::Fold(_) => {}
+            _ => details.push(caption_text(caption, lang)),
+        }
+    }
+    let (left, width) = (r.x + Face::PAD, r.w - 2.0 * Face::PAD);
+    // Dots push the details to a third line, if the card has one.
+    let has_third_line = part.cells.is_some() && r.h > Face::PLAIN;
+    let head = r.y + Face::PLAIN + if has_third_line { Face::LINE } else { 0.0 };
+    let room = width - port.as_ref().filter(|_| !has_third_line).map_or(0.0, |it| ems(it) * SMALL + 6.0);
+    let detail = details.first().filter(|_| has_third_line || part.cells.is_none());
+    let detail =
+        detail.map(|first| text("dg-detail", left, head - 9.5, fitting(&details, room).unwrap_or_else(|| fit(first, room, SMALL))));
+    let field = |(at, it): (usize, &String)| text("dg-field", left, head + (at + 1) as f32 * Face::LINE, fit(it, width, SMALL));
+    svg![
+        port.map(|it| text_to("dg-port", r.right() - Face::PAD, r.y + 40.5, it)),
+        detail,
+        (!fields.is_empty()).then(|| path("dg-field-rule", format!("M{} {}h{}", n(left), n(head), n(width)))),
+        fields.iter().enumerate().map(field).collect::<Svg>(),
+        part.cells.as_ref().map(dots),
+    ]
+}

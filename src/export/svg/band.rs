@@ -1,0 +1,54 @@
+//! The areas of the diagram, the two ends of a broken reference, and the labels of lines.
+
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
+use crate::export::svg::chip::{BOLD, fit, fit_name, fitting};
+use crate::export::svg::icon;
+use crate::export::svg::shapes::{n, path, rect, text, text_at};
+use crate::export::svg::tile::cells;
+use crate::export::svg::tree::{Svg, svg};
+use crate::layout::diagram::chips::{SMALL, heading_rect};
+use crate::layout::measure::{HEAVY, ems};
+use crate::layout::scene::{Caption, Part};
+use crate::model::part::PartId;
+
+pub(super) fn band(part: &Part, lang: Lang) -> Svg {
+    let at = heading_rect(part);
+    let mut texts = part.captions.iter().filter(|it| !matches!(it, Caption::Fold(_))).map(|it| caption_text(it, lang));
+    let (title, details): (String, Vec<String>) = (texts.next().unwrap_or_default(), texts.collect());
+    let heading = if matches!(part.id, PartId::Node(_)) {
+        svg![
+            icon::state(part.health, part.presence, at.x + 8.0, at.y + 10.0),
+            text("dg-title", at.x + 21.0, at.y + 14.5, fit_name(&title, at.w - 21.0, BOLD)),
+            fitting(&details, at.w + 8.0).map(|it| text("dg-detail", at.x, at.y + 32.0, it))
+        ]
+    } else {
+        let title = fit(&title, at.w, SMALL * HEAVY);
+        let end = at.x + ems(&title) * SMALL * HEAVY;
+        let opens = part.captions.last() == Some(&Caption::Fold(true));
+        let x = end + if opens { 20.0 } else { 10.0 };
+        svg![
+            text("dg-band-title", at.x, at.y + 13.5, title),
+            opens.then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(end + 4.0), n(at.y + 5.5)))),
+            fitting(&details, at.right() - x).map(|it| text("dg-detail", x, at.y + 13.5, it))
+        ]
+    };
+    svg![rect("dg-area", part.rect, 12.0), heading, part.cells.iter().map(cells).collect::<Svg>()]
+}
+
+/// Two lines, each with a label and a value: what the reference expects, and what exists.
+pub(super) fn callout(part: &Part, lang: Lang) -> Svg {
+    let r = part.rect;
+    let texts: Vec<String> = part.captions.iter().map(|it| caption_text(it, lang)).collect();
+    let [asks, asked, has, found] = texts.as_slice() else { return Svg::default() };
+    let x = r.x + 16.0 + ems(asks).max(ems(has)) * SMALL;
+    let line = |y: f32, label: &str, class: &'static str, value: &str| {
+        svg![text("dg-detail", r.x + 8.0, y, label.to_owned()), text(class, x, y, fit_name(value, r.right() - x - 8.0, BOLD))]
+    };
+    svg![rect("dg-box", r, 5.0), line(r.y + 18.0, asks, "dg-title dg-asked", asked), line(r.y + 36.0, has, "dg-title dg-found", found)]
+}
+
+pub(super) fn label(part: &Part, lang: Lang) -> Svg {
+    let middle = part.rect.center();
+    part.captions.first().map(|it| text_at("dg-line-label", middle.x, middle.y + 4.2, caption_text(it, lang))).into()
+}

@@ -1,0 +1,109 @@
+//! Accessible names of parts, and the text for their health and presence.
+
+use crate::base::i18n::{Lang, Text};
+use crate::base::strings::truncate;
+use crate::base::visible::reveal_for_page;
+use crate::export::captions::{caption_text, quorum};
+#[doc(hidden)]
+pub use crate::export::edge_purposes::node_of;
+use crate::layout::measure::SHOWN_CHARS;
+use crate::layout::nodes::tile::is_line;
+use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::model::part::PartId;
+use crate::text;
+
+/// The accessible name of a part: its visible text, then its node and its state.
+///
+/// Voice control users say what they see, and the viewport may cut off the right side, so right-aligned text comes last.
+pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
+    let tile = part.shape == Shape::Tile;
+    let (mut pieces, mut unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
+    // A tile shows its ready pods as `3/4`. The visible form comes first, and the spelled-out form follows.
+    unseen.extend(part.captions.iter().filter(|it| tile && matches!(it, Caption::PodsReady(..))));
+    let title = (!pieces.is_empty()).then(|| pieces.remove(0)).map(|it| match &part.id {
+        // A tile may show only the end of a long name.
+        PartId::Node(name) if part.shape == Shape::Tile => reveal_for_page(name),
+        _ => title(it, lang),
+    });
+    // A long name is drawn truncated. The visible form comes first, and the full name follows.
+    let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && matches!(part.shape, Shape::Card | Shape::Group));
+    let title = title.map(|it| if whole.is_some() { truncate(&it, SHOWN_CHARS) } else { it });
+    let at_the_end = |it: &&Caption| match part.shape {
+        Shape::Tile => !is_line(it),
+        Shape::Group => matches!(it, Caption::Verbatim(_)),
+        _ => false,
+    };
+    let (right, left): (Vec<_>, Vec<_>) = pieces.into_iter().partition(at_the_end);
+    let details = left.into_iter().chain(right).map(|it| match it {
+        Caption::PodsReady(ready, all) if tile => format!("{ready}/{all}"),
+        _ => caption_text(it, lang),
+    });
+    let details = details.collect::<Vec<_>>().join(match part.shape {
+        Shape::Card | Shape::Chip | Shape::Band | Shape::Mark | Shape::App(_) => " · ",
+        Shape::Tile => ", ",
+        _ => " ",
+    });
+    let mut pieces: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();
+    pieces.extend(whole);
+    pieces.extend(unseen.into_iter().map(|it| caption_text(it, lang)));
+    if part.shape == Shape::Mark {
+        let lane = part.parent.and_then(|at| scene.parts.get(at)).and_then(|it| it.captions.first()).map(|it| caption_text(it, lang));
+        pieces.extend(lane);
+        pieces.push(grade(part.health).get(lang).to_owned());
+        return pieces.join(", ");
+    }
+    if let Some(node) = node_of(scene, part).filter(|_| part.shape != Shape::Lane) {
+        let node = reveal_for_page(node);
+        let on = match lang {
+            Lang::En => format!("on {node}"),
+            Lang::Zh => format!("在 {node} 上"),
+        };
+        pieces.push(on);
+    }
+    if let Some(presence) = presence(part.presence) {
+        pieces.push(presence.get(lang).to_owned());
+    }
+    // An area around other parts has no state of its own.
+    // Nor has an object that the map knows only from its spec.
+    let is_declared = matches!(part.shape, Shape::App(_)) && part.health == Health::Unknown && part.cells.is_none();
+    if part.presence != Drawn::NotShown && !is_declared && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_))) {
+        pieces.push(health(part.health).get(lang).to_owned());
+    }
+    pieces.join(", ")
+}
+
+/// The first caption as text. For the etcd ring, this includes both of its lines and whether the quorum holds.
+fn title(caption: &Caption, lang: Lang) -> String {
+    let Caption::Quorum { alive, needed, .. } = caption else { return caption_text(caption, lang) };
+    let (lives, allows) = quorum(caption);
+    let majority = if alive >= needed { text!("quorum holds", "满足法定人数") } else { text!("quorum lost", "失去法定人数") };
+    format!("{} {} {}", lives.get(lang), allows.get(lang), majority.get(lang))
+}
+
+pub fn health(health: Health) -> Text {
+    match health {
+        Health::Ok => text!("healthy", "正常"),
+        Health::Unknown => text!("state unknown", "状态未知"),
+        Health::Look => text!("warning", "警告"),
+        Health::Broken => text!("broken", "故障"),
+    }
+}
+
+/// The severity of a timeline event.
+pub fn grade(health: Health) -> Text {
+    match health {
+        Health::Ok | Health::Unknown => text!("normal", "正常过程"),
+        Health::Look => text!("warning", "警告"),
+        Health::Broken => text!("failure", "故障"),
+    }
+}
+
+/// The text for a part's presence; `None` if the input shows the part.
+pub fn presence(drawn: Drawn) -> Option<Text> {
+    match drawn {
+        Drawn::Seen => None,
+        Drawn::Inferred => Some(text!("inferred", "推断")),
+        Drawn::Absent => Some(text!("expected, absent", "缺失（本应存在）")),
+        Drawn::NotShown => Some(text!("not shown", "未展示")),
+    }
+}

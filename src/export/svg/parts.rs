@@ -1,0 +1,85 @@
+//! Paints the content of a part, and names its CSS classes.
+
+use crate::base::i18n::Lang;
+use crate::export::svg::tree::Svg;
+use crate::export::svg::{application, band, card, chip, gauge, group, head, tile, timeline};
+use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
+
+/// The children of a part's element.
+pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
+    match part.shape {
+        Shape::Group => group::group(part, lang),
+        Shape::Section => group::section(part, lang),
+        Shape::Card => card::card(part, lang),
+        Shape::Client => head::client(part, lang),
+        Shape::Endpoint => head::endpoint(part, lang),
+        Shape::Gauge { members, alive, needed } => gauge::gauge(scene, part, (members, alive, needed), lang),
+        Shape::Note => head::note(part, lang),
+        Shape::Tile => tile::tile(part, lang),
+        Shape::Meter { permille } => tile::meter(part, permille, lang),
+        Shape::Lane => timeline::lane(part, lang),
+        Shape::Mark => timeline::mark(part),
+        Shape::Tick => timeline::tick(part, lang),
+        Shape::Band => band::band(part, lang),
+        Shape::Chip => chip::chip(part, lang),
+        Shape::Callout => band::callout(part, lang),
+        Shape::Label => band::label(part, lang),
+        Shape::App(face) => application::card(part, face, lang),
+    }
+}
+
+pub fn health_class(health: Health) -> &'static str {
+    match health {
+        Health::Ok => "is-ok",
+        Health::Unknown => "is-unknown",
+        Health::Look => "is-look",
+        Health::Broken => "is-broken",
+    }
+}
+
+pub fn presence_class(presence: Drawn) -> &'static str {
+    match presence {
+        Drawn::Seen => "",
+        Drawn::Inferred => "is-inferred",
+        Drawn::Absent => "is-absent",
+        Drawn::NotShown => "is-not-shown",
+    }
+}
+
+/// Whether a shape is painted below the edges.
+pub fn is_ground(shape: Shape) -> bool {
+    matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
+}
+
+pub fn shape_class(shape: Shape) -> &'static str {
+    match shape {
+        Shape::Group => "dg-group",
+        Shape::Section => "dg-section",
+        Shape::Card => "dg-card",
+        Shape::Client => "dg-is-client",
+        Shape::Endpoint => "dg-is-endpoint",
+        Shape::Gauge { .. } => "dg-gauge",
+        Shape::Note => "dg-is-note",
+        Shape::Tile => "dg-tile",
+        Shape::Meter { .. } => "dg-meter",
+        Shape::Lane => "dg-lane",
+        Shape::Mark => "dg-mark",
+        Shape::Tick => "dg-tick",
+        Shape::Band => "dg-group dg-band",
+        Shape::Chip => "dg-card dg-chip",
+        Shape::Callout => "dg-callout",
+        Shape::Label => "dg-label",
+        Shape::App(face) if face.is_muted => "dg-card dg-app is-muted",
+        Shape::App(_) => "dg-card dg-app",
+    }
+}
+
+/// Joins class names, without the empty ones.
+pub fn classes(names: &[&str]) -> String {
+    names.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// The classes for the shape, health and presence of a part.
+pub fn part_classes(part: &Part) -> String {
+    classes(&["dg-part", shape_class(part.shape), health_class(part.health), presence_class(part.presence)])
+}

@@ -1,0 +1,56 @@
+//! Paints the timeline: lanes, events and ticks.
+
+use crate::base::i18n::Lang;
+use crate::base::strings::truncate;
+use crate::export::captions::caption_text;
+use crate::export::svg::icon;
+use crate::export::svg::shapes::{circle, n, path, rect, text, text_at, text_to};
+use crate::export::svg::tree::{Svg, svg};
+use crate::layout::geometry::Rect;
+use crate::layout::measure::SHOWN_CHARS;
+use crate::layout::scene::{Caption, Drawn, Health, Part};
+
+/// Paints a lane with its name.
+pub fn lane(part: &Part, lang: Lang) -> Svg {
+    let r = part.rect;
+    let mut captions = part.captions.iter().map(|it| caption_text(it, lang));
+    let name = captions.next().unwrap_or_default();
+    let detail = captions.next().unwrap_or_default();
+    svg![
+        rect("dg-lane-ground", r, 6.0),
+        icon::state(part.health, part.presence, r.x + 16.0, r.y + 20.0),
+        text("dg-lane-name dg-mono", r.x + 31.0, r.y + 17.0, truncate(&name, SHOWN_CHARS)),
+        text("dg-detail", r.x + 31.0, r.y + 32.0, truncate(&detail, SHOWN_CHARS + 6))
+    ]
+}
+
+/// Paints an event as a point, or as a bar with an icon at its end if it has a duration.
+pub fn mark(part: &Part) -> Svg {
+    let r = part.rect;
+    let y = r.center().y;
+    let x = r.right() - r.h / 2.0;
+    let bar = Rect { y: y - 4.0, h: 8.0, x: r.x + r.h / 4.0, w: r.w - r.h / 2.0 };
+    svg![
+        (r.w > r.h).then(|| rect("dg-mark-form", bar, 4.0)),
+        if part.health == Health::Ok { circle("dg-mark-dot", x, y, 5.0) } else { icon::state(part.health, Drawn::Seen, x, y) }
+    ]
+}
+
+/// Paints a vertical line with its label: centred for an axis tick, to one side for the first sign of an incident.
+pub fn tick(part: &Part, lang: Lang) -> Svg {
+    let r = part.rect;
+    let mut texts = part.captions.iter().map(|it| caption_text(it, lang));
+    let first = texts.next().unwrap_or_default();
+    if let Some(Caption::FirstSign { before, .. }) = part.captions.first() {
+        let x = if *before { r.right() } else { r.x };
+        let words =
+            if *before { text_to("dg-sign-word", x - 6.0, r.y + 13.0, first) } else { text("dg-sign-word", x + 6.0, r.y + 13.0, first) };
+        return svg![path("dg-sign-of", format!("M{} {}V{}", n(x), n(r.y + 2.0), n(r.bottom()))), words];
+    }
+    let middle = r.center().x;
+    svg![
+        path("dg-tick-line", format!("M{} {}V{}", n(middle), n(r.y + 32.0), n(r.bottom()))),
+        text_at("dg-detail", middle, r.y + 12.0, first),
+        texts.map(|it| text_at("dg-tick-clock dg-mono", middle, r.y + 26.0, it)).collect::<Svg>()
+    ]
+}

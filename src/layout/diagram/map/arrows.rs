@@ -1,0 +1,185 @@
+//! Turns the links of the dependency graph into arrows, and adds the cards at their ends.
+
+use std::collections::BTreeSet;
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::diagnose::finding::Severity;
+use crate::layout::diagram::chips::words;
+use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::map::cards::is_given;
+use crate::layout::diagram::map::inventory::{Inventory, MAX_ENDS};
+use crate::layout::health::{Ranked, object_health};
+use crate::layout::scene::{Caption, Drawn, Health, Symbol};
+use crate::layout::site::Site;
+use crate::model::graph::{Break, Link, Relation, State};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::phrase;
+
+/// A reference or a call between two cards.
+#[derive(Clone)]
+pub(super) struct Arrow {
+    pub from: usize,
+    pub to: usize,
+    /// `Ok` if its target exists, and `Unknown` if the text does not show that.
+    pub health: Health,
+    pub label: Option<Caption>,
+    pub purpose: Caption,
+    /// Whether requests travel along it.
+    pub is_call: bool,
+}
+
+impl Arrow {
+    /// An arrow for a connection that the text shows without a reference.
+    pub fn known(from: usize, to: usize, words: Phrase, proof: Option<PartId>) -> Self {
+        Self { from, to, health: Health::Ok, label: None, purpose: Caption::Reference { words, proof: proof.map(Box::new) }, is_call: true }
+    }
+}
+
+/// Adds the calls and routes, then the other references that matter now.
+pub(super) fn add<'r>(all: &mut Inventory, report: &Ranked<'r>, focus: &Focus<'r>) {
+    let links = report.cluster.graph.links();
+    let mut builder = Builder { all, report, focus };
+    builder.add_blockers(links);
+    let is_other = |it: &&Link| it.relation != Relation::BlockedBy;
+    // The second round finds the references of the cards that the first has added, such as the class of a claim.
+    let mut rest: Vec<&Link> = links.iter().filter(is_other).collect();
+    for _ in 0..2 {
+        rest.retain(|link| !builder.add_link(link));
+    }
+    all.arrows.sort_by_key(|it| (it.from, it.to, std::cmp::Reverse(it.health >= Health::Look)));
+    all.arrows.dedup_by_key(|it| (it.from, it.to));
+}
+
+struct Builder<'a, 'r> {
+    all: &'a mut Inventory,
+    report: &'a Ranked<'r>,
+    focus: &'a Focus<'r>,
+}
+
+impl Builder<'_, '_> {
+    /// Adds the quotas, webhooks and missing storage classes that the open incident quotes, with everything that they block.
+    fn add_blockers(&mut self, links: &[Link]) {
+        let quoted: BTreeSet<_> = self.focus.findings.iter().flat_map(|(it, _)| it.evidence.iter().map(|it| it.span)).collect();
+        let blocked = || links.iter().filter(|it| it.relation == Relation::BlockedBy);
+        let blockers: BTreeSet<&ObjectRef> = blocked().filter(|it| quoted.contains(&it.field.span)).map(|it| &it.wanted).collect();
+        // A quota also blocks workloads for other reasons, which are other incidents.
+        let is_shown = |it: &&Link| quoted.contains(&it.field.span) || it.wanted.namespace.is_none() && blockers.contains(&it.wanted);
+        let mut shown: Vec<&Link> = blocked().filter(is_shown).collect();
+        shown.sort_by_key(|it| blockers.contains(&it.from));
+        for link in shown {
+            let from = self.card_of(&link.from, None);
+            let to = self.card_of(&link.wanted, Some(from));
+            let rank = self.focus.objects.len();
+            for (at, id) in [(from, &link.from), (to, &link.wanted)] {
+                let Some(item) = self.all.items.get_mut(at) else { continue };
+                item.card.objects.extend(Some(id.clone()).filter(|it| !item.card.objects.contains(it)));
+                item.card.presence = Drawn::Seen;
+                item.card.health = item.card.health.max(Health::Look);
+                item.rank = item.rank.or(Some(rank));
+            }
+            self.join(link, from, to, true);
+        }
+    }
+
+    fn card_of(&mut self, id: &ObjectRef, near: Option<usize>) -> usize {
+        self.all.find(self.report, id).unwrap_or_else(|| self.all.add_object(self.report, id, near))
+    }
+
+    fn is_open(&self, at: usize) -> bool {
+        self.all.items.get(at).is_some_and(|it| it.is_open)
+    }
+
+    /// Adds the arrows of a link. Returns `false` if its holder has no card yet.
+    fn add_link(&mut self, link: &Link) -> bool {
+        let mut ends = link.ends();
+        ends.truncate(MAX_ENDS);
+        let from = match self.all.find(self.report, &link.from) {
+            Some(from) => from,
+            // An opened card also shows what acts on it.
+            None if matches!(link.relation, Relation::Scales | Relation::Selects) => {
+                let Some(open) = ends.iter().take(3).filter_map(|id| self.all.find(self.report, id)).find(|at| self.is_open(*at)) else {
+                    return true;
+                };
+                self.all.add_object(self.report, &link.from, Some(open))
+            }
+            None => return false,
+        };
+        let fails = self.is_finding(link, from);
+        for id in ends {
+            let to = match self.all.find(self.report, id) {
+                Some(to) => to,
+                None if self.needs_card(link, from, id, fails) => self.all.add_object(self.report, id, Some(from)),
+                None => continue,
+            };
+            self.join(link, from, to, fails);
+        }
+        true
+    }
+
+    /// Whether the target of a link gets a card although nothing else has given it one.
+    fn needs_card(&self, link: &Link, from: usize, id: &ObjectRef, fails: bool) -> bool {
+        match link.relation {
+            Relation::Calls | Relation::CallsOutside | Relation::Routes => true,
+            Relation::Connects => self.all.items.get(from).is_some_and(|it| it.card.health >= Health::Look),
+            Relation::Selects => false,
+            _ => fails || self.is_open(from) && !is_given(id) || object_health(self.report, id, Health::Ok) >= Health::Look,
+        }
+    }
+
+    /// Whether a finding says that the link fails. Applications often name optional Services that are not installed.
+    fn is_finding(&self, link: &Link, from: usize) -> bool {
+        let Some(holder) = self.all.items.get(from) else { return false };
+        if link.broken().is_none() && link.state != State::NotPasted {
+            return self.is_suspect(link, &holder.card.objects);
+        }
+        let about =
+            holder.card.objects.iter().take(MAX_ENDS).chain([&link.from, &link.wanted]).flat_map(|id| self.report.findings_about(id));
+        let mut alarms =
+            about.filter(|it| it.severity > Severity::Info || self.focus.findings.iter().any(|(own, _)| std::ptr::eq(*own, *it)));
+        let fields = || [&link.field].into_iter().chain(link.field.children()).chain(&link.port).chain(&link.keys);
+        let is_quoted = |span| fields().any(|it| it.span == span);
+        let is_needed = link.relation == Relation::Needs && link.broken().is_some();
+        alarms.any(|it| is_needed || it.objects().any(|id| *id == link.wanted) || it.evidence.iter().any(|it| is_quoted(it.span)))
+            || self.is_suspect(link, &holder.card.objects)
+    }
+
+    /// Whether an incident about a workload's configuration or storage must mean this link, because the workload has no other of its kind.
+    fn is_suspect(&self, link: &Link, holder: &[ObjectRef]) -> bool {
+        let Some((root, Some(place))) = self.focus.findings.first().filter(|_| link.relation == Relation::Needs) else { return false };
+        let kinds: &[Kind] = match place.target {
+            Some(Site::Config) => &[Kind::ConfigMap, Kind::Secret],
+            Some(Site::Storage) => &[Kind::PersistentVolumeClaim],
+            _ => return false,
+        };
+        let is_candidate = |it: &&Link| it.relation == Relation::Needs && kinds.contains(&it.wanted.kind) && !is_given(&it.wanted);
+        let mut all = self.report.cluster.graph.links_from(&link.from).iter().filter(is_candidate);
+        is_candidate(&link) && holder.contains(&root.subject) && all.all(|it| it.wanted == link.wanted)
+    }
+
+    fn join(&mut self, link: &Link, from: usize, to: usize, fails: bool) {
+        let Some(target) = self.all.items.get_mut(to).filter(|_| from != to) else { return };
+        let card = &mut target.card;
+        if matches!(link.state, State::Broken(Break::Missing(_))) && card.id == PartId::Pod(link.wanted.clone()) {
+            card.captions.truncate(2);
+            card.captions.insert(card.captions.len().min(1), words(phrase!("does not exist", "不存在")));
+            card.captions.dedup();
+            if fails {
+                (card.presence, card.health) = (Drawn::Absent, Health::Broken);
+            }
+        } else if fails && !target.symbol.is_workload() {
+            card.health = card.health.max(Health::Look);
+        }
+        let is_seen = card.presence == Drawn::Seen || target.symbol == Symbol::Outside;
+        let sound = if is_seen && link.broken().is_none() { Health::Ok } else { Health::Unknown };
+        let health = if fails { Health::Broken } else { sound };
+        let is_call =
+            matches!(link.relation, Relation::Calls | Relation::CallsOutside | Relation::Connects | Relation::Routes | Relation::Attaches)
+                || link.from.kind == Kind::Service;
+        // Requests pass the gateway before the route that attaches to it.
+        let (from, to) = if link.relation == Relation::Attaches { (to, from) } else { (from, to) };
+        let arrow = Arrow::known(from, to, link.purpose(), Some(PartId::arrow(&link.from, &link.wanted)));
+        self.all.arrows.push(Arrow { health, is_call, ..arrow });
+    }
+}

@@ -1,0 +1,138 @@
+//! The cards of workloads and of the objects around them.
+
+use std::cmp::Reverse;
+
+use crate::base::kind::Kind;
+use crate::layout::architecture::cards::{Detail, group_card_without_objects};
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::words;
+use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
+use crate::layout::objects::ready_health;
+use crate::layout::scene::{Caption, Drawn, Health};
+use crate::layout::traffic::routes::{hosts, is_way_in};
+use crate::layout::workloads::gather::Draft;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::Pod;
+use crate::model::spec::Form;
+use crate::phrase;
+
+/// A workload's card lists this many pods, the least healthy first.
+const MAX_PODS: usize = 500;
+
+pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
+    draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
+}
+
+/// The card of a workload. It has the id of its object if that was pasted, else that of its worst pod.
+pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
+    let mut pods = pods_of(draft);
+    let sets = draft.sets.values().filter_map(|it| it.listed);
+    let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|it| it.id.clone()).collect();
+    let mut card = match group_card_without_objects(report, &pods, None, Detail::Restarts) {
+        Some(card) => card,
+        None => declared(report, owners.first()?),
+    };
+    if let Some(title) = card.captions.first_mut() {
+        *title = Caption::Name(draft.place.name.clone());
+    }
+    if let (true, Some(it)) = (pods.is_empty(), draft.listed.and_then(|it| it.replicas()).filter(|_| !is_manifest(&report.cluster, &card)))
+    {
+        let [ready, wanted] = [it.ready, it.wanted].map(|count| u32::try_from(count).unwrap_or(u32::MAX));
+        card.health = if wanted == 0 { Health::Unknown } else { ready_health(ready, wanted) };
+        card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
+    }
+    let count = Readiness::of(report, pods.iter().copied());
+    if count.unreachable > 0 {
+        card.health = card.health.max(ready_health(count.ready, count.all));
+    }
+    // The pods that a lost node or an old revision leaves behind do not break a workload whose other pods serve.
+    if count.ready > 0 {
+        card.health = card.health.min(Health::Look);
+    }
+    let runs = |pod: &Pod| pod.status.as_ref().is_some_and(|it| it.value == "Running");
+    if let [only] = pods.as_slice()
+        && runs(only)
+    {
+        card.captions.truncate(if card.health == Health::Ok || count.unreachable > 0 { 1 } else { 2 });
+        card.captions.insert(1, count.caption());
+    }
+    for caption in &mut card.captions {
+        if let Caption::StatusRestarts(status, 0) = caption {
+            *caption = Caption::Verbatim(std::mem::take(status));
+        }
+    }
+    // A status other than Running matters more than the count, and a narrow chip shows only the first detail.
+    if matches!(card.captions.get(2), Some(Caption::StatusRestarts(it, _) | Caption::Verbatim(it)) if it != "Running") && pods.len() > 1 {
+        card.captions.swap(1, 2);
+    }
+    if pods.len() > MAX_PODS {
+        pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));
+    }
+    card.health = owners.iter().fold(card.health, |health, id| object_health(report, id, health));
+    card.id = draft.listed.map_or(card.id, |it| PartId::Pod(it.id.clone()));
+    card.objects = owners.into_iter().chain(pods.iter().take(MAX_PODS).map(|it| it.id.clone())).collect();
+    Some(card)
+}
+
+/// The card of a workload without pods. Its icon shows its kind, so its detail is its schedule or its number of replicas.
+fn declared(report: &Ranked<'_>, id: &ObjectRef) -> Card {
+    let mut card = object(report, id);
+    let spec = report.cluster.graph.spec(id).filter(|it| it.form == Form::Manifest || id.kind == Kind::CronJob).map(|it| &it.root);
+    let schedule = spec.and_then(|it| it.text_at("spec.schedule")).map(|it| Caption::Verbatim(it.to_owned()));
+    let replicas = spec.and_then(|it| it.at("spec.replicas")?.int()).filter(|it| *it != 1).map(|it| Caption::Verbatim(format!("×{it}")));
+    card.captions.splice(1..2, schedule.or(replicas));
+    card
+}
+
+fn is_manifest(cluster: &Cluster, card: &Card) -> bool {
+    card.objects.first().and_then(|id| cluster.graph.spec(id)).is_some_and(|it| it.form == Form::Manifest)
+}
+
+/// The kind of an object, short enough for a chip.
+pub(crate) fn short_kind(id: &ObjectRef) -> &str {
+    match id.kind {
+        Kind::PersistentVolumeClaim => "PVC",
+        Kind::HorizontalPodAutoscaler => "HPA",
+        Kind::PodDisruptionBudget => "PDB",
+        _ => id.kind.name().split('.').next().unwrap_or_default(),
+    }
+}
+
+/// The card of any object. A route is titled with its host, and an object that was not pasted is drawn as a placeholder.
+pub(super) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
+    let cluster = &report.cluster;
+    let (listed, spec) = (cluster.others.get(id), cluster.graph.spec(id));
+    let kind = short_kind(id);
+    let host = cluster.graph.links_from(id).iter().find_map(|it| cluster.graph.hosts(it).first().copied());
+    let printed = listed.filter(|_| is_way_in(&id.kind)).map(hosts).filter(|it| it.contains('.'));
+    let mut captions = match host.or(printed.as_deref()) {
+        _ if id.is_outside_host() => {
+            return Card {
+                health: Health::Unknown,
+                objects: vec![id.clone()],
+                ..Card::new(PartId::Pod(id.clone()), vec![Caption::Name(id.name.clone())])
+            };
+        }
+        Some(host) => vec![Caption::Name(host.to_owned()), Caption::Verbatim(format!("{kind} {}", id.name))],
+        None if id.is_stand_in() => vec![Caption::Verbatim(kind.to_owned()), words(phrase!("name not shown", "未显示名称"))],
+        None => vec![Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())],
+    };
+    captions.extend(
+        listed
+            .and_then(|it| it.field(&["STATUS", "Status", "status.phase"]))
+            .filter(|it| !it.value.is_empty())
+            .map(|it| Caption::Verbatim(it.value.clone())),
+    );
+    // That an object exists does not show that it works.
+    let health = object_health(report, id, Health::Unknown);
+    let is_seen = listed.is_some() || spec.is_some() || health >= Health::Look;
+    let presence = if is_seen { Drawn::Seen } else { Drawn::NotShown };
+    Card { health, presence, objects: vec![id.clone()], ..Card::new(PartId::Pod(id.clone()), captions) }
+}
+
+/// Whether the object is created automatically in every namespace.
+pub(super) fn is_given(id: &ObjectRef) -> bool {
+    ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
+}

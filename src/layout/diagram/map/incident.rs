@@ -1,0 +1,144 @@
+//! Puts the open incident on the map: a card for each of its objects, and the verdict's colours on cards and arrows.
+
+use crate::base::kind::Kind;
+use crate::diagnose::finding::{Finding, Severity};
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::words;
+use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::map::arrows::Arrow;
+use crate::layout::diagram::map::callout::callout;
+use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
+use crate::layout::health::Ranked;
+use crate::layout::scene::{Drawn, Health, Symbol};
+use crate::layout::site::Site;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::topology::Presence;
+use crate::phrase;
+
+/// Maximum number of cards for the objects of other incidents.
+const MAX_OTHER_FAULTS: usize = 200;
+/// Only the first cards of an incident show both ends of their broken reference.
+const MAX_CALLOUTS: usize = 2;
+
+/// Adds a card for each object that is in focus or has a fault, and has no card yet.
+pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
+    let cluster = &report.cluster;
+    let members = cluster.topology.control_plane.iter();
+    let components = members.flat_map(|it| [&it.api_server, &it.etcd, &it.scheduler, &it.controller_manager]);
+    let is_component = |id: &ObjectRef| components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id));
+    let alarms = report.diagnosis.findings.iter().filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
+    let faulty = alarms.filter(|it| it.kind != Kind::Pod && it.namespace.is_some()).take(MAX_OTHER_FAULTS);
+    let near = focus.objects.iter().find_map(|id| all.find(report, id));
+    // A note about custom resources is no reason to draw the first of them.
+    let is_note = focus.incident.is_none() && !focus.findings.is_empty();
+    let focused = focus.objects.iter().filter(|it| !is_note || it.kind.namespaced().is_some());
+    for id in focused.chain(faulty).filter(|it| !matches!(it.kind, Kind::Node | Kind::Cluster) && !is_component(it)) {
+        match all.find(report, id).and_then(|at| all.items.get_mut(at)) {
+            Some(item) if !item.card.objects.contains(id) => item.card.objects.push(id.clone()),
+            Some(_) => {}
+            None => {
+                let at = all.add_object(report, id, near.filter(|_| focus.has(id)));
+                all.items.get_mut(at).into_iter().for_each(|it| it.layer = Layer::Application);
+            }
+        }
+    }
+}
+
+/// Ranks and colours the cards and arrows.
+pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
+    for item in &mut all.items {
+        item.rank = focus.rank(&item.card).or(item.rank);
+        if item.card.presence == Drawn::NotShown && item.card.captions.len() <= 2 {
+            item.card.captions.push(words(phrase!("not shown", "未展示")));
+        }
+    }
+    let Some((root, _)) = focus.findings.first() else { return };
+    let affected = focus.incident.map_or(&[][..], |it| &it.affected);
+    // The focus has only the first objects of a large incident.
+    let members = focus.incident.into_iter().flat_map(|it| it.findings()).filter_map(|at| report.diagnosis.findings.get(at));
+    let mut is_affected = vec![false; all.items.len()];
+    for (place, id) in affected.iter().chain(members.flat_map(Finding::objects)).enumerate() {
+        let Some(at) = all.find(report, id) else { continue };
+        let Some((item, flag)) = all.items.get_mut(at).zip(is_affected.get_mut(at)) else { continue };
+        item.rank = item.rank.or(Some(focus.objects.len() + place));
+        if place < affected.len() {
+            *flag = true;
+            item.card.health = item.card.health.max(Health::Look);
+            item.card.objects.extend(Some(id.clone()).filter(|it| !item.card.objects.contains(it)));
+        }
+    }
+    let cause = all.find(report, &root.subject);
+    if let Some(item) = cause.and_then(|at| all.items.get_mut(at)).filter(|_| root.severity > Severity::Info) {
+        item.card.health = Health::Broken;
+    }
+    add_unreferenced(all, report, focus, cause);
+    colour_arrows(all, focus, &is_affected, cause);
+    let mut ranked: Vec<&mut Item> = all.items.iter_mut().filter(|it| it.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
+    ranked.sort_by_key(|it| it.rank);
+    for item in ranked.into_iter().take(MAX_CALLOUTS) {
+        item.callout = callout(&report.cluster, focus, item.holders());
+    }
+    for item in &mut all.items {
+        item.is_muted = item.rank.is_none() && item.card.health >= Health::Look;
+    }
+    show_add_ons(all, cause);
+}
+
+/// Adds the dependencies that only a finding shows: what a pod cannot start without, and the registry of an image.
+fn add_unreferenced(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, cause: Option<usize>) {
+    for (finding, _) in &focus.findings {
+        let cards = || finding.objects().take(8).filter_map(|id| all.find(report, id));
+        let with = |is_wanted: &dyn Fn(Symbol) -> bool| cards().find(|at| all.items.get(*at).is_some_and(|it| is_wanted(it.symbol)));
+        let pair = with(&Symbol::is_workload).zip(with(&|it| matches!(it, Symbol::Config | Symbol::Secret | Symbol::Volume)));
+        let is_of_pod = finding.objects().take(8).any(|id| id.kind == Kind::Pod);
+        if let Some((from, to)) = pair.filter(|(from, to)| is_of_pod && all.arrows.iter().all(|it| it.from != *from && it.to != *to)) {
+            let arrow = Arrow::known(from, to, finding.title.clone(), None);
+            all.arrows.push(Arrow { health: Health::Broken, is_call: false, ..arrow });
+        }
+    }
+    let puller = cause.filter(|_| focus.targets(Site::Registry)).and_then(|at| Some((at, all.items.get(at)?)));
+    if let Some((from, item)) = puller.filter(|(_, it)| it.symbol.is_workload()) {
+        let id = PartId::Component { product: "registry".to_owned(), node: String::new() };
+        let card = Card {
+            health: Health::Unknown,
+            presence: Drawn::NotShown,
+            ..Card::new(id, vec![words(phrase!("Image registry", "镜像仓库"))])
+        };
+        let registry = Item { rank: Some(focus.objects.len()), layer: item.layer, ..Item::new(card, &item.namespace, Symbol::Outside) };
+        let (to, fails) = (all.add(registry), phrase!("pull fails", "拉取失败"));
+        let arrow = Arrow::known(from, to, fails.clone(), None);
+        all.arrows.push(Arrow { health: Health::Broken, label: Some(words(fails)), is_call: false, ..arrow });
+    }
+}
+
+/// An arrow is red if it leads from a victim to the cause, and amber on the way from there to the entry.
+fn colour_arrows(all: &mut Inventory, focus: &Focus<'_>, is_affected: &[bool], cause: Option<usize>) {
+    for arrow in all.arrows.iter_mut().filter(|it| it.health < Health::Look) {
+        let Some((from, to)) = all.items.get(arrow.from).zip(all.items.get(arrow.to)) else { continue };
+        if from.rank.is_none() || to.rank.is_none() {
+            continue;
+        }
+        let calls_failing = arrow.is_call && is_affected.get(arrow.from) == Some(&true) && to.card.health >= Health::Look;
+        let is_joined = from.card.health.max(to.card.health) >= Health::Look && focus.joins(&from.card.objects, &to.card.objects);
+        // A finding about many victims names them all, which says nothing about the calls between them.
+        let are_peers = from.symbol.is_workload()
+            && to.symbol.is_workload()
+            && !to.card.objects.iter().any(|it| it.kind == Kind::Service && focus.has(it));
+        let guards = from.symbol == Symbol::Guard && cause == Some(arrow.from) && from.card.health >= Health::Look;
+        if is_joined && !are_peers || guards || calls_failing && (cause == Some(arrow.to) || to.card.health == Health::Broken) {
+            arrow.health = Health::Broken;
+        } else if calls_failing {
+            arrow.health = Health::Look;
+        }
+    }
+}
+
+/// An add-on joins the applications if it is the cause, or if an arrow of the incident ends at it.
+fn show_add_ons(all: &mut Inventory, cause: Option<usize>) {
+    let failing = all.arrows.iter().filter(|it| it.health >= Health::Look).flat_map(|it| [it.from, it.to]);
+    let cause = cause.filter(|at| all.items.get(*at).is_some_and(|it| it.layer == Layer::AddOn || it.callout.is_some()));
+    for at in failing.chain(cause).collect::<Vec<_>>() {
+        all.items.get_mut(at).into_iter().filter(|it| it.rank.is_some()).for_each(|it| it.layer = Layer::Application);
+    }
+}

@@ -1,0 +1,293 @@
+//! The cards of the map: one for each workload with its Services, and one for each entry. `arrows` adds what they refer to.
+
+use std::collections::BTreeSet;
+
+use crate::base::kind::Kind;
+use crate::layout::card::Card;
+use crate::layout::diagram::addons::is_infrastructure;
+use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::map::arrows::Arrow;
+use crate::layout::diagram::map::cards::{object, pods_of, workload};
+use crate::layout::diagram::map::details::{self, Field};
+use crate::layout::diagram::map::index::CardIndex;
+use crate::layout::diagram::map::{arrows, incident, symbol};
+use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
+use crate::layout::objects::{object_ref, pod_image, template_image};
+use crate::layout::scene::{Caption, Drawn, Health, Symbol};
+use crate::layout::traffic::behind::{Behind, Index};
+use crate::layout::traffic::ports::{exposure, ports};
+use crate::layout::traffic::routes::is_way_in;
+use crate::layout::workloads::gather::{Draft, gather};
+use crate::layout::workloads::owner;
+use crate::model::cluster::Other;
+use crate::model::component::{Placement, Role};
+use crate::model::graph::Relation;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::query::services::is_external_name;
+use crate::phrase;
+
+/// A workload with more pods shows their number instead of dots.
+const MAX_DOTS: usize = 8;
+/// A selector can match thousands of pods. These many are enough to find their workloads.
+pub(super) const MAX_ENDS: usize = 200;
+const MAX_PORTS: usize = 2;
+
+/// A card before layout.
+#[derive(Clone)]
+pub(super) struct Item {
+    pub card: Card,
+    /// Empty if it is unknown. An object without a namespace has that of the first card that refers to it.
+    pub namespace: String,
+    pub symbol: Symbol,
+    pub layer: Layer,
+    /// The object whose spec has the references of its pods.
+    pub holder: Option<ObjectRef>,
+    pub dots: Vec<(ObjectRef, Health)>,
+    pub count: Readiness,
+    pub ports: Vec<String>,
+    /// Its rank in the focus.
+    pub rank: Option<usize>,
+    pub is_open: bool,
+    pub is_muted: bool,
+    /// What it shows while it is open.
+    pub fields: Vec<Field>,
+    /// Both ends of its broken reference.
+    pub callout: Option<Vec<Caption>>,
+}
+
+/// What a card belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Layer {
+    Application,
+    /// An add-on. The band of cluster services has it, so the map shows it only in its own namespace or in an incident.
+    AddOn,
+    /// The control plane, DNS, or an agent on every node. The other bands draw these and their incidents.
+    Core,
+}
+
+impl Item {
+    pub fn new(card: Card, namespace: &str, symbol: Symbol) -> Self {
+        Self {
+            card,
+            namespace: namespace.to_owned(),
+            symbol,
+            layer: Layer::Application,
+            holder: None,
+            dots: Vec::new(),
+            count: Readiness::default(),
+            ports: Vec::new(),
+            rank: None,
+            is_open: false,
+            is_muted: false,
+            fields: Vec::new(),
+            callout: None,
+        }
+    }
+
+    /// The objects that can hold a reference.
+    pub fn holders(&self) -> impl Iterator<Item = &ObjectRef> {
+        self.card.objects.iter().filter(|it| it.kind != Kind::Pod && Some(*it) != self.holder.as_ref()).chain(&self.holder)
+    }
+}
+
+/// All cards and arrows of a cluster.
+#[derive(Default)]
+pub(super) struct Inventory {
+    pub items: Vec<Item>,
+    pub arrows: Vec<Arrow>,
+    index: CardIndex,
+}
+
+impl Inventory {
+    /// With `opens_all`, every card is open, not only those that the user has opened.
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, opens_all: bool) -> Self {
+        let is_open = |id: &PartId| opens_all || !focus.request.opened.is_empty() && id.opened().is_some_and(|it| focus.is_opened(&it));
+        let mut all = Self::default();
+        for (namespace, drafts) in gather(report) {
+            for draft in drafts.values() {
+                all.add_workload(report, namespace, draft, &is_open);
+            }
+        }
+        all.add_services(report);
+        all.add_entries(report);
+        for item in all.items.iter_mut().filter(|it| is_open(&it.card.id)) {
+            item.is_open = true;
+            item.fields.splice(0..0, details::of_card(&report.cluster, item));
+        }
+        incident::add_objects(&mut all, report, focus);
+        arrows::add(&mut all, report, focus);
+        incident::mark(&mut all, report, focus);
+        all.fill_namespaces();
+        all
+    }
+
+    /// Manifests often name their namespace in some objects only. If they name just one, the others belong to it.
+    fn fill_namespaces(&mut self) {
+        let named: BTreeSet<&String> = self.items.iter().map(|it| &it.namespace).filter(|it| !it.is_empty()).collect();
+        if let Some(only) = named.first().filter(|_| named.len() == 1).map(|it| (*it).clone()) {
+            self.items.iter_mut().filter(|it| it.namespace.is_empty()).for_each(|it| it.namespace = only.clone());
+        }
+    }
+
+    /// Adds a card, and returns its index.
+    pub fn add(&mut self, item: Item) -> usize {
+        for id in item.card.objects.iter().chain(&item.holder) {
+            self.index.insert(id, self.items.len());
+        }
+        self.items.push(item);
+        self.items.len() - 1
+    }
+
+    /// Adds the card of an object that has none yet. Without a namespace, it goes beside the card `near`.
+    pub fn add_object(&mut self, report: &Ranked<'_>, id: &ObjectRef, near: Option<usize>) -> usize {
+        let near = near.and_then(|at| self.items.get(at));
+        let namespace = id.namespace.as_ref().or(near.map(|it| &it.namespace)).map_or("", String::as_str);
+        let layer = near.map_or(Layer::Application, |it| it.layer);
+        let top = workload_of(report, id).filter(|it| it.kind != Kind::Node).unwrap_or_else(|| id.clone());
+        let mut card = object(report, &top);
+        if top != *id {
+            let own = object(report, id);
+            card.objects.push(id.clone());
+            card.health = card.health.max(own.health);
+            card.presence = if own.presence == Drawn::Seen { Drawn::Seen } else { card.presence };
+        }
+        self.add(Item { layer, ..Item::new(card, namespace, symbol::of_object(&top)) })
+    }
+
+    /// The card of an object, or of the workload that it belongs to.
+    pub fn find(&self, report: &Ranked<'_>, id: &ObjectRef) -> Option<usize> {
+        self.index.get(id).or_else(|| self.index.get(&workload_of(report, id)?))
+    }
+
+    fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, is_open: &dyn Fn(&PartId) -> bool) {
+        let Some(card) = workload(report, draft) else { return };
+        let (cluster, pods) = (&report.cluster, pods_of(draft));
+        let id = object_ref(
+            draft.place.kind.clone().unwrap_or(Kind::Deployment),
+            Some(namespace).filter(|it| !it.is_empty()),
+            &draft.place.name,
+        );
+        let image = pods.first().and_then(|it| pod_image(it)).or_else(|| draft.listed.and_then(template_image));
+        let symbol = match symbol::of_object(&id) {
+            Symbol::Job => Symbol::Job,
+            own => image.and_then(symbol::of_name).or_else(|| symbol::of_name(&id.name)).unwrap_or(if own.is_workload() {
+                own
+            } else {
+                Symbol::Workload
+            }),
+        };
+        let component = pods.first().and_then(|it| it.component.as_ref()).filter(|_| pods.iter().all(|it| is_infrastructure(it)));
+        let layer = match component {
+            Some(it) if it.role.is_core() || it.role == Role::Dns || it.placement == Placement::PerNode => Layer::Core,
+            Some(_) => Layer::AddOn,
+            None if namespace == "kube-system" && pods.is_empty() && !cluster.pods.is_empty() => Layer::AddOn,
+            None => Layer::Application,
+        };
+        let holder = card.objects.iter().take(3).find_map(|id| cluster.graph.workload_of(cluster, id)).map(|it| it.id.clone());
+        let has_dots = pods.len() <= MAX_DOTS && pods.iter().any(|it| it.status.is_some());
+        let dots = pods.iter().filter(|_| has_dots).map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
+        let fields = if is_open(&card.id) { details::revisions(report, draft) } else { Vec::new() };
+        let count = Readiness::of(report, pods.iter().copied());
+        // A pod is found through its workload, unless the kind of that is unknown.
+        let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.place.kind.is_none());
+        for id in indexed.chain(&holder).chain([&id]) {
+            self.index.insert(id, self.items.len());
+        }
+        self.items.push(Item { layer, holder, dots, count, fields, ..Item::new(card, namespace, symbol) });
+    }
+
+    /// A Service joins the card of its only workload. Otherwise it gets a card of its own.
+    fn add_services(&mut self, report: &Ranked<'_>) {
+        let index = Index::new(report);
+        let with_applications: BTreeSet<String> =
+            self.items.iter().filter(|it| it.layer == Layer::Application).map(|it| it.namespace.clone()).collect();
+        let with_workloads: BTreeSet<String> = self.items.iter().map(|it| it.namespace.clone()).collect();
+        for service in report.cluster.others_of(&Kind::Service) {
+            let namespace = service.id.namespace.as_deref().unwrap_or_default();
+            let at = if let [only] = *self.workloads_behind(report, &index, service).as_slice() {
+                only
+            } else {
+                let of_add_ons = namespace == "kube-system" || with_workloads.contains(namespace) && !with_applications.contains(namespace);
+                let layer = if of_add_ons || service.id.name == "kubernetes" { Layer::AddOn } else { Layer::Application };
+                let mut item = Item { layer, ..Item::new(object(report, &service.id), namespace, Symbol::Service) };
+                if let Some(host) =
+                    service.field(&["External Name", "spec.externalName", "EXTERNAL-IP"]).filter(|_| is_external_name(service))
+                {
+                    item.symbol = Symbol::Outside;
+                    item.card.captions.insert(1, Caption::Verbatim(host.value.clone()));
+                }
+                self.add(item)
+            };
+            self.index.insert(&service.id, at);
+            let Some(item) = self.items.get_mut(at) else { continue };
+            attach(report, item, service);
+            let (layer, namespace) = (item.layer, item.namespace.clone());
+            if let Some(card) = exposure(report, service) {
+                let card = Card { health: card.health.max(Health::Unknown), objects: Vec::new(), ..card };
+                let from = self.add(Item { layer, ..Item::new(card, &namespace, Symbol::Entry) });
+                let words = phrase!("exposes Service {name}", "对外暴露 Service {name}", name = service.id.name);
+                self.arrows.push(Arrow::known(from, at, words, Some(PartId::Pod(service.id.clone()))));
+            }
+        }
+    }
+
+    /// The cards of the workloads behind a Service.
+    fn workloads_behind(&self, report: &Ranked<'_>, index: &Index<'_>, service: &Other) -> Vec<usize> {
+        let behind = index.behind(service);
+        let pods = if let Behind::Pods(pods) = &behind { pods.as_slice() } else { &[] };
+        let selected = report.cluster.graph.selection(&service.id).map(|it| it.ends()).unwrap_or_default();
+        let ends = pods.iter().map(|it| &it.id).take(MAX_ENDS).chain(selected.into_iter().take(MAX_ENDS));
+        let found: BTreeSet<usize> = ends.filter_map(|id| self.find(report, id)).collect();
+        if !found.is_empty() || behind == Behind::Elsewhere {
+            return found.into_iter().collect();
+        }
+        // Tables do not show both selectors and labels. The workload with the name of the Service is then its likely target.
+        let namesake = |kind: Kind| self.index.get(&ObjectRef { kind, ..service.id.clone() });
+        [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod].into_iter().find_map(namesake).into_iter().collect()
+    }
+
+    /// Adds the Ingresses, routes and gateways. Webhooks and `APIServices` also route to Services, but not for users.
+    fn add_entries(&mut self, report: &Ranked<'_>) {
+        let cluster = &report.cluster;
+        let routes = cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes && it.from.kind.namespaced() != Some(false));
+        let gateways = cluster.graph.of_kind("Gateway").iter().map(|it| &it.id);
+        // A table of Ingresses does not show their Services.
+        let listed = cluster.others.keys().filter(|it| is_way_in(&it.kind));
+        for id in routes.map(|it| &it.from).chain(gateways).chain(listed) {
+            if self.index.get(id).is_none() {
+                let namespace = id.namespace.as_deref().unwrap_or_default();
+                self.add(Item::new(object(report, id), namespace, Symbol::Entry));
+            }
+        }
+    }
+}
+
+/// The workload that a pod, a ReplicaSet or a Job belongs to.
+fn workload_of(report: &Ranked<'_>, id: &ObjectRef) -> Option<ObjectRef> {
+    let namespace = id.namespace.as_deref();
+    let place = match id.kind {
+        Kind::Pod => owner::find_workload(report, namespace, owner::owner_set(report.cluster.pods.get(id)?)),
+        Kind::ReplicaSet | Kind::Job => owner::of_object(report, namespace, &id.kind, &id.name, Drawn::Seen),
+        _ => return None,
+    };
+    Some(object_ref(place.kind?, namespace, &place.name))
+}
+
+/// Adds a Service to a card.
+fn attach(report: &Ranked<'_>, item: &mut Item, service: &Other) {
+    if !item.card.objects.contains(&service.id) {
+        // Folded chips keep only the first objects, so a Service goes before the pods.
+        let at = item.card.objects.iter().take_while(|it| it.kind != Kind::Pod).count().max(1);
+        item.card.objects.insert(at.min(item.card.objects.len()), service.id.clone());
+    }
+    item.card.health = object_health(report, &service.id, item.card.health);
+    for port in ports(service).iter().flat_map(|it| it.split(", ")) {
+        if matches!(item.symbol, Symbol::Workload | Symbol::StatefulSet) {
+            item.symbol = symbol::of_port(port).unwrap_or(item.symbol);
+        }
+        if item.ports.len() < MAX_PORTS && item.ports.iter().all(|it| it != port) {
+            item.ports.push(port.to_owned());
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! Chooses the icon of a card.
+
+use crate::base::kind::Kind;
+use crate::layout::scene::Symbol;
+use crate::layout::traffic::routes::is_way_in;
+use crate::model::object_ref::ObjectRef;
+
+/// The names of products, as the last word of an image or a workload has them.
+#[rustfmt::skip]
+const DATABASES: &[&str] = &[
+    "cache", "cassandra", "clickhouse", "cockroach", "cockroachdb", "couchdb", "database", "db", "elasticsearch", "etcd", "influxdb", "mariadb",
+    "memcached", "minio", "mongo", "mongodb", "mssql", "mysql", "neo4j", "opensearch", "postgres", "postgresql", "redis", "valkey",
+];
+const QUEUES: [&str; 8] = ["activemq", "kafka", "mosquitto", "nats", "pulsar", "queue", "rabbitmq", "redpanda"];
+/// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
+const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
+const QUEUE_PORTS: [&str; 3] = ["4222", "5672", "9092"];
+
+pub(super) fn of_object(id: &ObjectRef) -> Symbol {
+    match &id.kind {
+        _ if id.is_outside_host() => Symbol::Outside,
+        kind if is_way_in(kind) || ["Gateway", "VirtualService", "IngressRoute"].contains(&kind.name()) => Symbol::Entry,
+        Kind::Pod | Kind::Deployment | Kind::ReplicaSet | Kind::ReplicationController => Symbol::Workload,
+        Kind::StatefulSet => Symbol::StatefulSet,
+        Kind::DaemonSet => Symbol::DaemonSet,
+        Kind::Job | Kind::CronJob => Symbol::Job,
+        Kind::Service => Symbol::Service,
+        Kind::ConfigMap => Symbol::Config,
+        Kind::Secret | Kind::ServiceAccount => Symbol::Secret,
+        Kind::PersistentVolumeClaim | Kind::PersistentVolume | Kind::StorageClass => Symbol::Volume,
+        Kind::NetworkPolicy | Kind::PodDisruptionBudget | Kind::ResourceQuota | Kind::LimitRange => Symbol::Guard,
+        kind if kind.name().contains("Webhook") => Symbol::Guard,
+        _ => Symbol::Other,
+    }
+}
+
+/// A database or a queue, by the last word of a name or an image, as in `orders-db` and `postgres:16`.
+pub(super) fn of_name(name: &str) -> Option<Symbol> {
+    let word = name.split(':').next()?.rsplit(['-', '_']).next()?;
+    DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue))
+}
+
+pub(super) fn of_port(port: &str) -> Option<Symbol> {
+    DATABASE_PORTS.contains(&port).then_some(Symbol::Database).or(QUEUE_PORTS.contains(&port).then_some(Symbol::Queue))
+}

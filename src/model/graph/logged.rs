@@ -1,0 +1,68 @@
+//! The calls that only logs show.
+
+use std::collections::BTreeSet;
+
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::model::cluster::Cluster;
+use crate::model::graph::Graph;
+use crate::model::graph::address::Address;
+use crate::model::graph::link::{LOG, Link, Relation, State};
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::{Content, Node};
+
+/// A log line in which a pod connects to a host or fails on it. It keeps nothing else of a URL, which may hold a password.
+#[derive(Clone, Debug)]
+pub(crate) struct LoggedCall {
+    pod: ObjectRef,
+    host: String,
+    port: Option<u16>,
+    span: Span,
+}
+
+impl LoggedCall {
+    /// `peer` is a URL, `host:port` or a host.
+    pub(crate) fn new(pod: ObjectRef, peer: &str, span: Span) -> Option<Self> {
+        let address = Address::parse(peer).or_else(|| Address::host(peer))?;
+        Some(Self { pod, host: address.host.to_owned(), port: address.port, span })
+    }
+}
+
+/// One link for each workload and target that none of the `known` links joins.
+pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[&LoggedCall], known: &[Link]) -> Vec<Link> {
+    let declared = known.iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::CallsOutside));
+    let mut seen: BTreeSet<(ObjectRef, ObjectRef)> = declared.map(|it| (it.from.clone(), it.wanted.clone())).collect();
+    let mut links: Vec<Link> = calls.iter().filter_map(|call| link(cluster, graph, call)).collect();
+    links.retain(|it| seen.insert((it.from.clone(), it.wanted.clone())));
+    links
+}
+
+fn link(cluster: &Cluster, graph: &Graph, call: &LoggedCall) -> Option<Link> {
+    let pod = &cluster.pod_named(call.pod.namespace.as_deref(), &call.pod.name)?.id;
+    let from = graph.workload_of(cluster, pod).map_or(pod, |it| &it.id);
+    let address = Address::host(&call.host)?;
+    let (relation, wanted) = if address.is_ip() {
+        let owner =
+            graph.by_ip.get(address.host).or_else(|| cluster.pods_with_ip(address.host).find(|it| !it.has_finished()).map(|it| &it.id));
+        (Relation::Connects, owner.filter(|it| it.kind != Kind::Node)?.clone())
+    } else if cluster.nodes.contains_key(address.host) {
+        return None;
+    } else {
+        let service = graph.service_name(pod.namespace.as_deref(), address.host);
+        service.map_or_else(|| (Relation::CallsOutside, ObjectRef::outside_host(address.host)), |it| (Relation::Connects, it))
+    };
+    if wanted.name == "kubernetes" || address.host.starts_with("kubernetes.default") {
+        return None;
+    }
+    let target = match wanted.kind {
+        Kind::Pod => Some(wanted.clone()),
+        _ => graph.find(wanted.kind.name(), wanted.namespace.as_deref(), &wanted.name).map(|it| it.id.clone()),
+    };
+    let plain = |text: String| Node::new(LOG, call.span, Content::Plain(text));
+    Some(Link {
+        port: call.port.map(|it| plain(it.to_string())),
+        state: if target.is_some() { State::Resolved } else { State::NotPasted },
+        targets: target.into_iter().collect(),
+        ..Link::new(from, relation, &plain(call.host.clone()), wanted)
+    })
+}

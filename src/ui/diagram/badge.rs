@@ -1,0 +1,33 @@
+//! Paints the badge of a comparison or a what-if on the edge of a part.
+
+use yew::{Html, html};
+
+use crate::base::i18n::Lang;
+use crate::export::svg::shapes::{rect, text_at};
+use crate::layout::geometry::Rect;
+use crate::layout::measure::ems;
+use crate::layout::scene::{Part, Shape};
+use crate::ui::diagram::mark::Mark;
+use crate::ui::widgets::severity::trend_class;
+
+const SIZE: f32 = 12.6;
+const HEIGHT: f32 = 17.0;
+
+/// Paints the badge at the part's right corner.
+pub fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
+    let words = mark.label(lang);
+    let w = ems(&words) * SIZE + 16.0;
+    // Chips are close together, so their badges sit just inside the top edge.
+    let edge = match part.shape {
+        Shape::Chip | Shape::Band | Shape::App(_) => part.rect.y + 1.0,
+        _ if mark.low => part.rect.bottom(),
+        _ => part.rect.y,
+    };
+    let at = Rect { x: part.rect.right() - w - 4.0, y: edge - HEIGHT / 2.0, w, h: HEIGHT };
+    html! {
+        <g class={format!("dg-change {}", trend_class(mark.trend))}>
+            { rect("dg-change-ground", at, HEIGHT / 2.0) }
+            { text_at("dg-change-words", at.center().x, at.y + 12.5, words) }
+        </g>
+    }
+}

@@ -1,0 +1,56 @@
+//! Applies the fates of a what-if to a scene, so that nothing that the simulation calls failing keeps a sign of health.
+
+use std::collections::BTreeSet;
+
+use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
+use crate::model::part::PartId;
+use crate::ui::diagram::fates::Fates;
+
+/// A copy of the scene with the health that the fates imply. Nothing moves.
+pub fn simulated(scene: &Scene, fates: &Fates) -> Scene {
+    let mut scene = scene.clone();
+    let off: BTreeSet<PartId> = scene.parts.iter().filter(|it| fates.is_off(it)).map(|it| it.id.clone()).collect();
+    for part in &mut scene.parts {
+        apply(part, fates, off.contains(&part.id));
+    }
+    for edge in scene.edges.iter_mut().filter(|it| off.contains(&it.to) || off.contains(&it.from) && !it.is_reference()) {
+        edge.health = Health::Broken;
+    }
+    // Whatever calls a stopped workload, directly or not, loses those requests.
+    let mut failing = off;
+    while let Some(edge) = scene.edges.iter().find(|it| it.is_reference() && failing.contains(&it.to) && !failing.contains(&it.from)) {
+        failing.insert(edge.from.clone());
+    }
+    for edge in scene.edges.iter_mut().filter(|it| it.is_reference() && failing.contains(&it.to)) {
+        edge.health = edge.health.max(Health::Look);
+    }
+    for part in scene.parts.iter_mut().filter(|it| failing.contains(&it.id)) {
+        part.health = part.health.max(Health::Look);
+    }
+    // The heading of a namespace counts the pods of its cards as they were.
+    let changed: BTreeSet<usize> =
+        scene.parts.iter().filter(|it| it.objects.iter().any(|id| fates.fails(id))).filter_map(|it| it.parent).collect();
+    for (_, band) in scene.parts.iter_mut().enumerate().filter(|(at, it)| it.shape == Shape::Band && changed.contains(at)) {
+        band.captions.retain(|it| !is_count(it));
+    }
+    scene
+}
+
+fn apply(part: &mut Part, fates: &Fates, is_off: bool) {
+    let mut fails = is_off || part.objects.iter().any(|id| fates.fails(id));
+    for (_, health) in part.cells.iter_mut().flat_map(|it| &mut it.of).filter(|(id, _)| fates.fails(id)) {
+        *health = Health::Broken;
+        fails = true;
+    }
+    if fails {
+        part.captions.retain(|it| !is_count(it));
+        // A node stays healthy when one of its pods fails.
+        if is_off || !matches!(part.id, PartId::Node(_)) {
+            part.health = part.health.max(if is_off { Health::Broken } else { Health::Look });
+        }
+    }
+}
+
+fn is_count(caption: &Caption) -> bool {
+    matches!(caption, Caption::ReadyOf(..) | Caption::PodsReady(..))
+}

@@ -1,0 +1,90 @@
+// The application map in the page: selecting, opening, proofs, namespaces and the search.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { eventually, openPage, paste } from './browser.mjs';
+import { corpus } from './corpus.mjs';
+
+const LAPTOP = { viewport: { width: 1366, height: 768 } };
+const bookshop = await readFile(new URL('../../src/teach/examples/bookshop.txt', import.meta.url), 'utf8');
+const healthy = await corpus('01-healthy-kubeadm-calico');
+
+/**
+ * @param {import('playwright-core').Page} page
+ * @param {string} name
+ */
+const card = (page, name) => page.locator(`.dg-canvas .dg-app[aria-label^="${name}"]`);
+
+test('the incident is numbered from the cause to the entry, in readable text', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, bookshop);
+  await page.locator('.dg-step.is-cause').waitFor();
+  assert.equal(await page.locator('.dg-app').count(), 7);
+  const numbers = await page.locator('.dg-step-number').allTextContents();
+  const impact = await page.locator('.verdict-impact .impact-number').getAttribute('data-number');
+  assert.deepEqual(numbers, ['1', impact, impact, impact]);
+  const smallest = await page.locator('.dg-canvas text').evaluateAll((all) => {
+    const size = (/** @type {Element} */ it) => Number.parseFloat(getComputedStyle(it).fontSize) * /** @type {SVGTextElement} */ (it).getScreenCTM().a;
+    return Math.min(...all.map(size));
+  });
+  assert.ok(smallest >= 11.95, `${smallest} px`);
+});
+
+test('a card dims what it does not touch, and opens in place on a second click', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, bookshop);
+  await card(page, 'postgres').click();
+  await card(page, 'redis').and(page.locator('.is-dim')).waitFor();
+  assert.equal(await page.locator('.dg-app.is-dim').count(), 2, 'cart and redis');
+  await card(page, 'postgres').first().click();
+  await page.locator('.dg-field', { hasText: 'postgres:17' }).waitFor();
+  await page.locator('.dg-app[aria-label*="Secret"]').waitFor();
+});
+
+test('an arrow shows its proof, by pointer and from the inspector', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, bookshop);
+  const cross = await page.locator('.dg-reference .dg-cross').boundingBox();
+  await page.mouse.click(cross.x + cross.width / 2, cross.y + cross.height / 2);
+  await page.locator('.details', { hasText: 'cart → redis' }).getByText('REDIS_ADDR').first().waitFor();
+  await card(page, 'search').click();
+  await page.getByRole('button', { name: /^search → postgres/ }).press('Enter');
+  await page.locator('.details').getByText('DB_ADDR').first().waitFor();
+});
+
+test('a healthy cluster describes itself, and a namespace has an address and a way back', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, healthy);
+  await page.locator('.about-cluster', { hasText: 'Weak spots' }).getByText('Calico').first().waitFor();
+  const shop = page.locator('.dg-band[aria-label*="shop"]');
+  await shop.press('Enter');
+  await page.locator('.breadcrumb [aria-current]', { hasText: 'shop' }).waitFor();
+  await eventually(page, () => document.querySelectorAll('.dg-band').length === 1 && location.hash.includes('only/shop'));
+  await page.locator('.dg-canvas :focus').waitFor();
+  await page.goBack();
+  await card(page, 'grafana').waitFor();
+  await page.goForward();
+  await page.locator('.breadcrumb').getByRole('button', { name: 'Cluster' }).click();
+  await card(page, 'grafana').waitFor();
+});
+
+test('the search lists its matches, and Enter opens the first in its namespace', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, healthy);
+  await page.locator('.find input').fill('cert-manager-webhook');
+  await page.locator('.find-entries button').first().waitFor();
+  await page.keyboard.press('Enter');
+  await card(page, 'cert-manager-w').and(page.locator('.is-selected')).waitFor();
+});
+
+test('the addresses of the former tabs open the map', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, bookshop);
+  for (const view of ['traffic', 'workloads']) {
+    await page.locator('#tab-table').click();
+    await page.locator('#tab-table[aria-current]').waitFor();
+    await page.evaluate((name) => location.assign(`#v=${name}`), view);
+    await page.locator('#tab-architecture[aria-current]').waitFor();
+    await card(page, 'redis').waitFor();
+  }
+});

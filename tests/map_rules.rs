@@ -1,0 +1,219 @@
+//! The map never lies. Four rules hold for the gallery, the test corpus, an input of every rule, and every single failure in what-if.
+
+use std::collections::BTreeSet;
+
+use porthole::base::kind::Kind;
+use porthole::base::order::Map;
+use porthole::diagnose::finding::{Finding, Severity};
+use porthole::internal::{Symbol, references, simulated};
+use porthole::layout::diagram::{DiagramRequest, draw};
+use porthole::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
+use porthole::model::object_ref::ObjectRef;
+use porthole::model::part::PartId;
+use porthole::report::Report;
+use porthole::ui::diagram::chain::{Step, places};
+use porthole::ui::diagram::fates::Fates;
+use porthole::whatif::failure::{Failure, What};
+use porthole::whatif::{Fate, course};
+
+use crate::support::fixture::fixture;
+use crate::support::{corpus, read, session};
+
+/// A folded chip lists a limited number of objects, so larger clusters cannot be checked pod by pod.
+const MAX_PODS: usize = 150;
+
+fn entries(folder: impl AsRef<std::path::Path>) -> Vec<std::path::PathBuf> {
+    let mut all: Vec<_> = std::fs::read_dir(folder).into_iter().flatten().map(|it| it.unwrap().path()).collect();
+    all.sort();
+    all
+}
+
+fn clusters() -> Vec<(String, Report)> {
+    let names = entries("tests/corpus/real").into_iter().map(|it| it.file_name().unwrap().to_string_lossy().into_owned());
+    let real = names.filter(|it| it.as_str() < "25").map(|it| (it.clone(), session(&corpus(&format!("real/{it}"))).analyze()));
+    let gallery = entries("gallery").into_iter().map(|it| (it.display().to_string(), read(std::fs::read(it.join("outputs.txt")).unwrap())));
+    real.chain(gallery).collect()
+}
+
+fn on_a_laptop(incident: Option<usize>) -> DiagramRequest {
+    DiagramRequest { width: 1005, height: 656, incident, ..DiagramRequest::default() }
+}
+
+fn part<'a>(scene: &'a Scene, id: &PartId) -> &'a Part {
+    scene.parts.iter().find(|it| it.id == *id).unwrap()
+}
+
+fn is_card(part: &Part) -> bool {
+    matches!(part.shape, Shape::App(_))
+}
+
+fn has_symbol(part: &Part, symbol: Symbol) -> bool {
+    matches!(part.shape, Shape::App(face) if face.symbol == symbol)
+}
+
+fn findings(report: &Report, incident: usize) -> Vec<&Finding> {
+    report.diagnosis.incidents.get(incident).into_iter().flat_map(|it| it.findings()).map(|at| &report.diagnosis.findings[at]).collect()
+}
+
+/// An arrow is a reference, a call, or one of the connections that every cluster has.
+fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
+    let (from, to) = (part(scene, &edge.from), part(scene, &edge.to));
+    let refers = |from: &Part, to: &Part| {
+        references(&report.cluster)
+            .iter()
+            .any(|(holder, ends)| from.objects.contains(holder) && ends.iter().any(|it| to.objects.contains(it)))
+    };
+    let has_kind = |part: &Part, kind: &str| part.objects.iter().any(|it| it.kind.name().contains(kind));
+    let is_named_together = || {
+        let names = |finding: &Finding, part: &Part| finding.objects().any(|id| part.objects.contains(id));
+        report.diagnosis.findings.iter().any(|it| names(it, from) && names(it, to))
+    };
+    match (&from.id, &to.id) {
+        _ if !is_card(from) && !is_card(to) => true,
+        (PartId::Component { product, .. }, _) if ["load-balancer", "node-port"].contains(&product.as_str()) => has_kind(to, "Service"),
+        (_, PartId::Component { product, .. }) => product == "registry",
+        (_, PartId::Product(product)) => product.contains("dns"),
+        (_, PartId::Group { by, .. }) if by == "nodes" => true,
+        _ if !is_card(from) => has_kind(to, "Webhook"),
+        _ if has_kind(from, "Gateway") => refers(to, from),
+        _ => {
+            refers(from, to) || [Symbol::Config, Symbol::Secret, Symbol::Volume].iter().any(|it| has_symbol(to, *it)) && is_named_together()
+        }
+    }
+}
+
+fn false_arrows(report: &Report, scene: &Scene) -> Vec<String> {
+    scene.edges.iter().filter(|it| !is_real(report, scene, it)).map(|it| format!("false arrow {:?} → {:?}", it.from, it.to)).collect()
+}
+
+/// Nothing that the verdict calls failing is green, green is observed, and red or amber has a reason.
+fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String> {
+    let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
+    let affected = diagnosis.incidents.get(incident).map_or(&[][..], |it| &it.affected);
+    let alarms = findings(report, incident).into_iter().filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
+    let failing: BTreeSet<&ObjectRef> = alarms.chain(affected).filter(|it| it.kind != Kind::Node).collect();
+    let mut found = Vec::new();
+    for it in scene.parts.iter().filter(|it| is_card(it) || it.shape == Shape::Chip) {
+        if it.health == Health::Ok && it.objects.iter().any(|id| failing.contains(id)) {
+            found.push(format!("{:?} is green, but fails", it.id));
+        }
+        let has_state = |id: &ObjectRef| {
+            cluster.pods.get(id).is_some_and(|pod| pod.is_well().is_some())
+                || cluster.others.get(id).is_some_and(|it| it.replicas().is_some())
+        };
+        if is_card(it) && it.health == Health::Ok && !it.objects.iter().any(has_state) {
+            found.push(format!("{:?} is green without a state", it.id));
+        }
+    }
+    for edge in scene.edges.iter().filter(|it| it.health >= Health::Look && matches!(it.purpose, Some(Caption::Reference { .. }))) {
+        if [&edge.from, &edge.to].iter().all(|id| part(scene, id).health < Health::Look) {
+            found.push(format!("{:?} → {:?} fails between sound cards", edge.from, edge.to));
+        }
+    }
+    found
+}
+
+/// The cause has a part of its own, the entry is drawn, and no card has two numbers.
+fn undrawn_steps(report: &Report, scene: &Scene, incident: usize) -> Vec<String> {
+    let all = findings(report, incident);
+    let Some(root) = all.first().filter(|it| it.subject.kind != Kind::Cluster) else { return Vec::new() };
+    let is_unfolded = |it: &&Part| is_card(it) || !matches!(it.id, PartId::Group { .. });
+    let is_drawn = |id: &ObjectRef| scene.parts.iter().filter(is_unfolded).any(|it| it.objects.contains(id));
+    let mut found = Vec::new();
+    if !root.objects().any(is_drawn) {
+        found.push(format!("the cause {:?} is not drawn", root.subject));
+    }
+    let mut entries = report.diagnosis.incidents[incident].affected.iter().filter(|it| it.kind == Kind::Ingress).peekable();
+    if root.subject.kind != Kind::Node && entries.peek().is_some() && !entries.any(is_drawn) {
+        found.push("the entry is not drawn".to_owned());
+    }
+    let steps: Vec<Step> = all.iter().map(|it| Step { after: None, about: vec![it.objects().cloned().collect()] }).collect();
+    let mut numbered = BTreeSet::new();
+    let cards = places(scene, &steps).into_iter().filter(|(_, at)| is_card(&scene.parts[at.part]) && at.cell.is_none());
+    found.extend(cards.filter(|(_, at)| !numbered.insert(at.part)).map(|(_, at)| format!("{:?} has two numbers", scene.parts[at.part].id)));
+    found
+}
+
+/// Every pod is in some part, and every folded chip opens.
+fn lost_parts(report: &Report, scene: &Scene, request: &DiagramRequest) -> Vec<String> {
+    let listed = scene.parts.iter().flat_map(|it| it.objects.iter().chain(it.cells.iter().flat_map(|it| &it.of).map(|(id, _)| id)));
+    let listed: BTreeSet<&ObjectRef> = listed.collect();
+    let applications = report.cluster.pods.values().filter(|it| it.component.is_none() && report.cluster.pods.len() <= MAX_PODS);
+    let mut found: Vec<String> = applications.filter(|it| !listed.contains(&it.id)).map(|it| format!("{:?} is nowhere", it.id)).collect();
+    let is_folded = |it: &&Part| it.shape != Shape::Band && it.captions.last() == Some(&Caption::Fold(true));
+    for chip in scene
+        .parts
+        .iter()
+        .filter(is_folded)
+        .filter(|it| matches!(&it.id, PartId::Group { by, .. } if ["namespace", "workloads", "victims"].contains(&by.as_str())))
+    {
+        let opened = draw(report, &DiagramRequest { opened: vec![chip.id.clone()], ..request.clone() });
+        if opened.parts.iter().filter(is_folded).any(|it| it.id == chip.id) {
+            found.push(format!("{:?} does not open", chip.id));
+        }
+    }
+    found
+}
+
+fn broken_rules(name: &str, report: &Report) -> Vec<String> {
+    let mut found = Vec::new();
+    for incident in 0..report.diagnosis.incidents.len().clamp(1, 3) {
+        let request = on_a_laptop(Some(incident));
+        let scene = draw(report, &request);
+        let is_generic = scene.parts.iter().any(|it| matches!(&it.id, PartId::Component { product, .. } if product == "external"));
+        if !is_generic {
+            let (colours, steps) = (wrong_colours(report, &scene, incident), undrawn_steps(report, &scene, incident));
+            let all = [false_arrows(report, &scene), colours, steps, lost_parts(report, &scene, &request)];
+            found.extend(all.concat().into_iter().map(|it| format!("{name}, incident {incident}: {it}")));
+        }
+    }
+    found
+}
+
+#[test]
+fn the_rules_hold_for_the_gallery_and_the_corpus() {
+    let found: Vec<String> = clusters().iter().flat_map(|(name, report)| broken_rules(name, report)).collect();
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn the_rules_hold_for_an_input_of_every_rule() {
+    let first = |folder| entries(folder).into_iter().find(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-"));
+    let inputs = entries("tests/rules").into_iter().filter_map(first);
+    let found: Vec<String> = inputs.flat_map(|it| broken_rules(&it.display().to_string(), &read(fixture(&it).0))).collect();
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+#[test]
+fn nothing_that_a_simulation_stops_is_green() {
+    let (mut found, mut stopped_cards) = (Vec::new(), 0);
+    for (name, report) in clusters().iter().filter(|(_, it)| it.cluster.pods.len() <= MAX_PODS) {
+        for node in report.cluster.nodes.keys() {
+            let course = course(&report.cluster, &[Failure::new(What::Power, node)]);
+            let objects = std::iter::once(ObjectRef::node(node.as_str())).chain(course.affected.iter().cloned()).collect();
+            let request = DiagramRequest { objects, ..on_a_laptop(None) };
+            let drawn = draw(report, &request);
+            let mut of = Map::new();
+            for moment in &course.moments {
+                for (id, fate) in &moment.touched {
+                    of.insert(id.clone(), *fate);
+                }
+                let fails = |id: &ObjectRef| matches!(of.get(id), Some(Fate::Stopped | Fate::CutOff | Fate::Out | Fate::Stuck));
+                let fates = Fates::new(of.clone(), false);
+                let scene = simulated(&drawn, &fates);
+                let cells = scene.parts.iter().flat_map(|it| &it.cells).flat_map(|it| &it.of);
+                found.extend(cells.filter(|(id, health)| fails(id) && *health == Health::Ok).map(|(id, _)| format!("{name}: {id:?}")));
+                let green = scene.parts.iter().filter(|it| it.health == Health::Ok && it.objects.iter().any(fails));
+                found.extend(green.map(|it| format!("{name}: {:?}", it.id)));
+                let into_stopped = scene.edges.iter().filter(|it| it.health < Health::Look && fates.is_off(part(&scene, &it.to)));
+                found.extend(into_stopped.map(|it| format!("{name}: the arrow to {:?}", it.to)));
+                stopped_cards += scene.parts.iter().filter(|it| is_card(it) && fates.is_off(it)).count();
+            }
+            found.extend(
+                [false_arrows(report, &drawn), lost_parts(report, &drawn, &request)].concat().iter().map(|it| format!("{name}: {it}")),
+            );
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert!(stopped_cards > 20, "{stopped_cards}");
+}
