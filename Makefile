@@ -65,7 +65,7 @@ bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" 
 	@scripts/tools.sh bench
 	@scripts/bench.sh $(OPTIONS)
 
-screenshot: test-tools dist ## retakes the README's screenshot
+screenshot: test-tools dist ## retakes the README's screenshots
 	@node scripts/screenshot.mjs
 
 docs: ## regenerates docs/rules.md
