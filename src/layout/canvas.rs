@@ -74,10 +74,10 @@ impl Canvas {
     /// Adds everything from another canvas, moved by an offset.
     pub fn absorb(&mut self, other: Self, by: Point) {
         let first = self.parts.len();
-        let moved = |at: &mut Point| *at = Point { x: at.x + by.x, y: at.y + by.y };
+        let moved = |at: &mut Point| *at = at.shifted(by);
         self.parts.extend(other.parts.into_iter().map(|mut part| {
             part.parent = part.parent.map(|it| it + first);
-            part.rect = Rect { x: part.rect.x + by.x, y: part.rect.y + by.y, ..part.rect };
+            part.rect = part.rect.shifted(by);
             if let Some(cells) = &mut part.cells {
                 moved(&mut cells.at);
             }

@@ -25,6 +25,13 @@ pub struct Rect {
     pub h: f32,
 }
 
+impl Point {
+    /// The same point, moved by an offset.
+    pub(crate) fn shifted(self, by: Self) -> Self {
+        Self { x: self.x + by.x, y: self.y + by.y }
+    }
+}
+
 impl Rect {
     /// The right edge.
     pub fn right(self) -> f32 {
@@ -38,6 +45,11 @@ impl Rect {
 
     pub fn center(self) -> Point {
         Point { x: self.x + self.w / 2.0, y: self.y + self.h / 2.0 }
+    }
+
+    /// The same rectangle, moved by an offset.
+    pub(crate) fn shifted(self, by: Point) -> Self {
+        Self { x: self.x + by.x, y: self.y + by.y, ..self }
     }
 
     /// Whether `other` lies inside or on the border.

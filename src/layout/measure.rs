@@ -23,6 +23,8 @@ pub const DETAIL: f32 = 11.5;
 pub const NODE_NAME: f32 = 15.0;
 /// Factor for the width of bold titles.
 pub const HEAVY: f32 = 1.13;
+/// The width of a title's em, at a font size of 13.
+pub(crate) const BOLD: f32 = 13.0 * HEAVY;
 /// Font size of the words beside a bar.
 pub const METER: f32 = 10.5;
 /// Room for the words beside a bar.

@@ -1,14 +1,12 @@
 //! The links of a cluster as plain lists.
 
 use crate::model::cluster::Cluster;
-use crate::model::graph::Relation;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 
 /// Each workload with a Service, pod or outside host that it calls, and the port if it is known.
 pub fn calls(cluster: &Cluster) -> Vec<(&ObjectRef, &ObjectRef, Option<i64>)> {
-    let calls =
-        cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::CallsOutside | Relation::Connects));
+    let calls = cluster.graph.links().iter().filter(|it| it.relation.is_call());
     calls.map(|it| (&it.from, &it.wanted, it.port.as_ref().and_then(Node::int))).collect()
 }
 

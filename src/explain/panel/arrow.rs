@@ -19,7 +19,7 @@ pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
     let (from, ends) = (first.from.workload().1, first.ends());
     let to = ends.first().map_or("", |it| it.workload().1);
     let kind = match first.relation {
-        Relation::Calls | Relation::CallsOutside | Relation::Connects => text!("Call", "调用"),
+        it if it.is_call() => text!("Call", "调用"),
         Relation::Routes | Relation::Attaches => text!("Route", "路由"),
         _ => text!("Reference", "引用"),
     };

@@ -2,14 +2,14 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
-use crate::export::svg::chip::{BOLD, fit, fit_name, fitting};
+use crate::export::svg::chip::{fit, fit_name, fitting};
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::symbols::symbol;
 use crate::export::svg::tile::dots;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
-use crate::layout::measure::ems;
+use crate::layout::measure::{BOLD, ems};
 use crate::layout::scene::{Caption, Drawn, Face, Health, Part, Symbol};
 
 pub(super) fn card(part: &Part, face: Face, lang: Lang) -> Svg {

@@ -2,13 +2,13 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
-use crate::export::svg::chip::{BOLD, fit, fit_name, fitting};
+use crate::export::svg::chip::{fit, fit_name, fitting};
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{n, path, rect, text, text_at};
 use crate::export::svg::tile::cells;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::{SMALL, heading_rect};
-use crate::layout::measure::{HEAVY, ems};
+use crate::layout::measure::{BOLD, HEAVY, ems};
 use crate::layout::scene::{Caption, Part};
 use crate::model::part::PartId;
 

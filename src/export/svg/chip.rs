@@ -9,12 +9,10 @@ use crate::export::svg::tile::cells;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::{HIGH, LOW, SMALL};
 use crate::layout::diagram::close_chip;
-use crate::layout::measure::{HEAVY, ems, truncate_to_width};
+use crate::layout::measure::{BOLD, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Health, Part, Symbol};
 use crate::model::part::PartId;
 
-/// The width of a title's em, at a font size of 13.
-pub(crate) const BOLD: f32 = 13.0 * HEAVY;
 /// Where the text begins, after the icon.
 pub(crate) const INDENT: f32 = 29.0;
 

@@ -2,12 +2,12 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions;
-use crate::export::svg::chip::{BOLD, fit};
+use crate::export::svg::chip::fit;
 use crate::export::svg::shapes::{circle, n, path, rect, text};
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::measure::{HEAVY, ems};
+use crate::layout::measure::{BOLD, HEAVY, ems};
 use crate::layout::scene::{Health, Part, Scene};
 use crate::model::part::PartId;
 

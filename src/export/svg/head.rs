@@ -2,12 +2,12 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
-use crate::export::svg::chip::{BOLD, fit, fit_name};
+use crate::export::svg::chip::{fit, fit_name};
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{n, path, rect, text};
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
-use crate::layout::measure::{DETAIL, wrap};
+use crate::layout::measure::{BOLD, DETAIL, wrap};
 use crate::layout::scene::{Caption, Drawn, Part};
 
 /// Paints the kubectl client.

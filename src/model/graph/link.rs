@@ -59,6 +59,11 @@ pub(crate) enum Relation {
 }
 
 impl Relation {
+    /// Whether a workload calls the target, by its configuration or according to its log.
+    pub(crate) fn is_call(self) -> bool {
+        matches!(self, Self::Calls | Self::CallsOutside | Self::Connects)
+    }
+
     /// Whether a field of the holder names an object of the cluster.
     pub(crate) fn is_declared(self) -> bool {
         !matches!(self, Self::CallsOutside | Self::Connects | Self::BlockedBy)

@@ -3,13 +3,13 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
-use crate::export::svg::chip::{BOLD, INDENT, fit, fit_name, fitting};
+use crate::export::svg::chip::{INDENT, fit, fit_name, fitting};
 use crate::export::svg::parts;
 use crate::export::svg::shapes::text;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::{HIGH, SMALL, heading_rect};
 use crate::layout::geometry::Rect;
-use crate::layout::measure::ems;
+use crate::layout::measure::{BOLD, ems};
 use crate::layout::scene::{Caption, Drawn, Part, Scene, Shape};
 use crate::model::part::PartId;
 

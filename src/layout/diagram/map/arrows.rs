@@ -175,8 +175,7 @@ impl Builder<'_, '_> {
         let sound = if is_seen && link.broken().is_none() { Health::Ok } else { Health::Unknown };
         let health = if fails { Health::Broken } else { sound };
         let is_call =
-            matches!(link.relation, Relation::Calls | Relation::CallsOutside | Relation::Connects | Relation::Routes | Relation::Attaches)
-                || link.from.kind == Kind::Service;
+            link.relation.is_call() || matches!(link.relation, Relation::Routes | Relation::Attaches) || link.from.kind == Kind::Service;
         // Requests pass the gateway before the route that attaches to it.
         let (from, to) = if link.relation == Relation::Attaches { (to, from) } else { (from, to) };
         let arrow = Arrow::known(from, to, link.purpose(), Some(PartId::arrow(&link.from, &link.wanted)));

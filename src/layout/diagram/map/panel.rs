@@ -52,7 +52,7 @@ pub(super) fn draw(canvas: &mut Canvas, selection: &Selection, plan: &Plan, chip
     let band = canvas.add(None, area, Shape::Band, &Card::new(chip.id.clone(), captions));
     let by = Point { x: area.x + ((area.w - plan.size.w) / 2.0).floor(), y: area.y + TOP + ((area.h - height(plan)) / 2.0).floor() };
     for (item, rect) in selection.items.iter().zip(&plan.cards) {
-        item.draw(canvas, band, Rect { x: rect.x + by.x, y: rect.y + by.y, ..*rect });
+        item.draw(canvas, band, rect.shifted(by));
     }
     for (at, line) in &plan.lines {
         let Some(arrow) = selection.arrows.get(*at) else { continue };
@@ -60,7 +60,7 @@ pub(super) fn draw(canvas: &mut Canvas, selection: &Selection, plan: &Plan, chip
         canvas.connect(Edge {
             from: from.card.id.clone(),
             to: to.card.id.clone(),
-            points: line.iter().map(|it| Point { x: it.x + by.x, y: it.y + by.y }).collect(),
+            points: line.iter().map(|it| it.shifted(by)).collect(),
             health: arrow.health,
             label: arrow.label.clone(),
             purpose: Some(arrow.purpose.clone()),

@@ -122,10 +122,11 @@ impl Plan {
             label = label.max(arrow.label.as_ref().map_or(0.0, |it| caption_ems(it) * 14.0 + 24.0));
         }
         let has_cross = arrows.iter().filter_map(|at| selection.arrows.get(*at)).any(|it| it.health == Health::Broken);
+        let least = if has_cross { 38.0 } else { 34.0 };
         let (within, least, most) = match style {
             Style::Small => (GAP, 26.0, 34.0),
-            Style::Roomy => (22.0, if has_cross { 38.0 } else { 34.0 }, 110.0),
-            _ => (10.0, if has_cross { 38.0 } else { 34.0 }, 96.0),
+            Style::Roomy => (22.0, least, 110.0),
+            _ => (10.0, least, 96.0),
         };
         let across = Spacing { width, within, between: (label.max(least), label.max(most)) };
         let rightwards = if style == Style::Downwards { None } else { layered::rightwards(&nodes, &edges, across, style == Style::Cut) };
@@ -137,9 +138,9 @@ impl Plan {
 
     fn absorb(&mut self, members: &[usize], arrows: &[usize], drawing: Drawing, by: Point) {
         for (at, rect) in members.iter().zip(drawing.cards) {
-            self.cards.get_mut(*at).into_iter().for_each(|it| *it = Rect { x: rect.x + by.x, y: rect.y + by.y, ..rect });
+            self.cards.get_mut(*at).into_iter().for_each(|it| *it = rect.shifted(by));
         }
-        let moved = |line: Vec<Point>| line.into_iter().map(|it| Point { x: it.x + by.x, y: it.y + by.y }).collect();
+        let moved = |line: Vec<Point>| line.into_iter().map(|it| it.shifted(by)).collect();
         self.lines.extend(arrows.iter().copied().zip(drawing.lines.into_iter().map(moved)));
     }
 

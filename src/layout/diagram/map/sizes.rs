@@ -6,7 +6,7 @@ use crate::layout::diagram::chips::{SMALL, group};
 use crate::layout::diagram::map::details;
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::measure::{HEAVY, caption_ems, ems};
+use crate::layout::measure::{BOLD, caption_ems, ems};
 use crate::layout::scene::{Caption, Cells, Face, Health, Shape, Symbol};
 
 const MIN_WIDTH: f32 = 110.0;
@@ -17,8 +17,6 @@ const OPEN_WIDTH: f32 = 290.0;
 const PITCH: f32 = 11.0;
 const CALLOUT_HEIGHT: f32 = 44.0;
 const CALLOUT_MARGIN: f32 = 6.0;
-/// The width of a name's em.
-const BOLD: f32 = 13.0 * HEAVY;
 
 /// The width of a caption in ems. Names are not monospaced on the map.
 fn text_ems(caption: &Caption) -> f32 {
