@@ -11,12 +11,15 @@ use serde_json::Value;
 mod schema;
 #[path = "src/catalogue/source.rs"]
 mod source;
+#[path = "src/catalogue/texts.rs"]
+mod texts;
 
 const CATALOGUE: &str = "src/catalogue/entries";
 
 fn main() -> ExitCode {
     println!("cargo::rerun-if-changed={CATALOGUE}");
-    match write_catalogue() {
+    println!("cargo::rerun-if-changed={}", texts::FOLDER);
+    match write_catalogue().and_then(|()| write_texts()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             println!("cargo::error={error}");
@@ -36,6 +39,11 @@ fn write_catalogue() -> Result<(), Box<dyn std::error::Error>> {
         entries.push(entry);
     }
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("catalogue.json"), serde_json::to_vec(&entries)?)?)
+}
+
+#[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
+fn write_texts() -> Result<(), Box<dyn std::error::Error>> {
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("texts.rs"), texts::modules()?)?)
 }
 
 /// The entries of all files, in the order of the files' names.

@@ -5,6 +5,7 @@ pub(crate) mod catalogue;
 pub(crate) mod commands;
 #[cfg(feature = "web")]
 pub(crate) mod components;
+pub(crate) mod draft;
 pub(crate) mod excerpts;
 pub(crate) mod f09e732;
 pub mod fields;
@@ -12,6 +13,7 @@ pub(crate) mod order;
 #[cfg(feature = "web")]
 pub mod paint;
 pub(crate) mod paths;
+pub(crate) mod rules;
 pub mod spaces;
 pub mod squares;
 pub(crate) mod statements;

@@ -26,13 +26,15 @@ pub(crate) mod chain_steps;
 mod collect;
 pub(crate) mod command;
 pub mod commands;
+pub(crate) mod definition;
 pub(crate) mod depth;
 pub mod diagnosis;
 pub mod dismissal;
 pub mod edit;
 #[doc(hidden)]
 pub mod effect;
-mod entry_fix;
+pub(crate) mod entry_fix;
+mod entry_title;
 pub mod facts;
 pub(crate) mod families;
 pub mod finding;
@@ -46,6 +48,7 @@ pub mod kubectl_errors;
 mod link;
 mod merge;
 pub mod pod_placement;
+mod prelude;
 mod rank;
 pub mod reach;
 pub(crate) mod read;
@@ -55,10 +58,12 @@ pub mod rule;
 pub mod rules;
 pub(crate) mod shell_quote;
 pub(crate) mod site;
+mod texts;
 mod trace;
 pub(crate) mod typed_command;
 pub mod unexplained;
 pub mod verdict;
+pub(crate) mod wording;
 
 #[doc(hidden)]
 pub use crate::compat::paths::diagnose::*;
@@ -66,7 +71,7 @@ pub use crate::compat::paths::diagnose::*;
 pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
 
 // The stages see the list of rules, never a single rule.
-use self::rules::{DEPTHS, RULES};
+use self::rules::DEFINITIONS;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::modules::diagnose::*;
@@ -76,7 +81,7 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();
     let messages = Messages::read(cluster);
     let candidates = collect::collect(&messages, &mut trace);
-    let candidates = merge::merge(&messages, candidates, render::title::without_subject, &mut trace);
+    let candidates = merge::merge(&messages, candidates, &mut trace);
     let (candidates, dismissed) = set_aside(candidates, dismissals);
     let causes = link::link(&messages, &candidates);
     let replicas = Replicas::new(cluster);
@@ -84,10 +89,14 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     render::render(&render::Reasoned { messages, replicas, candidates, dismissed, causes, incidents, trace })
 }
 
+pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {
+    DEFINITIONS.iter().find(|rule| rule.id == id)
+}
+
 fn set_aside(candidates: Vec<Candidate>, dismissals: &[Dismissal]) -> (Vec<Candidate>, Vec<(Candidate, Dismissal)>) {
     let (mut kept, mut dismissed) = (Vec::new(), Vec::new());
     for candidate in candidates {
-        match dismissals.iter().find(|it| it.covers(&candidate.finding)) {
+        match dismissals.iter().find(|it| it.applies_to(candidate.id, &candidate.subject)) {
             Some(by) => dismissed.push((candidate, by.clone())),
             None => kept.push(candidate),
         }

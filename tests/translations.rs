@@ -1,6 +1,6 @@
-//! Checks both languages of every `text!` and `phrase!` in `src/`.
+//! Checks both languages of every `text!` and `phrase!` in `src/`, and of the texts of the rules.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
@@ -63,7 +63,17 @@ fn all_pairs() -> Vec<Pair> {
     let found: Vec<_> = sources("src").iter().flat_map(pairs).collect();
     let wrong: Vec<&String> = found.iter().filter_map(|it| it.as_ref().err()).collect();
     assert!(wrong.is_empty(), "calls that cannot be read:\n{wrong:#?}");
-    found.into_iter().flatten().collect()
+    found.into_iter().flatten().chain(sources("src/diagnose").iter().flat_map(pairs_beside)).collect()
+}
+
+/// The texts in the YAML file beside a source file.
+fn pairs_beside(source: &Source) -> Vec<Pair> {
+    let path = std::path::Path::new(&source.path).with_extension("yaml");
+    let Ok(yaml) = std::fs::read_to_string(&path) else { return Vec::new() };
+    let texts: BTreeMap<String, BTreeMap<String, String>> = serde_yaml_ng::from_str(&yaml).unwrap();
+    let pair =
+        |(key, en): (&String, &String)| Pair { place: format!("{}: {key}", path.display()), en: en.clone(), zh: texts["zh"][key].clone() };
+    texts["en"].iter().map(pair).collect()
 }
 
 fn check(rule: &str, holds: impl Fn(&Pair) -> bool) {

@@ -1,7 +1,6 @@
 //! Text in English and Chinese. A text that lacks one of the two does not compile.
 
 use std::fmt::{self, Display, Formatter};
-use std::str::Split;
 
 use serde::{Deserialize, Serialize};
 
@@ -100,9 +99,8 @@ impl Phrase {
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
         let mut parts = joined.split(SEPARATOR);
         let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-        let english = |value: &dyn Display| value.to_string();
-        let chinese = |value: &dyn Display| format!("{value:#}");
-        Self { en: fill_template(en, &parts, values, english), zh: fill_template(zh, &parts, values, chinese) }
+        let value = |slot: &str| parts.clone().position(|name| name == slot).and_then(|at| values.get(at));
+        Self { en: fill(en, &|slot| value(slot).map(|it| it.to_string())), zh: fill(zh, &|slot| value(slot).map(|it| format!("{it:#}"))) }
     }
 
     /// A name that is the same in both languages.
@@ -113,17 +111,16 @@ impl Phrase {
 }
 
 /// Replaces each `{name}`; the macro has checked that there is a value for it.
-fn fill_template(template: &str, names: &Split<'_, char>, values: &[&dyn Display], shown: fn(&dyn Display) -> String) -> String {
+pub(crate) fn fill(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
     let mut out = String::with_capacity(template.len() + 16);
     let mut rest = template;
     let mut is_singular = false;
     while let Some((before, after)) = rest.split_once('{') {
         let (name, after) = after.split_once('}').unwrap_or((after, ""));
         push_inflected(&mut out, before, is_singular);
-        let value = names.clone().position(|have| have == name).and_then(|at| values.get(at));
+        let value = value(name);
         debug_assert!(value.is_some(), "`{{{name}}}` takes no format options");
         if let Some(value) = value {
-            let value = shown(*value);
             if !value.is_empty() && value.bytes().all(|it| it.is_ascii_digit() || it == b',') {
                 is_singular = value == "1";
             }

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use crate::catalogue::entry::{Command, Entry, EntryText, Harm};
 use crate::catalogue::schema::{
-    Definition, Group, LastResort, Next, PullFailure, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When,
+    Definition, Group, LastResort, Next, PullFailure, Role, Severity, Site, Speaker, Speakers, Tag, Texts, Variant, When,
 };
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
@@ -74,6 +74,10 @@ impl Entry {
     /// Its dangerous advice, which is not part of its fix.
     pub(crate) fn last_resorts(&self) -> &'static [LastResort] {
         self.definition().map_or(&[], |it| &it.last_resort)
+    }
+
+    pub(crate) fn site(&self) -> &'static [Site] {
+        self.definition().map_or(&[], |it| &it.site)
     }
 
     pub(crate) fn has_tag(&self, tag: Tag) -> bool {

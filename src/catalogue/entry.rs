@@ -126,11 +126,11 @@ pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> Str
 
 /// Whether a value is more than stray punctuation or a mask. The root path, a wildcard and placeholders count.
 fn has_content(value: &str) -> bool {
-    value != MASK && value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…' | '\u{1}'))
+    value != MASK && value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…'))
 }
 
 /// Removes spaces between Chinese characters. They appear when a slot meant for a Latin name is filled with Chinese text.
-fn remove_spaces_in_chinese(text: &str) -> String {
+pub(crate) fn remove_spaces_in_chinese(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {

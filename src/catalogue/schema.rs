@@ -17,6 +17,8 @@ pub(crate) struct Definition {
     #[serde(alias = "sign")]
     pub signal: String,
     pub severity: Option<Severity>,
+    /// The part that fails, then the part that it cannot reach or use, if any. `Site::Pod` stands for whichever program wrote the line.
+    pub site: Vec<Site>,
     pub role: Option<Role>,
     pub speakers: Option<Speakers>,
     pub tags: Vec<Tag>,
@@ -166,6 +168,29 @@ pub(crate) enum Tag {
     BlocksApi,
     /// The fix grants a permission to a service account.
     Grants,
+}
+
+/// A part that every cluster has, or talks to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Site {
+    Kubectl,
+    ApiServer,
+    Etcd,
+    Scheduler,
+    Controllers,
+    Node,
+    Kubelet,
+    Runtime,
+    Network,
+    Storage,
+    Registry,
+    Dns,
+    Entry,
+    Service,
+    Pod,
+    Config,
+    External,
 }
 
 /// The class of an image pull error, by which rules compare the pulls of several pods.

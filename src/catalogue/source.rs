@@ -12,6 +12,9 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Definition>, String> {
         if !definition.id.is_empty() && definition.severity.is_none() {
             return Err(format!("{} needs a `severity`", definition.id));
         }
+        if definition.site.len() > 2 {
+            return Err(format!("the `site` of {} has more than two parts", definition.id));
+        }
     }
     Ok(definitions)
 }

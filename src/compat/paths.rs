@@ -68,13 +68,15 @@ pub mod diagnose {
     }
 
     pub mod queries {
-        pub use crate::diagnose::families::flags_step::describe;
+        #[expect(deprecated, reason = "the released path")]
+        pub use crate::compat::rules::describe;
         pub use crate::model::query::pods::*;
     }
 
     pub mod services {
         pub use crate::compat::f09e732::services::*;
-        pub use crate::diagnose::families::service_links::{
+        #[expect(deprecated, reason = "the released paths")]
+        pub use crate::compat::rules::{
             link_called_service, link_called_service as called, link_same_ingress, link_same_ingress as itself,
         };
         pub use crate::model::query::services::selects_workload as picks;
@@ -82,7 +84,8 @@ pub mod diagnose {
     }
 
     pub mod storage {
-        pub use crate::diagnose::families::storage_links::{link_node_plugin, link_provisioner, same_claim};
+        #[expect(deprecated, reason = "the released paths")]
+        pub use crate::compat::rules::{link_node_plugin, link_provisioner, same_claim};
         pub use crate::model::query::storage::*;
     }
 

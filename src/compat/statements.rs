@@ -7,7 +7,7 @@ use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnose;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::read::Messages;
-use crate::diagnose::rules::{DEPTHS, RULES};
+use crate::diagnose::rule_with_id;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::cluster::Cluster;
 use crate::model::statement::Statement;
@@ -69,7 +69,7 @@ pub fn is_meaning(rule: &str) -> bool {
 /// Whether a finding names a cause, judged by its id alone.
 #[deprecated(note = "use `Diagnosis::causes`")]
 pub fn is_cause(finding: &Finding) -> bool {
-    let of_rule = RULES.iter().zip(DEPTHS).find(|(rule, _)| rule.id == finding.rule).map(|(_, depth)| *depth);
+    let of_rule = rule_with_id(&finding.rule).map(|rule| rule.depth);
     let depth = of_rule.or_else(|| entry(&finding.rule).map(|it| it.role().into())).unwrap_or(Depth::Cause);
     // A failure with a single line has only a status.
     let has_reason = depth > Depth::Failure || depth == Depth::Failure && (of_rule.is_none() || finding.evidence.iter().count() > 1);

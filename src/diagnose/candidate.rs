@@ -1,21 +1,41 @@
 //! The type for a possible finding, which rules, catalogue entries and self-reported states all produce.
 
+mod draft;
+
+pub(crate) use self::draft::Draft;
 use crate::base::kind::Kind;
 use crate::base::strings::without_generated;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::schema::Tag;
+use crate::diagnose::command::Suggestion;
+use crate::diagnose::definition::Rule;
 use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::rule::Rule;
+use crate::diagnose::finding::{Confidence, Proof, Severity};
+use crate::diagnose::hazard::Hazard;
+use crate::diagnose::wording::Wording;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 
 #[derive(Clone)]
 pub(crate) struct Candidate {
-    /// The id, severity, confidence, objects and evidence. No stage inspects the text: a rule's text passes through, and an entry's is
-    /// rendered last.
-    pub finding: Finding,
+    /// The id of the rule or entry.
+    pub id: &'static str,
+    pub severity: Severity,
+    pub confidence: Confidence,
+    /// The main object concerned.
+    pub subject: ObjectRef,
+    /// The other objects it affects.
+    pub also: Vec<ObjectRef>,
+    /// Candidates with the same id and title say the same about their subjects.
+    pub title: Wording,
+    pub why: Wording,
+    pub fix: Wording,
+    /// Commands that confirm or fix it, in order.
+    pub next: Vec<Suggestion>,
+    pub evidence: Proof<Wording>,
+    /// What the fix still needs proof for.
+    pub hazards: Vec<Hazard>,
     pub depth: Depth,
     /// The rule that found it.
     pub rule: Option<&'static Rule>,
@@ -41,8 +61,13 @@ pub(crate) struct Reading {
 pub(crate) type WorkloadKey = (Option<String>, String, bool);
 
 impl Candidate {
+    /// All its objects, the subject first.
+    pub(crate) fn objects(&self) -> impl Iterator<Item = &ObjectRef> + Clone {
+        std::iter::once(&self.subject).chain(&self.also)
+    }
+
     pub(crate) fn is_alarm(&self) -> bool {
-        self.finding.severity >= Severity::Warning
+        self.severity >= Severity::Warning
     }
 
     /// The chain that supplies the text of the finding, if any.
@@ -56,12 +81,12 @@ impl Candidate {
     }
 
     pub(crate) fn has_tag(&self, tag: Tag) -> bool {
-        self.chain().is_some_and(|chain| chain.has_tag(tag))
+        self.chain().is_some_and(|chain| chain.has_tag(tag)) || self.rule.is_some_and(|rule| rule.tags.contains(&tag))
     }
 
     /// The workloads of its objects.
     pub(crate) fn workloads<'a>(&'a self, cluster: &'a Cluster) -> impl Iterator<Item = WorkloadKey> + 'a {
-        self.finding.objects().map(|id| workload_key(cluster, id))
+        self.objects().map(|id| workload_key(cluster, id))
     }
 }
 

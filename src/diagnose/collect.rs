@@ -4,24 +4,20 @@ mod from_messages;
 mod last_error;
 mod self_reported;
 
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::DEFINITIONS;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Messages};
-use crate::diagnose::rule::Rule;
 use crate::diagnose::trace::{Decision, Trace};
-use crate::diagnose::{DEPTHS, RULES};
-use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 
 /// The candidates of all rules, then one for each open message that has a meaning.
 pub(super) fn collect(messages: &Messages<'_>, trace: &mut Trace) -> Vec<Candidate> {
     let mut candidates = Vec::new();
     let mut past = Vec::new();
-    for (rule, depth) in RULES.iter().zip(DEPTHS) {
-        for finding in rule.findings(messages.cluster) {
-            let candidate = of_rule(messages, rule, *depth, finding);
+    for rule in DEFINITIONS {
+        for candidate in rule.candidates(messages.cluster) {
+            let candidate = with_messages(messages, candidate);
             match resolution(messages, &candidate) {
                 Some(resolution) => past.push((candidate, resolution)),
                 None => candidates.push(candidate),
@@ -45,37 +41,36 @@ pub(super) fn collect(messages: &Messages<'_>, trace: &mut Trace) -> Vec<Candida
 /// A healthy program can report the cause of another object's fault, as an API server does for an expired client certificate.
 fn explains_any(cluster: &Cluster, cause: &Candidate, present: &[Candidate]) -> bool {
     cause.rule.iter().flat_map(|rule| rule.explains).any(|link| {
-        let mut effects = present.iter().filter(|it| it.is_alarm() && it.finding.rule == link.effect);
-        effects.any(|effect| (link.because)(cluster, &cause.finding, &effect.finding).is_some())
+        let mut effects = present.iter().filter(|it| it.is_alarm() && it.id == link.effect);
+        effects.any(|effect| (link.because)(cluster, cause, effect).is_some())
     })
 }
 
-fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, mut finding: Finding) -> Candidate {
+fn with_messages(messages: &Messages<'_>, mut candidate: Candidate) -> Candidate {
     // A line in a bundle does not outweigh the state of the component that it is about.
-    let is_healthy = finding.objects().all(|id| messages.cluster.health(id) == Health::Healthy);
-    if is_healthy && lead(messages, &finding).is_some_and(Message::is_collected) {
-        finding.severity = finding.severity.min(Severity::Warning);
+    let is_healthy = candidate.objects().all(|id| messages.cluster.health(id) == Health::Healthy);
+    if is_healthy && lead(messages, &candidate).is_some_and(Message::is_collected) {
+        candidate.severity = candidate.severity.min(Severity::Warning);
     }
-    Candidate { messages: messages.quoted_by(&finding), finding, depth, rule: Some(rule), reading: None }
+    Candidate { messages: messages.quoted_by(&candidate), ..candidate }
 }
 
 /// The message that is a finding's strongest evidence, if that is one.
-fn lead<'m, 'a>(messages: &'m Messages<'a>, finding: &Finding) -> Option<&'m Message<'a>> {
-    let line = finding.evidence.iter().next()?.span;
-    messages.get(*messages.on_line(line, finding).first()?)
+fn lead<'m, 'a>(messages: &'m Messages<'a>, candidate: &Candidate) -> Option<&'m Message<'a>> {
+    let line = candidate.evidence.iter().next()?.span;
+    messages.get(*messages.on_line(line, candidate).first()?)
 }
 
 /// Why a rule's alarm no longer applies. That requires its strongest evidence to be a message, and every quoted message to be resolved.
 fn resolution(messages: &Messages<'_>, candidate: &Candidate) -> Option<Resolution> {
-    let finding = &candidate.finding;
-    if finding.objects().all(|id| is_leftover_pod(messages.cluster, id)) {
+    if candidate.objects().all(|id| is_leftover_pod(messages.cluster, id)) {
         return Some(Resolution::Gone);
     }
-    if finding.severity == Severity::Info {
+    if candidate.severity == Severity::Info {
         return None;
     }
-    let lead = lead(messages, finding)?;
-    let is_harmed = finding.objects().any(|id| messages.cluster.health(id) == Health::Harmed && !is_leftover_pod(messages.cluster, id));
+    let lead = lead(messages, candidate)?;
+    let is_harmed = candidate.objects().any(|id| messages.cluster.health(id) == Health::Harmed && !is_leftover_pod(messages.cluster, id));
     let resolution = |message: &Message<'_>| match message.standing {
         Standing::Resolved(Resolution::Isolated) => None,
         // Evicted pods are gone, but the pressure on their node may not be.

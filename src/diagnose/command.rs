@@ -19,6 +19,7 @@ pub(crate) use self::call::{Call, Program};
 pub(crate) use self::request::Request;
 use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::wording::Wording;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
@@ -51,6 +52,15 @@ pub(crate) struct Command {
     end: String,
 }
 
+/// A command that a candidate suggests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Suggestion {
+    pub command: Command,
+    pub place: Place,
+    /// What it shows or does.
+    pub purpose: Wording,
+}
+
 impl Command {
     /// Parses a line as a shell would. Never interpolate pasted text into `line`; use [`command!`], which quotes it.
     pub(crate) fn parse(line: &str) -> Self {
@@ -66,6 +76,20 @@ impl Command {
     pub(crate) fn render(&self) -> String {
         let words = self.calls.iter().flat_map(|call| &call.words);
         words.flat_map(|word| [word.before.as_str(), word.spelling.as_str()]).chain([self.end.as_str()]).collect()
+    }
+
+    /// Suggests it for wherever kubectl works.
+    pub(crate) fn suggest(&self, purpose: Wording) -> Suggestion {
+        self.suggest_at(Place::Kubectl, purpose)
+    }
+
+    /// Suggests it for a shell on a node.
+    pub(crate) fn suggest_on(&self, node: &str, purpose: Wording) -> Suggestion {
+        self.suggest_at(Place::Node(node.to_owned()), purpose)
+    }
+
+    pub(crate) fn suggest_at(&self, place: Place, purpose: Wording) -> Suggestion {
+        Suggestion { command: self.clone(), place, purpose }
     }
 
     /// A step to run wherever kubectl works.

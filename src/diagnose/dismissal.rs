@@ -20,8 +20,12 @@ pub struct Dismissal {
 impl Dismissal {
     /// Whether this dismissal applies to `finding`.
     pub fn covers(&self, finding: &Finding) -> bool {
-        let is_alias = || entry(&finding.rule).is_some_and(|it| it.aliases().contains(&self.rule));
-        (self.rule == finding.rule || is_alias()) && self.subject.as_ref().is_none_or(|it| *it == finding.subject)
+        self.applies_to(&finding.rule, &finding.subject)
+    }
+
+    pub(crate) fn applies_to(&self, id: &str, subject: &ObjectRef) -> bool {
+        let is_alias = || entry(id).is_some_and(|it| it.aliases().contains(&self.rule));
+        (self.rule == id || is_alias()) && self.subject.as_ref().is_none_or(|it| it == subject)
     }
 }
 

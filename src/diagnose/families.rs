@@ -9,6 +9,7 @@ pub(crate) mod etcd_members;
 pub(crate) mod evictions;
 pub(crate) mod flags_step;
 pub(crate) mod group_proof;
+pub(crate) mod hanging_links;
 pub(crate) mod image_pull;
 pub(crate) mod init_wait;
 pub(crate) mod jobs;

@@ -4,8 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
+#[doc(hidden)]
+pub use crate::compat::draft::Draft;
 use crate::diagnose::edit::Edit;
-use crate::diagnose::hazard::{Hazard, LastResort};
 use crate::model::object_ref::{NODE, ObjectRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -31,10 +32,10 @@ pub enum Confidence {
 
 /// A line of the user's text that proves something.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Evidence {
+pub struct Evidence<Note = Phrase> {
     pub span: Span,
     /// What the line shows.
-    pub note: Phrase,
+    pub note: Note,
 }
 
 /// A command to run next.
@@ -66,30 +67,27 @@ pub(crate) fn node_in_words(node: &str) -> Phrase {
 
 /// Evidence that cannot be empty, so that no finding lacks it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof {
-    first: Evidence,
-    rest: Vec<Evidence>,
+pub struct Proof<Note = Phrase> {
+    first: Evidence<Note>,
+    rest: Vec<Evidence<Note>>,
     edits: Vec<Edit>,
-    /// What the fix still needs proof for. Empty in a diagnosis.
-    #[serde(skip)]
-    pub(super) hazards: Vec<Hazard>,
 }
 
-impl Proof {
+impl<Note> Proof<Note> {
     /// A proof that starts with one line.
-    pub fn new(span: Span, note: Phrase) -> Self {
-        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new(), hazards: Vec::new() }
+    pub fn new(span: Span, note: Note) -> Self {
+        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new() }
     }
 
     /// Adds a line, unless the proof already has it.
     #[must_use]
-    pub fn and(mut self, span: Span, note: Phrase) -> Self {
+    pub fn and(mut self, span: Span, note: Note) -> Self {
         self.add(span, note);
         self
     }
 
     /// Adds a line, unless it is already there.
-    pub(crate) fn add(&mut self, span: Span, note: Phrase) {
+    pub(crate) fn add(&mut self, span: Span, note: Note) {
         if self.iter().all(|have| have.span != span) {
             self.rest.push(Evidence { span, note });
         }
@@ -112,8 +110,18 @@ impl Proof {
         self
     }
 
+    /// The same lines and edits, with other notes.
+    pub(crate) fn map<New>(&self, note: impl Fn(&Note) -> New) -> Proof<New> {
+        let line = |it: &Evidence<Note>| Evidence { span: it.span, note: note(&it.note) };
+        Proof { first: line(&self.first), rest: self.rest.iter().map(line).collect(), edits: self.edits.clone() }
+    }
+
+    pub(crate) fn edits(&self) -> &[Edit] {
+        &self.edits
+    }
+
     /// The lines, the strongest first.
-    pub fn iter(&self) -> impl Iterator<Item = &Evidence> {
+    pub fn iter(&self) -> impl Iterator<Item = &Evidence<Note>> {
         std::iter::once(&self.first).chain(&self.rest)
     }
 }
@@ -141,38 +149,6 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// Starts a critical finding. By default it is certain and about the cluster.
-    pub fn critical(title: Phrase) -> Draft {
-        Self::with_severity(Severity::Critical, title)
-    }
-
-    /// Starts a warning.
-    pub fn warning(title: Phrase) -> Draft {
-        Self::with_severity(Severity::Warning, title)
-    }
-
-    /// Starts an informational finding.
-    pub fn info(title: Phrase) -> Draft {
-        Self::with_severity(Severity::Info, title)
-    }
-
-    /// Starts a finding with the given severity.
-    pub fn with_severity(severity: Severity, title: Phrase) -> Draft {
-        let evidence = Proof::new(Span::default(), Phrase::default());
-        Draft(Self {
-            rule: String::new(),
-            severity,
-            confidence: Confidence::Certain,
-            subject: ObjectRef::cluster(),
-            also: Vec::new(),
-            title,
-            why: Phrase::default(),
-            fix: Phrase::default(),
-            next: Vec::new(),
-            evidence,
-        })
-    }
-
     /// Its fix as changes to the user's lines; empty unless they are evidently right.
     pub fn edits(&self) -> &[Edit] {
         &self.evidence.edits
@@ -181,80 +157,5 @@ impl Finding {
     /// All objects of the finding, the subject first.
     pub fn objects(&self) -> impl Iterator<Item = &ObjectRef> + Clone {
         std::iter::once(&self.subject).chain(&self.also)
-    }
-}
-
-/// A finding that still lacks its evidence.
-#[must_use]
-pub struct Draft(Finding);
-
-impl Draft {
-    pub fn confidence(mut self, confidence: Confidence) -> Self {
-        self.0.confidence = confidence;
-        self
-    }
-
-    /// Sets the confidence to [`Confidence::Likely`].
-    pub fn likely(self) -> Self {
-        self.confidence(Confidence::Likely)
-    }
-
-    /// Sets the confidence to [`Confidence::Possible`].
-    pub fn possible(self) -> Self {
-        self.confidence(Confidence::Possible)
-    }
-
-    /// The main object concerned.
-    pub fn about(mut self, subject: &ObjectRef) -> Self {
-        self.0.subject = subject.clone();
-        self
-    }
-
-    /// The other objects it affects.
-    pub fn also(mut self, objects: Vec<ObjectRef>) -> Self {
-        self.0.also = objects;
-        self
-    }
-
-    /// Why it matters, or how it is known.
-    pub fn why(mut self, why: Phrase) -> Self {
-        self.0.why = why;
-        self
-    }
-
-    /// What to do.
-    pub fn fix(mut self, fix: Phrase) -> Self {
-        self.0.fix = fix;
-        self
-    }
-
-    /// Adds advice that erases data, resets a node or forces a deletion. Of several, the first that the text proves safe is given.
-    pub(crate) fn last_resort(mut self, advice: impl Into<Option<LastResort>>) -> Self {
-        self.0.evidence.hazards.extend(advice.into().map(Hazard::LastResort));
-        self
-    }
-
-    /// Marks the fix as a grant of permissions to a service account.
-    pub(crate) fn grants_to(mut self, account: Option<&str>) -> Self {
-        self.0.evidence.hazards.extend(account.map(|it| Hazard::Grant(Some(it.to_owned()))));
-        self
-    }
-
-    /// Adds a command that confirms or fixes it.
-    pub fn run(mut self, step: Step) -> Self {
-        self.0.next.push(step);
-        self
-    }
-
-    /// Adds several commands.
-    pub fn steps(mut self, steps: Vec<Step>) -> Self {
-        self.0.next.extend(steps);
-        self
-    }
-
-    /// Completes the finding with the lines that prove it.
-    pub fn proof(mut self, evidence: Proof) -> Finding {
-        self.0.evidence = Proof { hazards: self.0.evidence.hazards, ..evidence };
-        self.0
     }
 }

@@ -11,9 +11,9 @@ pub use crate::compat::statements::is_cause;
 use crate::diagnose::command::Command;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
-use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::typed_command::is_same_host;
+use crate::diagnose::{hanging, rule_with_id};
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::ObjectRef;
@@ -26,49 +26,18 @@ const MAX_NAMED: usize = 2;
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
-/// Rules have no tags, so these lists take their place. This one is for [`Tag::BlocksKubectl`].
-const BLOCK_KUBECTL: &[&str] = &["kubectl-no-config", "kubectl-unauthorized", "scope-forbidden", "unknown-authority"];
-/// The rules that count as [`Tag::BlocksApi`].
-const BLOCK_API: &[&str] = &[
-    "apiserver-advertise-address-conflict",
-    "apiserver-authorization-alwaysallow",
-    "apiserver-cert-expired",
-    "apiserver-cert-san-missing",
-    "apiserver-crashloop",
-    "apiserver-down",
-    "apiserver-etcd-local-missing",
-    "apiserver-etcd-unreachable",
-    "apiserver-flag-file-not-mounted",
-    "apiserver-inflight-limits",
-    "apiserver-not-tls",
-    "apiserver-request-timeout-etcd",
-    "apiserver-unavailable",
-    "etcd-cert-expired",
-    "etcd-clock-drift",
-    "etcd-crashloop",
-    "etcd-data-corrupt",
-    "etcd-endpoint-unhealthy",
-    "etcd-initial-cluster-state-existing-wrong",
-    "etcd-leader-changes",
-    "etcd-member-missing",
-    "etcd-nospace-alarm",
-    "etcd-quorum-at-risk",
-    "etcd-quorum-lost",
-    "etcd-slow-fsync",
-    "etcd-version-vs-k8s",
-    "readyz-check-failed",
-];
 
 /// Who is affected: the computed impact, or else the objects of the incident. Empty if the text does not show it.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
     if root.subject.kind == Kind::Cluster {
         // A message that names no object may be about anything.
-        let is_tagged =
-            |tag: Tag, rules: &[&str]| rules.contains(&root.rule.as_str()) || entry(&root.rule).is_some_and(|it| it.has_tag(tag));
-        return if is_tagged(Tag::BlocksKubectl, BLOCK_KUBECTL) {
+        let is_tagged = |tag: Tag| {
+            rule_with_id(&root.rule).is_some_and(|it| it.tags.contains(&tag)) || entry(&root.rule).is_some_and(|it| it.has_tag(tag))
+        };
+        return if is_tagged(Tag::BlocksKubectl) {
             vec![phrase!("Anyone using `kubectl` with this configuration", "使用这份配置运行 `kubectl` 的人")]
-        } else if is_tagged(Tag::BlocksApi, BLOCK_API) {
+        } else if is_tagged(Tag::BlocksApi) {
             vec![phrase!("All users of this cluster", "使用这个集群的所有人")]
         } else {
             Vec::new()
@@ -164,18 +133,5 @@ fn stuck_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
             pod.age_secs.as_ref().map(|age| age.value)
         }
         _ => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{BLOCK_API, BLOCK_KUBECTL};
-    use crate::diagnose::RULES;
-
-    #[test]
-    fn the_listed_rules_exist() {
-        for id in BLOCK_KUBECTL.iter().chain(BLOCK_API) {
-            assert!(RULES.iter().any(|rule| rule.id == *id), "{id}");
-        }
     }
 }

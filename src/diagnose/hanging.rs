@@ -6,6 +6,9 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::time::parse_age;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::rules::{holds, lost_with};
 use crate::diagnose::finding::Finding;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
@@ -138,23 +141,4 @@ pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
             which = pod_names(&left)
         )
     })
-}
-
-/// Links the only node that is not Ready to pods that got stuck together.
-pub fn lost_with(cluster: &Cluster, cause: &Finding, _: &Finding) -> Option<Phrase> {
-    let mut lost = cluster.nodes.values().filter(|it| it.is_ready() == Some(false));
-    let only = lost.next().filter(|_| lost.next().is_none())?;
-    (cause.subject == only.id).then(|| {
-        phrase!(
-            "the pods got stuck within the same minute, and {node} is the only node that is not Ready",
-            "它们从同一分钟起停滞，而未就绪的节点只有 {node}",
-            node = only.id.name
-        )
-    })
-}
-
-/// Links a terminating pod to a pod that waits for its volume.
-pub fn holds(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let holder = cause.objects().any(|id| effect.subject != *id && effect.also.contains(id));
-    holder.then(|| phrase!("the pod holds the volume until it is removed", "Pod 被删除之前会一直占用该卷"))
 }

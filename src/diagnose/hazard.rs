@@ -1,7 +1,7 @@
 //! The marks on advice that can do harm. A rule or an entry sets them, and `render::safety` decides whether the advice is given.
 
-use crate::base::i18n::Phrase;
 pub(crate) use crate::catalogue::schema::Needs;
+use crate::diagnose::wording::Wording;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Hazard {
@@ -13,7 +13,7 @@ pub(crate) enum Hazard {
 /// Advice that erases data, resets a node or forces a deletion. It is kept apart from the fix until the text proves what it needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LastResort {
-    pub advice: Phrase,
+    pub advice: Wording,
     pub needs: Needs,
     /// The names of the programs that it is for, separated by spaces.
     pub component: &'static str,
@@ -23,12 +23,12 @@ pub(crate) struct LastResort {
 
 impl LastResort {
     /// Advice for a component that is down.
-    pub(crate) fn if_down(component: &'static str, advice: Phrase) -> Self {
+    pub(crate) fn if_down(component: &'static str, advice: Wording) -> Self {
         Self { advice, needs: Needs::Down, component, distribution: "" }
     }
 
     /// Advice for pods on a node that has stopped reporting.
-    pub(crate) fn if_node_lost(advice: Phrase) -> Self {
+    pub(crate) fn if_node_lost(advice: Wording) -> Self {
         Self { advice, needs: Needs::NodeLost, component: "", distribution: "" }
     }
 

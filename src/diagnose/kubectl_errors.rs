@@ -1,15 +1,17 @@
 //! Errors of kubectl about the connection to the API server.
 
-use crate::base::i18n::Phrase;
 use crate::catalogue::server_answer::is_answer;
 use crate::catalogue::{Circumstances, look_up};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::commands::{host_and_port, on_control_plane};
-use crate::diagnose::command::{Command, command};
-use crate::diagnose::finding::{Confidence, Draft, Finding, Place, Proof, Severity, Step};
-use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
-use crate::phrase;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::rules::{finding, view_kubeconfig};
+use crate::diagnose::finding::Place;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::kubectl_errors as texts;
+use crate::model::cluster::{KubectlMessage, MessageClass};
 
 /// The messages that `wanted` selects.
 pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {
@@ -87,8 +89,8 @@ pub(crate) fn with_port(address: &str) -> String {
 }
 
 /// The address and certificates that kubectl uses.
-pub fn view_kubeconfig() -> Step {
-    command!("kubectl config view --minify").step(phrase!("the address and user that kubectl uses", "kubectl 使用的地址和用户"))
+pub(crate) fn show_kubeconfig() -> Suggestion {
+    command!("kubectl config view --minify").suggest(say!(shows))
 }
 
 /// Whether a later command in the same text got an answer.
@@ -100,9 +102,9 @@ pub fn answered_later(cluster: &Cluster, messages: &[&KubectlMessage]) -> bool {
 }
 
 /// One finding about the connection to the API server, with the messages as proof.
-pub fn finding(cluster: &Cluster, messages: &[&KubectlMessage], draft: Draft) -> Vec<Finding> {
+pub(crate) fn candidates(cluster: &Cluster, messages: &[&KubectlMessage], draft: Draft) -> Vec<Candidate> {
     let Some((first, rest)) = messages.split_first() else { return Vec::new() };
-    let note = || phrase!("kubectl error", "kubectl 的报错");
+    let note = || say!(note);
     let mut evidence = Proof::new(first.span, note());
     if let Some(last) = rest.last() {
         evidence = evidence.and(last.span, note());
@@ -110,11 +112,8 @@ pub fn finding(cluster: &Cluster, messages: &[&KubectlMessage], draft: Draft) ->
     let mut found = draft.proof(evidence);
     if answered_later(cluster, messages) {
         (found.severity, found.confidence) = (Severity::Warning, Confidence::Possible);
-        let over = phrase!(
-            "A later command succeeded, so the fault is resolved or intermittent, or that command used a different address.",
-            "同一文本中后面的命令得到了响应，说明故障已经消失或时有时无，或后来用了其他地址。",
-        );
-        found.why = Phrase { en: format!("{} {}", over.en, found.why.en), zh: over.zh + &found.why.zh };
+        let over = say!(why);
+        found.why = over.then(&found.why);
     }
     vec![found]
 }

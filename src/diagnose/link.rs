@@ -8,24 +8,18 @@ mod related;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::Finding;
 use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::link::related::Related;
 use crate::diagnose::merge::index::Index;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::Messages;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::phrase;
+use crate::diagnose::texts::link as texts;
 
 /// A cause and its effect, by their indices among the candidates.
 pub(super) struct Edge {
     pub cause: usize,
     pub effect: usize,
-    pub because: Phrase,
+    pub because: Wording,
 }
 
 /// The causes of all candidates.
@@ -65,7 +59,7 @@ pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes 
     };
     edges.extend(implicit::edges(messages, &index, candidates).into_iter().filter(is_allowed));
     edges.extend(answers::edges(messages, candidates));
-    let strength = |at: usize| candidates.get(at).map(|it| (it.finding.confidence, it.finding.severity, it.depth));
+    let strength = |at: usize| candidates.get(at).map(|it| (it.confidence, it.severity, it.depth));
     edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
@@ -76,10 +70,10 @@ pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes 
         causes.choose(edge);
     }
     rivals.retain(|rival| {
-        let finding = |at: usize| candidates.get(at).map(|it| &it.finding);
+        let finding = |at: usize| candidates.get(at);
         let chosen = causes.of.get(&rival.effect).and_then(|edge| finding(edge.cause));
         let (Some(effect), Some(chosen), Some(other)) = (finding(rival.effect), chosen, candidates.get(rival.cause)) else { return false };
-        other.is_alarm() && causes.root(rival.effect) != causes.root(rival.cause) && !add_up(cluster, effect, chosen, &other.finding)
+        other.is_alarm() && causes.root(rival.effect) != causes.root(rival.cause) && !add_up(cluster, effect, chosen, other)
     });
     Causes { rivals, ..causes }
 }
@@ -128,7 +122,7 @@ fn declared(cluster: &Cluster, index: &Index, candidates: &[Candidate]) -> Vec<E
     let mut edges = Vec::new();
     for (cause, candidate) in candidates.iter().enumerate() {
         for link in candidate.rule.iter().flat_map(|rule| rule.explains) {
-            let effects = related.effects(&candidate.finding, link).into_iter().filter(|(effect, _)| *effect != cause);
+            let effects = related.effects(candidate, link).into_iter().filter(|(effect, _)| *effect != cause);
             edges.extend(effects.map(|(effect, because)| Edge { cause, effect, because }));
         }
     }
@@ -143,17 +137,14 @@ fn waits_for_both(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge
     let blocks_start = |it: &Candidate| {
         let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at)).map(|message| &message.statement);
         it.is_alarm()
-            && it.finding.subject.kind == Kind::Pod
-            && quoted.any(|own| {
-                own.object.as_ref() == Some(&it.finding.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason))
-            })
+            && it.subject.kind == Kind::Pod
+            && quoted.any(|own| own.object.as_ref() == Some(&it.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason)))
     };
     let mut first_of: BTreeMap<&ObjectRef, usize> = BTreeMap::new();
     let mut edges = Vec::new();
     for (effect, candidate) in candidates.iter().enumerate().filter(|(_, it)| blocks_start(it)) {
-        let cause = *first_of.entry(&candidate.finding.subject).or_insert(effect);
-        let because =
-            phrase!("the pod is also blocked by this and needs both faults fixed to start", "Pod 同时在等待这一项，两者都解决后才会启动");
+        let cause = *first_of.entry(&candidate.subject).or_insert(effect);
+        let because = say!(pod_also_blocked);
         edges.extend((cause != effect).then_some(Edge { cause, effect, because }));
     }
     edges
@@ -161,12 +152,12 @@ fn waits_for_both(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge
 
 /// Whether two causes explain different parts of an effect: one etcd member crashes and the node of another is silent, or one report
 /// lists two failed checks.
-fn add_up(cluster: &Cluster, effect: &Finding, one: &Finding, other: &Finding) -> bool {
-    let line_of = |cause: &Finding| effect.evidence.iter().position(|own| cause.evidence.iter().any(|it| it.span == own.span));
+fn add_up(cluster: &Cluster, effect: &Candidate, one: &Candidate, other: &Candidate) -> bool {
+    let line_of = |cause: &Candidate| effect.evidence.iter().position(|own| cause.evidence.iter().any(|it| it.span == own.span));
     if line_of(one).zip(line_of(other)).is_some_and(|(one, other)| one != other) && effect.subject.kind == Kind::Cluster {
         return true;
     }
-    let hits = |cause: &Finding, object: &ObjectRef| {
+    let hits = |cause: &Candidate, object: &ObjectRef| {
         // An effect can have thousands of pods and of rival causes, so a pod is looked up only if its node matters.
         let has_node = cause.objects().any(|it| it.kind == Kind::Node);
         let node = if has_node { cluster.pods.get(object).and_then(|pod| pod.node.as_ref()) } else { None };

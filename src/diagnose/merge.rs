@@ -7,27 +7,22 @@ pub(super) mod index;
 
 use std::cmp::Reverse;
 
-use crate::base::kind::Kind;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Speaker, Tag};
-use crate::diagnose::candidate::{Candidate, Reading};
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::merge::duplicates::TitleOf;
+use crate::catalogue::schema::Speaker;
+use crate::diagnose::candidate::Reading;
 use crate::diagnose::merge::index::Index;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
 const MAX_PASSING_COUNT: u64 = 20;
 
 /// The candidates that remain, the most severe first.
-pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, title_of: TitleOf, trace: &mut Trace) -> Vec<Candidate> {
+pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let (mut of_rules, of_entries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| it.rule.is_some());
     of_rules.retain(|it| {
         let is_passing = it.depth == Depth::Failure && is_passing(messages, it);
@@ -35,17 +30,17 @@ pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, title_o
     });
     let of_entries = yield_to_rules(messages, &mut of_rules, of_entries, trace);
     let of_entries = http_answers::yield_to_bodies(messages, of_entries, trace);
-    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries, title_of), trace);
+    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries), trace);
     let of_entries = bare_status::yield_to_causes(messages, &of_rules, of_entries, trace);
     let mut all = explain_failures(messages, of_rules, of_entries, trace);
     weigh_lone_messages(messages, &mut all, trace);
-    all.sort_by(|a, b| order(&a.finding).cmp(&order(&b.finding)));
+    all.sort_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)
 }
 
 /// The order of the findings in a report. It does not depend on the order of the inputs.
-fn order(it: &Finding) -> impl Ord + '_ {
-    (Reverse(it.severity), Reverse(it.confidence), &it.rule, &it.subject)
+fn order(it: &Candidate) -> impl Ord + '_ {
+    (Reverse(it.severity), Reverse(it.confidence), it.id, &it.subject)
 }
 
 /// Whether a failure is based only on messages that are normal for a short time, and has not lasted longer than that.
@@ -59,7 +54,7 @@ fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
     };
     !candidate.messages.is_empty()
         && candidate.messages.iter().filter_map(|at| messages.get(*at)).all(is_harmless)
-        && !candidate.finding.objects().any(has_lasted)
+        && !candidate.objects().any(has_lasted)
 }
 
 /// Drops the entries that a rule covers in more detail. An entry for a line that the rule quotes is kept as the rule's reason.
@@ -72,25 +67,25 @@ fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entrie
         let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) else { continue };
         let Some(at) = better_rule(messages, &index, of_rules, &candidate, reading, message) else {
             // A rule about the same line may know the object that the line does not name.
-            let subjects = index.quoting(reading.message).iter().filter_map(|at| of_rules.get(*at)).map(|it| &it.finding.subject);
+            let subjects = index.quoting(reading.message).iter().filter_map(|at| of_rules.get(*at)).map(|it| &it.subject);
             let subjects = subjects.chain(only_autoscaler.as_ref().filter(|_| candidate.has_tag(Tag::OfAutoscaler)));
-            let is_unnamed = candidate.finding.subject.kind == Kind::Cluster || candidate.finding.subject.is_stand_in();
+            let is_unnamed = candidate.subject.kind == Kind::Cluster || candidate.subject.is_stand_in();
             if let Some(subject) = subjects.into_iter().find(|id| is_unnamed && id.kind != Kind::Cluster) {
-                candidate.finding.subject = subject.clone();
+                candidate.subject = subject.clone();
             }
             kept.push(candidate);
             continue;
         };
         let Some(rule) = of_rules.get_mut(at) else { continue };
-        trace.note(&candidate, Decision::MergedInto(rule.finding.rule.clone()));
+        trace.note(&candidate, Decision::MergedInto(rule.id));
         if rule.reading.is_some() || !rule.is_alarm() || !rule.messages.contains(&reading.message) || reading.chain.is_vague() {
             continue;
         }
         if rule.depth == Depth::Failure && candidate.depth > Depth::Failure || is_routine_disruption(&candidate, message) {
             rule.reading = Some(Reading { is_only_reason: true, ..reading.clone() });
-        } else if wrapper_knows_more(&reading.chain, &rule.finding.rule) {
+        } else if wrapper_knows_more(&reading.chain, rule.id) {
             rule.reading = Some(reading.clone());
-            rule.finding.severity = rule.finding.severity.max(candidate.finding.severity);
+            rule.severity = rule.severity.max(candidate.severity);
         }
     }
     kept
@@ -138,10 +133,9 @@ fn better_rule(
     let chain = &reading.chain;
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
-    let is_named = |it: &Candidate| it.finding.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
+    let is_named = |it: &Candidate| it.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
     let node = message.statement.object.as_ref().and_then(|id| messages.cluster.pods.get(id)?.node.as_ref());
-    let is_about_node =
-        |it: &Candidate| it.finding.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
+    let is_about_node = |it: &Candidate| it.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
     let mut declared = ids.iter().flat_map(|id| rules(index.with_id(id)));
     let applies = |(at, it): &(usize, &Candidate)| {
         on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it) || is_about_node(it)
@@ -154,19 +148,18 @@ fn yield_to_entries(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut T
     let index = Index::new(cluster, &candidates);
     let better = |candidate: &Candidate| {
         let chain = candidate.chain()?;
-        let finding = &candidate.finding;
+        let finding = candidate;
         // The last line of a program names no object.
-        let is_same = |other: &&Candidate| {
-            finding.subject.kind == Kind::Cluster || other.finding.objects().any(|id| finding.objects().any(|own| own == id))
-        };
+        let is_same =
+            |other: &&Candidate| finding.subject.kind == Kind::Cluster || other.objects().any(|id| finding.objects().any(|own| own == id));
         let declared = chain.outer.entry.rule.split_whitespace().flat_map(|id| index.with_id(id)).filter_map(|at| candidates.get(*at));
         // An entry without a pattern only says that something is wrong.
         let known = index.about(cluster, &finding.subject).iter().filter_map(|at| candidates.get(*at));
         let known = known.filter(|it| finding.subject.kind != Kind::Cluster && !has_pattern(candidate) && has_pattern(it) && it.is_alarm());
-        declared.filter(is_same).chain(known).next().map(|it| it.finding.rule.clone())
+        declared.filter(is_same).chain(known).next().map(|it| it.id)
     };
-    let verdicts: Vec<Option<String>> = candidates.iter().map(better).collect();
-    let keep = |(candidate, better): (Candidate, Option<String>)| match better {
+    let verdicts: Vec<Option<&str>> = candidates.iter().map(better).collect();
+    let keep = |(candidate, better): (Candidate, Option<&'static str>)| match better {
         Some(id) => {
             trace.note(&candidate, Decision::MergedInto(id));
             None
@@ -201,17 +194,15 @@ fn explain_failures(
             kept.push(rule);
             continue;
         };
-        trace.note(entry, Decision::MergedInto(rule.finding.rule.clone()));
+        trace.note(entry, Decision::MergedInto(rule.id));
         duplicates::absorb(entry, &rule, objects);
-        entry.finding.severity =
-            if entry.rule.is_some() { entry.finding.severity.max(rule.finding.severity) } else { rule.finding.severity };
+        entry.severity = if entry.rule.is_some() { entry.severity.max(rule.severity) } else { rule.severity };
         // A generic cause does not say what failed, but the rule does.
         if let Some(reading) = entry.reading.as_mut().filter(|it| it.chain.inner.is_none() && entry.depth == Depth::GenericCause) {
             reading.is_only_reason = true;
-            let Finding { title, why, fix, next, .. } = rule.finding.clone();
-            entry.finding = Finding { title, why, fix, next, ..entry.finding.clone() };
+            (entry.title, entry.why, entry.fix, entry.next) = (rule.title, rule.why, rule.fix, rule.next);
         }
-        (entry.finding.rule, entry.rule) = (rule.finding.rule, rule.rule);
+        (entry.id, entry.rule) = (rule.id, rule.rule);
     }
     kept.extend(of_entries);
     kept
@@ -224,7 +215,7 @@ fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate],
     let is_same_kind =
         |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
     let on_line = rule.messages.iter().flat_map(|at| index.quoting(*at));
-    let on_workload = rule.finding.objects().flat_map(|id| index.about(messages.cluster, id));
+    let on_workload = rule.objects().flat_map(|id| index.about(messages.cluster, id));
     let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_kind)));
     let deepest = |indices: &mut dyn Iterator<Item = &usize>| {
         let usable = indices.filter_map(|at| Some((*at, of_entries.get(*at)?))).filter(|(_, it)| it.is_alarm() || rule.is_alarm());
@@ -241,14 +232,14 @@ fn weigh_lone_messages(messages: &Messages<'_>, candidates: &mut Vec<Candidate>,
     if has_unknown_error || candidates.iter().any(|it| it.is_alarm() && !is_hearsay(it)) {
         candidates.retain(|it| is_hearsay(it).then(|| trace.note(it, Decision::Hearsay)).is_none());
     } else if shows_objects {
-        candidates.iter_mut().filter(|it| is_hearsay(it)).for_each(|it| it.finding.severity = Severity::Info);
+        candidates.iter_mut().filter(|it| is_hearsay(it)).for_each(|it| it.severity = Severity::Info);
     }
     if shows_objects || candidates.iter().any(Candidate::is_alarm) {
         return;
     }
     let is_error = |at: &usize| messages.get(*at).is_some_and(|it| it.statement.level >= Level::Error);
     for candidate in candidates.iter_mut().filter(|it| is_possible_fault(it) && it.messages.iter().any(is_error)) {
-        candidate.finding.severity = Severity::Warning;
+        candidate.severity = Severity::Warning;
     }
 }
 

@@ -2,19 +2,13 @@
 
 use std::cmp::Reverse;
 
-use crate::base::kind::Kind;
 use crate::base::order::Set;
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
 use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::link::Cascade;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::replicas::Replicas;
 use crate::model::topology::Presence;
 
@@ -64,9 +58,9 @@ pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Can
 
 fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
     let root = candidates.get(cascade.root)?;
-    let members: Vec<&Finding> = cascade.members().filter_map(|at| candidates.get(at)).map(|it| &it.finding).collect();
+    let members: Vec<&Candidate> = cascade.members().filter_map(|at| candidates.get(at)).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
-    let down = pods_down(cluster, &members);
+    let down = pods_down(cluster, members.iter().filter(|it| it.is_alarm()).flat_map(|it| it.objects()));
     let is_outage =
         replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty()) || objects().any(|id| has_no_ready_pod(cluster, id));
     let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
@@ -74,7 +68,7 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     // A warning without an object shows a loss of the control plane only if a rule found errors. A refused command does not, and neither
     // does a risk that follows from versions or flags.
     let has_errors = root.rule.is_some() && !root.messages.is_empty();
-    let shows_loss = |it: &&&Finding| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || has_errors;
+    let shows_loss = |it: &&&Candidate| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || has_errors;
     let of_platform =
         members.iter().filter(shows_loss).map(|it| platform_loss(cluster, &it.subject, is_spare)).max().unwrap_or(Loss::Unknown);
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
@@ -91,17 +85,15 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
         loss: of_platform.max(of_workloads),
         is_fresh: !root.messages.is_empty() || !objects().all(is_leftover),
         effects: cascade.effects.len(),
-        is_specific: !root.is_vague() && root.finding.confidence > Confidence::Possible,
+        is_specific: !root.is_vague() && root.confidence > Confidence::Possible,
         depth: root.depth,
         pods_down: down.len(),
-        confidence: root.finding.confidence,
+        confidence: root.confidence,
     })
 }
 
-/// The pods that these findings take down: the unready pods that they name, and all pods of a lost node.
-pub(super) fn pods_down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
-    let alarms = members.iter().filter(|it| it.severity >= Severity::Warning);
-    let objects = alarms.flat_map(|it| it.objects());
+/// The pods that are down if these objects are at fault: the unready pods among them, and all pods of a lost node.
+pub(super) fn pods_down<'a, 'b>(cluster: &'a Cluster, objects: impl Iterator<Item = &'b ObjectRef>) -> Set<&'a ObjectRef> {
     let mut down: Vec<&ObjectRef> = Vec::new();
     for object in objects {
         match &object.kind {

@@ -12,7 +12,7 @@ use crate::catalogue::Circumstances;
 use crate::catalogue::chain::{self, Chain};
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::Speaker;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::standing::{Standing, Timeline};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -81,10 +81,10 @@ impl<'a> Messages<'a> {
         self.all.get(at)
     }
 
-    /// The indices of the messages that a finding quotes, in the order of its evidence.
-    pub(crate) fn quoted_by(&self, finding: &Finding) -> Vec<usize> {
+    /// The indices of the messages that a candidate quotes, in the order of its evidence.
+    pub(crate) fn quoted_by(&self, candidate: &Candidate) -> Vec<usize> {
         let mut quoted: Vec<usize> = Vec::new();
-        for at in finding.evidence.iter().flat_map(|evidence| self.on_line(evidence.span, finding)) {
+        for at in candidate.evidence.iter().flat_map(|evidence| self.on_line(evidence.span, candidate)) {
             if !quoted.contains(&at) {
                 quoted.push(at);
             }
@@ -93,13 +93,13 @@ impl<'a> Messages<'a> {
     }
 
     /// The messages at a quoted place. Bytes count, not lines, because a whole list of objects can be one line of JSON.
-    pub(crate) fn on_line(&self, line: Span, finding: &Finding) -> Vec<usize> {
+    pub(crate) fn on_line(&self, line: Span, candidate: &Candidate) -> Vec<usize> {
         let span = |it: &Message<'_>| it.statement.span;
         let end = self.all.partition_point(|it| (span(it).source, span(it).start) <= (line.source, line.end.saturating_add(ROW_BYTES)));
         let before = self.all.iter().enumerate().take(end).rev();
         let near = before.take_while(|(_, it)| span(it).source == line.source && span(it).end.saturating_add(ROW_BYTES) >= line.start);
         let is_quoted = |it: &Message<'_>| {
-            let is_own = it.statement.object.as_ref().is_none_or(|object| finding.objects().any(|id| id == object));
+            let is_own = it.statement.object.as_ref().is_none_or(|object| candidate.objects().any(|id| id == object));
             span(it).start < line.end && line.start < span(it).end || span(it).line == line.line && is_own
         };
         near.filter(|(_, it)| is_quoted(it)).map(|(at, _)| at).collect()

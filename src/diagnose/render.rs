@@ -13,22 +13,25 @@ pub(crate) mod impact;
 mod incident;
 mod mentioned;
 mod missing_input;
-mod placeholders;
 pub(crate) mod quote;
 mod reasoning;
+mod released;
 mod safety;
-pub(crate) mod title;
+pub(crate) mod single_rule;
+mod title;
+mod words;
 
 use crate::base::i18n::Phrase;
 use crate::base::strings::truncate;
 use crate::catalogue::schema::{Speaker, Tag};
-use crate::diagnose::RULES;
+use crate::diagnose::DEFINITIONS;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::commands;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::finding::{Confidence, Finding};
+use crate::diagnose::hazard::Hazard;
 use crate::diagnose::link::node_groups::{NodeGroup, Shared};
 use crate::diagnose::link::{Cascade, Causes};
 use crate::diagnose::merge::{is_possible_fault, shows_objects};
@@ -36,6 +39,7 @@ use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::standing::Standing;
+use crate::diagnose::render::words::with_reason;
 use crate::diagnose::trace::Trace;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::query::replicas::Replicas;
@@ -88,9 +92,9 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         findings,
         incidents,
         posture: indices(|it| it.rule.is_some_and(|rule| rule.posture)),
-        causes: indices(|it| it.depth >= Depth::Failure && it.finding.confidence > Confidence::Possible),
+        causes: indices(|it| it.depth >= Depth::Failure && it.confidence > Confidence::Possible),
         dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: finding(messages, it), by: by.clone() }).collect(),
-        rules_run: u32::try_from(RULES.len()).unwrap_or(u32::MAX),
+        rules_run: u32::try_from(DEFINITIONS.len()).unwrap_or(u32::MAX),
         looked_at: coverage::coverage(cluster),
         limit,
         doubt,
@@ -104,7 +108,6 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
             || !shows_objects(cluster) && candidates.iter().any(is_possible_fault),
     };
     commands::complete_all(cluster, &mut diagnosis);
-    placeholders::spell_out(&mut diagnosis);
     diagnosis
 }
 
@@ -117,20 +120,20 @@ fn starts_with_wait(messages: &Messages<'_>, candidates: &[Candidate]) -> bool {
 }
 
 fn finding(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
-    let mut finding = with_text(messages, candidate);
-    safety::settle(messages, candidate, &mut finding);
+    let (mut finding, hazards) = with_text(messages, candidate);
+    safety::settle(messages, candidate, hazards, &mut finding);
     finding
 }
 
-fn with_text(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
+fn with_text(messages: &Messages<'_>, candidate: &Candidate) -> (Finding, Vec<Hazard>) {
     if let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) {
         return entry::finding(messages, candidate, reading, message);
     }
-    let mut finding = candidate.finding.clone();
+    let mut finding = candidate.finding();
     if let Some(reason) = quoted_reason(messages, candidate).filter(|_| candidate.depth == Depth::Failure && candidate.is_alarm()) {
-        finding.title = title::with_reason(finding.title, &Phrase::untranslated(reason));
+        finding.title = with_reason(finding.title, &Phrase::untranslated(reason));
     }
-    finding
+    (finding, candidate.hazards.clone())
 }
 
 /// The innermost reason in the longest message of a failure that no entry explains.
@@ -149,7 +152,7 @@ fn quoted_reason(messages: &Messages<'_>, candidate: &Candidate) -> Option<Strin
 fn add_exit_reasons(findings: &mut [Finding], candidates: &[Candidate], unexplained: &[Unexplained]) {
     let Some(error) = unexplained.first().filter(|_| candidates.iter().all(|it| it.has_tag(Tag::Exit) || !it.is_alarm())) else { return };
     for (finding, _) in findings.iter_mut().zip(candidates).filter(|(_, it)| it.has_tag(Tag::Exit)) {
-        finding.title = title::with_reason(finding.title.clone(), &Phrase::untranslated(error.message.as_str()));
+        finding.title = with_reason(finding.title.clone(), &Phrase::untranslated(error.message.as_str()));
     }
 }
 
@@ -171,7 +174,7 @@ fn defer_to_causes(findings: &mut [Finding], candidates: &[Candidate], causes: &
             && candidates.get(edge.effect).is_some_and(|it| it.rule.is_some() && it.depth <= Depth::Failure);
         let cause = findings.get(edge.cause).filter(|_| is_explained).map(|it| it.title.clone());
         if let Some((cause, effect)) = cause.zip(findings.get_mut(edge.effect)) {
-            effect.why = edge.because.clone();
+            effect.why = edge.because.phrase();
             effect.fix = phrase!("Fix the root cause: {cause}.", "先解决原因：{cause}。", cause = cause);
             effect.next = Vec::new();
         }

@@ -1,28 +1,11 @@
-//! The type of a rule, with the findings that it explains.
+//! A rule as the library shows it. The rules themselves are written as a [`definition`](super::definition).
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Finding, Step};
 use crate::model::cluster::Cluster;
 
-/// Imports for nearly every rule.
-pub mod prelude {
-    pub use crate::base::i18n::Phrase;
-    pub use crate::base::kind::Kind;
-    #[doc(hidden)]
-    #[expect(deprecated, reason = "the released paths")]
-    pub use crate::compat::commands::{in_namespace, kubectl, on_node};
-    pub(crate) use crate::diagnose::command::{Command, command, namespace_flag};
-    pub(crate) use crate::diagnose::depth::Depth;
-    pub(crate) use crate::diagnose::edit::Edit;
-    pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
-    pub(crate) use crate::diagnose::hazard::LastResort;
-    pub use crate::diagnose::rule::{Because, Link, Rule, Story};
-    pub use crate::model::cluster::{Cluster, Other};
-    pub use crate::model::object_ref::ObjectRef;
-    pub use crate::model::pod::Pod;
-    pub(crate) use crate::model::spec::{Form, Spec};
-    pub use crate::{phrase, text};
-}
+#[doc(hidden)]
+pub use crate::compat::rules::prelude;
 
 /// One rule. It only sees the cluster.
 #[derive(Clone, Copy, Debug)]

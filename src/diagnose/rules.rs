@@ -1,26 +1,28 @@
 //! The list of rules: one file each, the control plane first.
 
-use crate::diagnose::depth::Depth;
-use crate::diagnose::rule::Rule;
+use crate::diagnose::definition::Rule;
+use crate::diagnose::render::single_rule::publish;
+use crate::diagnose::rule;
+
+macro_rules! id {
+    ($name:ident) => {{
+        const ID: [u8; stringify!($name).len()] = kebab(stringify!($name));
+        match str::from_utf8(&ID) {
+            Ok(id) => id,
+            Err(_) => panic!(),
+        }
+    }};
+}
 
 macro_rules! rules {
     ($($name:ident),* $(,)?) => {
         $(mod $name;)*
 
-        /// Every rule.
-        pub static RULES: &[Rule] = &[$(Rule {
-            id: {
-                const ID: [u8; stringify!($name).len()] = kebab(stringify!($name));
-                match str::from_utf8(&ID) {
-                    Ok(id) => id,
-                    Err(_) => panic!(),
-                }
-            },
-            ..$name::RULE
-        }),*];
+        /// Every rule, as the stages run it.
+        pub(crate) static DEFINITIONS: &[Rule] = &[$(Rule { id: id!($name), ..$name::RULE }),*];
 
-        /// How much the findings of each rule explain, in the same order.
-        pub(crate) static DEPTHS: &[Depth] = &[$($name::DEPTH),*];
+        /// Every rule.
+        pub static RULES: &[rule::Rule] = &[$(publish!(id!($name), $name::RULE)),*];
     };
 }
 

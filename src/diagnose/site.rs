@@ -1,41 +1,19 @@
-//! Where in a cluster a finding happens: from the family of its id, the kind and role of its subject, and who wrote its line.
-
-mod families;
+//! Where in a cluster a finding happens: from the site that its rule or entry declares, the kind and role of its subject, and who wrote its line.
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::catalogue::entries::entry;
+pub(crate) use crate::catalogue::schema::Site;
 use crate::catalogue::schema::Tag;
 use crate::catalogue::target::Target;
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::families::service_log::{Duty, duty, node_of, units_down};
 use crate::diagnose::finding::Finding;
+use crate::diagnose::rule_with_id;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
-
-/// A part that every cluster has, or talks to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Site {
-    Kubectl,
-    ApiServer,
-    Etcd,
-    Scheduler,
-    Controllers,
-    Node,
-    Kubelet,
-    Runtime,
-    Network,
-    Storage,
-    Registry,
-    Dns,
-    Entry,
-    Service,
-    Pod,
-    Config,
-    External,
-}
 
 /// The two ends of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,17 +42,23 @@ fn quotes_stopped_kubelet(cluster: &Cluster, finding: &Finding) -> bool {
 
 /// Where a finding happens; `None` rather than a guess.
 pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Whereabouts> {
-    let by_family = families::of(&finding.rule);
-    if by_family.is_none_or(|(_, target)| target.is_none()) && quotes_stopped_kubelet(cluster, finding) {
+    let declared_ends = declared(&finding.rule);
+    if declared_ends.is_none_or(|(_, target)| target.is_none()) && quotes_stopped_kubelet(cluster, finding) {
         return Some(Whereabouts::HEARTBEAT);
     }
-    let (at, target) = match of_sandbox(cluster, finding).or(by_family) {
+    let (at, target) = match of_sandbox(cluster, finding).or(declared_ends) {
         // Any program can log these messages, so the source decides the site.
         Some((Site::Pod, target)) => (speaker(cluster, finding)?, target.or_else(|| unreached(cluster, finding))),
         Some(ends) => ends,
         None => (of_object(cluster, &finding.subject).or_else(|| of_program(log_of(cluster, finding)?))?, None),
     };
     Some(Whereabouts { at, target: target.filter(|it| *it != at) })
+}
+
+/// The ends that the rule or entry with this id declares.
+fn declared(id: &str) -> Option<(Site, Option<Site>)> {
+    let site = rule_with_id(id).map(|it| it.site).or_else(|| Some(entry(id)?.site()))?;
+    Some((*site.first()?, site.get(1).copied()))
 }
 
 /// One rule reports all failing sandboxes. The catalogue entry for the event distinguishes a network fault from a missing pause image.
@@ -84,7 +68,7 @@ fn of_sandbox(cluster: &Cluster, finding: &Finding) -> Option<(Site, Option<Site
     }
     let is_quoted = |span: Span| finding.evidence.iter().any(|it| same_line(it.span, span));
     let event = cluster.events.iter().find(|it| is_quoted(it.span))?;
-    let (at, target) = families::of(find(&event.message, Circumstances::default())?.entry.id)?;
+    let (at, target) = declared(find(&event.message, Circumstances::default())?.entry.id)?;
     Some((Site::Runtime, if at == Site::Network { Some(at) } else { target.filter(|_| at == Site::Runtime) }))
 }
 
@@ -186,7 +170,6 @@ fn same_line(a: Span, b: Span) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::families::{FAMILIES, belongs};
     use super::{Site, Whereabouts, whereabouts};
     use crate::session::Session;
 
@@ -286,15 +269,5 @@ mod tests {
     #[test]
     fn the_error_of_another_tool_has_none() {
         assert_eq!(place_of("Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress"), None);
-    }
-
-    #[test]
-    fn a_family_is_whole_words_and_has_one_row() {
-        assert!(belongs("kube-server-refused", "kube") && !belongs("kubelet-ended", "kube"));
-        let mut names: Vec<&str> = FAMILIES.iter().flat_map(|it| it.2.split(' ')).collect();
-        let all = names.len();
-        names.sort_unstable();
-        names.dedup();
-        assert_eq!(names.len(), all);
     }
 }

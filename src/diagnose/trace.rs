@@ -9,7 +9,7 @@ use crate::model::object_ref::ObjectRef;
 pub(crate) enum Decision {
     Resolved(Resolution),
     /// The candidate with this id says the same, and more.
-    MergedInto(String),
+    MergedInto(&'static str),
     /// Its messages are normal for a short time.
     Passing,
     /// The output shows more than the author's own words.
@@ -18,10 +18,10 @@ pub(crate) enum Decision {
 
 /// The candidates that were merged or set aside: id, subject and reason.
 #[derive(Debug, Default)]
-pub(crate) struct Trace(pub Vec<(String, ObjectRef, Decision)>);
+pub(crate) struct Trace(pub Vec<(&'static str, ObjectRef, Decision)>);
 
 impl Trace {
     pub(crate) fn note(&mut self, candidate: &Candidate, decision: Decision) {
-        self.0.push((candidate.finding.rule.clone(), candidate.finding.subject.clone(), decision));
+        self.0.push((candidate.id, candidate.subject.clone(), decision));
     }
 }

@@ -1,7 +1,8 @@
 //! Rules for the code that decides a diagnosis.
 
 use super::{first_word, report, words};
-use crate::support::source::sources;
+use crate::support::prose::is_han;
+use crate::support::source::{Source, sources};
 
 /// The code that must not depend on wording, as path prefixes. `src/diagnose/render` is exempt.
 const LOGIC: [&str; 5] = ["src/diagnose/", "src/model/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
@@ -23,6 +24,42 @@ fn a_rule_imports_no_rule() {
     }
     violations.retain(|it| !it.starts_with("src/diagnose/rules.rs"));
     report("rules are independent of each other", violations);
+}
+
+/// The rules, and the stages before `render`.
+const ENGINE: [&str; 8] = ["rules", "families", "read", "collect", "merge", "link", "rank", "candidate"];
+
+fn engine() -> Vec<Source> {
+    let is_engine =
+        |it: &Source| ENGINE.iter().any(|name| [".rs", "/"].iter().any(|end| it.path.starts_with(&format!("src/diagnose/{name}{end}"))));
+    let files: Vec<Source> = sources("src/diagnose").into_iter().filter(is_engine).collect();
+    assert!(files.len() > 250, "only {} files", files.len());
+    files
+}
+
+#[test]
+fn no_stage_before_render_handles_a_phrase_or_a_finding() {
+    let mut violations = Vec::new();
+    for source in engine() {
+        for name in ["Phrase", "phrase", "Finding", "Step"] {
+            violations
+                .extend(words(source.product_code(), name).into_iter().map(|at| format!("{}:{}: `{name}`", source.path, source.line(at))));
+        }
+    }
+    report("rules and stages work with candidates and wordings", violations);
+}
+
+/// Every sentence for a user has a Chinese version, while the English in a rule is what it looks for in the input.
+#[test]
+fn no_rule_contains_a_sentence() {
+    let mut violations = Vec::new();
+    for source in engine() {
+        let end = source.product_code().len();
+        let chinese = source.literals.iter().filter(|(at, text)| *at < end && text.chars().any(is_han)).map(|(at, _)| *at);
+        let places = chinese.chain(source.product_code().match_indices("text!").map(|(at, _)| at));
+        violations.extend(places.map(|at| format!("{}:{}: move the text to the YAML file beside it", source.path, source.line(at))));
+    }
+    report("texts are data", violations);
 }
 
 /// Editing a sentence must not change a verdict, so only `render` may look into one. Comparing whole phrases is fine.

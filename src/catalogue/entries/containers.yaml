@@ -6,6 +6,7 @@
 - id: env-configmap-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns:
@@ -29,6 +30,7 @@
 - id: env-secret-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns:
@@ -74,6 +76,7 @@
 - id: env-configmap-key-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns: "couldn't find key {key} in ConfigMap {where}/{configmap}"
@@ -93,6 +96,7 @@
 - id: env-secret-key-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns: "couldn't find key {key} in Secret {where}/{secret}"
@@ -172,6 +176,7 @@
 - id: container-volume-unknown
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns: 'cannot find volume "{volume}" to mount into container "{container}"'
@@ -214,6 +219,7 @@
 - id: container-program-missing
   source: opencontainers/runc libcontainer/standard_init_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: crashloop
@@ -245,6 +251,7 @@
 - id: container-argument-as-program
   source: opencontainers/runc libcontainer/standard_init_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: crashloop
@@ -294,6 +301,7 @@
 - id: container-program-with-arguments-in-one
   source: opencontainers/runc libcontainer/standard_init_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -321,6 +329,7 @@
 - id: container-program-not-executable
   source: opencontainers/runc libcontainer/standard_init_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: crashloop
@@ -347,6 +356,7 @@
 - id: container-program-is-directory
   source: opencontainers/runc libcontainer/standard_init_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -368,6 +378,7 @@
 - id: container-program-interpreter-missing
   source: opencontainers/runc internal/linux/linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   unless: fork/exec
@@ -392,6 +403,7 @@
 - id: container-program-of-other-cpu
   source: opencontainers/runc internal/linux/linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: exec-format-error
@@ -548,6 +560,7 @@
 - id: container-user-unknown
   source: containerd/containerd pkg/oci/spec_opts.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -574,6 +587,7 @@
 - id: mount-file-over-directory
   source: opencontainers/runc libcontainer/rootfs_linux.go; moby/moby daemon/errors.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   superseded_by: crashloop
@@ -610,6 +624,7 @@
 - id: mount-into-read-only
   source: opencontainers/runc libcontainer/rootfs_linux.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -652,6 +667,7 @@
 - id: mount-source-missing
   source: opencontainers/runc libcontainer/rootfs_linux.go; moby/moby daemon/volume/mounts/validate.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -715,6 +731,7 @@
 - id: mount-not-shared
   source: containerd/containerd internal/cri/opts/spec_linux_opts.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -814,6 +831,7 @@
 - id: cgroup-no-space
   source: opencontainers/runc libcontainer/process_linux.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -837,6 +855,7 @@
 - id: cgroup-threaded
   source: unconfirmed
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -858,6 +877,7 @@
 - id: cgroup-cpus-refused
   source: unconfirmed
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns: '/cpuset.cpus: permission denied'
@@ -879,6 +899,7 @@
 - id: cgroup-driver-differs
   source: opencontainers/runc libcontainer/specconv/spec_linux.go; cri-o/cri-o internal/config/cgmgr/cgroupfs_linux.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   superseded_by: kubelet-cgroup-driver-mismatch
@@ -904,6 +925,7 @@
 - id: container-device-missing
   source: moby/moby daemon/pkg/oci/devices_linux.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1099,6 +1121,7 @@
 - id: node-inside-lxc
   source: https://github.com/opencontainers/runc/issues/4968
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   patterns:
@@ -1316,6 +1339,7 @@
 - id: container-name-taken
   source: moby/moby daemon/errors.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1339,6 +1363,7 @@
 - id: container-name-reserved
   source: containerd/containerd internal/cri/server/container_create.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1364,6 +1389,7 @@
 - id: container-create-timeout
   source: cri-o/cri-o server/utils.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: any
   patterns:
@@ -1390,6 +1416,7 @@
 - id: runtime-handler-missing
   source: containerd/containerd internal/cri/config/config.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1413,6 +1440,7 @@
 - id: runtime-binary-missing
   source: containerd/containerd core/runtime/v2/shim_manager.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1440,6 +1468,7 @@
 - id: shim-version-differs
   source: containerd/containerd core/runtime/v2/shim.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns: 'unsupported shim version'
@@ -1461,6 +1490,7 @@
 - id: container-snapshot-missing
   source: containerd/containerd internal/cri/server/container_create.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -1485,6 +1515,7 @@
 - id: container-root-not-mounted
   source: containerd/containerd cmd/containerd-shim-runc-v2/runc/container.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   covers: [value-refused]
@@ -1508,6 +1539,7 @@
 - id: pod-sandbox-gone
   source: containerd/containerd internal/cri/server/podsandbox/sandbox_status.go
   severity: warning
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1571,6 +1603,7 @@
 - id: volume-relabel-failed
   source: cri-o/cri-o server/label_linux.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1592,6 +1625,7 @@
 - id: shim-gone
   source: unconfirmed
   severity: warning
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1612,6 +1646,7 @@
 - id: container-start-refused
   source: containerd/containerd internal/cri/server/container_start.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   superseded_by: [crashloop, config-error]
@@ -1669,6 +1704,7 @@
 - id: container-not-made
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   superseded_by: [config-error, crashloop]
@@ -1722,6 +1758,7 @@
 - id: probe-path-missing
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1745,6 +1782,7 @@
 - id: probe-login-needed
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1767,6 +1805,7 @@
 - id: probe-bad-request
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1790,6 +1829,7 @@
 - id: probe-server-error
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -1813,6 +1853,7 @@
 - id: probe-other-status
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1833,6 +1874,7 @@
 - id: probe-refused
   source: kubernetes/kubernetes pkg/probe/grpc/grpc.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -1870,6 +1912,7 @@
 - id: probe-timeout
   source: kubernetes/kubernetes pkg/probe/grpc/grpc.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -1903,6 +1946,7 @@
 - id: probe-no-route
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1925,6 +1969,7 @@
 - id: probe-connection-closed
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -1951,6 +1996,7 @@
 - id: probe-tls
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -1973,6 +2019,7 @@
 - id: probe-grpc-unimplemented
   source: kubernetes/kubernetes pkg/probe/grpc/grpc.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns: 'this server does not implement the grpc health protocol (grpc.health.v1.Health)'
@@ -1992,6 +2039,7 @@
 - id: probe-grpc-not-serving
   source: kubernetes/kubernetes pkg/probe/grpc/grpc.go
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -2014,6 +2062,7 @@
 - id: probe-command-timeout
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/remote_runtime.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -2040,6 +2089,7 @@
 - id: probe-program-missing
   source: containerd/containerd cmd/containerd-shim-runc-v2/process/exec.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2064,6 +2114,7 @@
 - id: probe-port-name-unknown
   source: kubernetes/kubernetes pkg/probe/util.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2087,6 +2138,7 @@
 - id: probe-container-gone
   source: containerd/containerd cmd/containerd-shim-runc-v2/process/init_state.go
   severity: info
+  site: [pod]
   role: state
   speakers: any
   patterns:
@@ -2111,6 +2163,7 @@
 - id: probe-file-missing
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
@@ -2134,6 +2187,7 @@
 - id: probe-said-no
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -2159,6 +2213,7 @@
 - id: probe-answered-with-error
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   matches_info: true
@@ -2182,6 +2237,7 @@
 - id: probe-request-failed
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -2215,6 +2271,7 @@
 - id: probe-failed-silently
   source: kubernetes/kubernetes pkg/kubelet/prober/prober.go
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
@@ -2239,6 +2296,7 @@
 - id: probe-redirect
   source: kubernetes/kubernetes pkg/probe/http/http.go
   severity: info
+  site: [pod]
   role: cause
   speakers: any
   patterns: 'probe warning: Probe terminated redirects, Response body: {reason...}'
@@ -2258,6 +2316,7 @@
 - id: container-killed-by-probe
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: warning
+  site: [pod]
   role: outcome
   speakers: any
   superseded_by: [probe-misconfigured, liveness-failing]
@@ -2341,6 +2400,7 @@
 - id: container-definition-changed
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: info
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2364,6 +2424,7 @@
 - id: hook-failed
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/handlers.go
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   unless: [PostStartHook, PreStopHook]
@@ -2386,6 +2447,7 @@
 - id: hook-http-failed
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/handlers.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   covers: [connection-refused]
@@ -2407,6 +2469,7 @@
 - id: hook-start-failed
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   event_reasons: [FailedPostStartHook, Killing, PostStartHookError]
@@ -2435,6 +2498,7 @@
 - id: hook-stop-failed
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/handlers.go
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   event_reasons: [FailedPreStopHook]
@@ -2462,6 +2526,7 @@
 - id: container-back-off
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   tags: [exit]
@@ -2490,6 +2555,7 @@
 - id: container-oom-killed
   source: containerd/containerd internal/cri/server/helpers.go
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [exit-137-oom, exit-137-node-oom]
@@ -2519,6 +2585,7 @@
 - id: container-state-lost
   source: kubernetes/kubernetes pkg/kubelet/status/status_manager.go
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   patterns:
@@ -2608,6 +2675,7 @@
 - id: evicted-for-memory
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [node-evicts-pods, node-memory-pressure]
@@ -2633,6 +2701,7 @@
 - id: evicted-for-disk
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: [node-evicts-pods, node-disk-pressure]
@@ -2661,6 +2730,7 @@
 - id: evicted-for-pids
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   superseded_by: node-evicts-pods
@@ -2723,6 +2793,7 @@
 - id: kubelet-preempts-pod
   source: kubernetes/kubernetes pkg/kubelet/preemption/preemption.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: any
   patterns:
@@ -2746,6 +2817,7 @@
 - id: node-out-of-resource
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/predicate.go
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   patterns:
@@ -2777,6 +2849,7 @@
 - id: node-affinity-refuses
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/predicate.go
   severity: warning
+  site: [node]
   role: wrapper
   speakers: any
   patterns:

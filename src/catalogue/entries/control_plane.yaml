@@ -6,6 +6,7 @@
 - id: etcd-database-full
   source: etcd-io/etcd server/etcdserver/server.go; etcd-io/etcd server/storage/quota.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: any
   tags: [blocks-api]
@@ -37,6 +38,7 @@
 - id: etcd-disk-slow
   source: etcd-io/etcd server/etcdserver/raft.go; etcd-io/etcd server/storage/wal/wal.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -66,6 +68,7 @@
 - id: etcd-requests-slow
   source: etcd-io/etcd server/etcdserver/txn/util.go
   severity: warning
+  site: [etcd]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -95,6 +98,7 @@
 - id: etcd-leader-slow
   source: etcd-io/etcd server/etcdserver/read/read.go
   severity: warning
+  site: [etcd]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -121,6 +125,7 @@
 - id: etcd-quorum-missing
   source: etcd-io/etcd server/etcdserver/api/etcdhttp/health.go
   severity: critical
+  site: [etcd]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -163,6 +168,7 @@
 - id: etcd-election
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: info
+  site: [etcd]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -193,6 +199,7 @@
 - id: etcd-timeout
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: critical
+  site: [etcd]
   role: generic
   speakers: any
   tags: [blocks-api]
@@ -224,6 +231,7 @@
 - id: etcd-peer-lost
   source: etcd-io/etcd server/etcdserver/api/rafthttp/probing_status.go
   severity: warning
+  site: [etcd]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -255,6 +263,7 @@
 - id: etcd-already-bootstrapped
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -286,6 +295,7 @@
 - id: etcd-initial-cluster
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -314,6 +324,7 @@
 - id: etcd-cluster-id
   source: etcd-io/etcd server/etcdserver/api/rafthttp/stream.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -342,6 +353,7 @@
 - id: etcd-removed
   source: etcd-io/etcd server/etcdserver/api/rafthttp/transport.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -368,6 +380,7 @@
 - id: etcd-removed-peer-calls
   source: etcd-io/etcd server/etcdserver/api/rafthttp/http.go
   severity: info
+  site: [etcd]
   role: cause
   speakers: cluster
   patterns:
@@ -387,6 +400,7 @@
 - id: etcd-damaged
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -431,6 +445,7 @@
 - id: etcd-clocks
   source: etcd-io/etcd server/etcdserver/api/rafthttp/probing_status.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -457,6 +472,7 @@
 - id: etcd-rejected-client
   source: etcd-io/etcd server/embed/config_logging.go
   severity: warning
+  site: [etcd]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -484,6 +500,7 @@
 - id: etcd-noise
   source: etcd-io/etcd server/embed/config.go; etcd-io/etcd server/auth/store.go
   severity: harmless
+  site: [etcd]
   role: noise
   speakers: any
   matches_info: true
@@ -513,6 +530,7 @@
 - id: etcd-future-revision
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: info
+  site: [etcd]
   role: cause
   speakers: any
   patterns:
@@ -531,6 +549,7 @@
 - id: etcd-learner
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -563,6 +582,7 @@
 - id: etcd-member-change-refused
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -592,6 +612,7 @@
 - id: apiserver-etcd-refused
   source: unconfirmed
   severity: critical
+  site: [api-server, etcd]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -626,6 +647,7 @@
 - id: apiserver-etcd-certificate
   source: unconfirmed
   severity: critical
+  site: [api-server, etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -653,6 +675,7 @@
 - id: apiserver-token-expired
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go; kubernetes/kubernetes pkg/serviceaccount/claims.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -675,6 +698,7 @@
 - id: apiserver-token-foreign
   source: kubernetes/kubernetes pkg/serviceaccount/claims.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -706,6 +730,7 @@
 - id: apiserver-client-certificate
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -730,6 +755,7 @@
 - id: apiserver-start-hook
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/hooks.go
   severity: critical
+  site: [api-server]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -748,6 +774,7 @@
 - id: apiserver-client-unknown-ca
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -776,6 +803,7 @@
 - id: apiserver-aggregated-api
   source: kubernetes/kubernetes staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
   severity: warning
+  site: [api-server, service]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -805,6 +833,7 @@
 - id: apiserver-openapi
   source: kubernetes/kubernetes staging/src/k8s.io/kube-aggregator/pkg/controllers/openapi/controller.go
   severity: info
+  site: [api-server]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -831,6 +860,7 @@
 - id: apiserver-encryption-key
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/encryptionconfig/config.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go
   severity: critical
+  site: [api-server]
   role: wrapper
   speakers: any
   tags: [blocks-api]
@@ -854,6 +884,7 @@
 - id: apiserver-flag-unknown
   source: unconfirmed
   severity: critical
+  site: [api-server]
   role: cause
   speakers: [pod, node]
   patterns:
@@ -900,6 +931,7 @@
 - id: apiserver-admission-plugin-unknown
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/admission.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -924,6 +956,7 @@
 - id: apiserver-token-options
   source: kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -944,6 +977,7 @@
 - id: apiserver-port-taken
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/serving.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -968,6 +1002,7 @@
 - id: apiserver-no-address
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/server_run_options.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -994,6 +1029,7 @@
 - id: apiserver-missing-file
   source: unconfirmed
   severity: critical
+  site: [api-server]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -1019,6 +1055,7 @@
 - id: apiserver-node-authorizer
   source: kubernetes/kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go
   severity: harmless
+  site: [api-server]
   role: noise
   speakers: cluster
   patterns: 'no relationship found between node ''{node}'' and this object'
@@ -1036,6 +1073,7 @@
 - id: mount-not-authorized
   source: kubernetes/kubernetes plugin/pkg/auth/authorizer/node/node_authorizer.go
   severity: warning
+  site: [kubelet, storage]
   role: cause
   speakers: cluster
   event_reasons: [FailedMount]
@@ -1056,6 +1094,7 @@
 - id: apiserver-range-full
   source: kubernetes/kubernetes pkg/registry/core/service/storage/alloc.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   tags: [blocks-api]
@@ -1082,6 +1121,7 @@
 - id: apiserver-noise
   source: kubernetes/kubernetes pkg/controlplane/reconcilers/instancecount.go
   severity: harmless
+  site: [api-server]
   role: noise
   speakers: cluster
   matches_info: true
@@ -1131,6 +1171,7 @@
 - id: apiserver-ip-check
   source: kubernetes/kubernetes pkg/registry/core/rest/storage_core.go
   severity: critical
+  site: [api-server]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -1156,6 +1197,7 @@
 - id: apiserver-health-check
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
   severity: warning
+  site: [api-server]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -1177,6 +1219,7 @@
 - id: apiserver-informers-late
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
   severity: warning
+  site: [api-server]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -1233,6 +1276,7 @@
 - id: leader-lock-unreachable
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go
   severity: warning
+  site: [pod, api-server]
   role: wrapper
   speakers: any
   tags: [grants]
@@ -1288,6 +1332,7 @@
 - id: node-cidr-exhausted
   source: kubernetes/kubernetes pkg/controller/nodeipam/ipam/cidrset/cidr_set.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: cluster
   superseded_by: node-pod-cidr-missing
@@ -1313,6 +1358,7 @@
 - id: node-cidr-not-saved
   source: kubernetes/kubernetes pkg/controller/nodeipam/ipam/range_allocator.go
   severity: critical
+  site: [node]
   role: state
   speakers: cluster
   superseded_by: node-pod-cidr-missing
@@ -1332,6 +1378,7 @@
 - id: kcm-all-nodes-silent
   source: kubernetes/kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
   severity: critical
+  site: [controllers]
   role: state
   speakers: cluster
   superseded_by: node-all-notready-same-time
@@ -1357,6 +1404,7 @@
 - id: kcm-signing-key
   source: kubernetes/kubernetes pkg/controller/certificates/signer/ca_provider.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1382,6 +1430,7 @@
 - id: gc-cache-sync
   source: kubernetes/kubernetes pkg/controller/garbagecollector/garbagecollector.go
   severity: warning
+  site: [controllers]
   role: state
   speakers: cluster
   patterns:
@@ -1406,6 +1455,7 @@
 - id: ccm-load-balancer
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1433,6 +1483,7 @@
 - id: ccm-load-balancer-stays
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: warning
+  site: [controllers]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1453,6 +1504,7 @@
 - id: ccm-no-nodes
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/service/controller.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: cluster
   patterns: 'There are no available nodes for LoadBalancer'
@@ -1474,6 +1526,7 @@
 - id: ccm-node-gone
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/nodelifecycle/node_lifecycle_controller.go
   severity: info
+  site: [controllers]
   role: cause
   speakers: cluster
   patterns:
@@ -1497,6 +1550,7 @@
 - id: ccm-node-uninitialised
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/node/node_controller.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: cluster
   patterns:
@@ -1526,6 +1580,7 @@
 - id: ccm-route-failed
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/controllers/route/route_controller.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1551,6 +1606,7 @@
 - id: kube-proxy-iptables-failed
   source: kubernetes/kubernetes pkg/proxy/iptables/proxier.go; kubernetes/kubernetes pkg/proxy/nftables/proxier.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1579,6 +1635,7 @@
 - id: proxy-iptables-unavailable
   source: kubernetes/kubernetes cmd/kube-proxy/app/server_linux.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: any
   superseded_by: kube-proxy-iptables-failed
@@ -1620,6 +1677,7 @@
 - id: kernel-module-missing
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   patterns: 'modprobe: FATAL: Module {module} not found in directory'
@@ -1661,6 +1719,7 @@
 - id: proxy-conntrack-denied
   source: kubernetes/kubernetes cmd/kube-proxy/app/server_linux.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: cluster
   covers: [access-refused, file-not-permitted]
@@ -1686,6 +1745,7 @@
 - id: proxy-ipvs-modules
   source: kubernetes/kubernetes cmd/kube-proxy/app/server_linux.go
   severity: warning
+  site: [network]
   role: wrapper
   speakers: cluster
   patterns:
@@ -1714,6 +1774,7 @@
 - id: kube-vip-ipvs
   source: kube-vip/kube-vip pkg/loadbalancer/ipvs.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: cluster
   patterns:
@@ -1867,6 +1928,7 @@
 - id: dns-loop
   source: coredns/coredns plugin/loop/loop.go
   severity: critical
+  site: [dns]
   role: cause
   speakers: cluster
   signal: coredns-loop
@@ -1893,6 +1955,7 @@
 - id: coredns-upstream-timeout
   source: unconfirmed
   severity: warning
+  site: [dns, external]
   role: cause
   speakers: cluster
   patterns:
@@ -1920,6 +1983,7 @@
 - id: dns-loop-test-unanswered
   source: unconfirmed
   severity: warning
+  site: [dns]
   role: cause
   speakers: cluster
   superseded_by: coredns-upstream-timeout
@@ -1944,6 +2008,7 @@
 - id: dns-upstream-refused
   source: unconfirmed
   severity: critical
+  site: [dns, external]
   role: cause
   speakers: cluster
   superseded_by: coredns-upstream-timeout
@@ -1970,6 +2035,7 @@
 - id: dns-no-nameservers
   source: coredns/coredns plugin/pkg/parse/host.go
   severity: critical
+  site: [dns]
   role: cause
   speakers: cluster
   patterns:
@@ -1993,6 +2059,7 @@
 - id: dns-no-next-plugin
   source: coredns/coredns plugin/plugin.go
   severity: critical
+  site: [dns]
   role: cause
   speakers: cluster
   patterns:
@@ -2015,6 +2082,7 @@
 - id: coredns-corefile-bad
   source: coredns/coredns plugin/reload/reload.go
   severity: critical
+  site: [dns]
   role: cause
   speakers: cluster
   patterns:
@@ -2061,6 +2129,7 @@
 - id: coredns-api-unreachable
   source: unconfirmed
   severity: critical
+  site: [dns, api-server]
   role: cause
   speakers: cluster
   signal: coredns-api-unreachable
@@ -2083,6 +2152,7 @@
 - id: dns-api-waiting
   source: coredns/coredns plugin/kubernetes/kubernetes.go
   severity: info
+  site: [dns, api-server]
   role: state
   speakers: cluster
   superseded_by: coredns-api-unreachable
@@ -2127,6 +2197,7 @@
 - id: dns-port-denied
   source: unconfirmed
   severity: critical
+  site: [dns]
   role: cause
   speakers: [pod]
   patterns:
@@ -2151,6 +2222,7 @@
 - id: dns-port-taken
   source: unconfirmed
   severity: critical
+  site: [dns]
   role: cause
   speakers: any
   patterns:
@@ -2176,6 +2248,7 @@
 - id: dns-overloaded
   source: coredns/coredns plugin/health/overloaded.go
   severity: warning
+  site: [dns]
   role: state
   speakers: cluster
   patterns:
@@ -2427,6 +2500,7 @@
 - id: kubeadm-image-pull
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
+  site: [runtime, registry]
   role: wrapper
   speakers: cluster
   covers: [connection-timed-out, time-limit-passed]
@@ -4391,6 +4465,7 @@
 - id: etcdctl-unhealthy
   source: etcd-io/etcd etcdctl/ctlv3/command/printer_simple.go; etcd-io/etcd etcdctl/ctlv3/command/ep_command.go
   severity: critical
+  site: [etcd]
   role: wrapper
   speakers: [node, tool, installer]
   covers: [time-limit-passed]
@@ -4420,6 +4495,7 @@
 - id: etcd-member-unstarted
   source: etcd-io/etcd etcdctl/ctlv3/command/printer.go
   severity: warning
+  site: [etcd]
   role: state
   speakers: cluster
   patterns:
@@ -4438,6 +4514,7 @@
 - id: etcd-data-dir
   source: etcd-io/etcd server/etcdserver/bootstrap.go
   severity: critical
+  site: [etcd]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -4466,6 +4543,7 @@
 - id: etcd-database-not-opened
   source: etcd-io/etcd server/storage/backend.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -4489,6 +4567,7 @@
 - id: etcd-snapshot-restore
   source: etcd-io/etcd etcdutl/snapshot/v3_snapshot.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -4510,6 +4589,7 @@
 - id: etcd-flag-gone
   source: unconfirmed
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -4533,6 +4613,7 @@
 - id: apiserver-authorizer-webhook
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go
   severity: warning
+  site: [api-server]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -4556,6 +4637,7 @@
 - id: apiserver-audit-backend
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/audit/metrics.go
   severity: warning
+  site: [api-server]
   role: wrapper
   speakers: cluster
   tags: [blocks-api]
@@ -4575,6 +4657,7 @@
 - id: apiserver-slow-request
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/filters/wrap.go
   severity: warning
+  site: [api-server]
   role: state
   speakers: cluster
   tags: [blocks-api]
@@ -4604,6 +4687,7 @@
 - id: scheduler-config-invalid
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/runtime/error.go
   severity: critical
+  site: [scheduler]
   role: cause
   speakers: cluster
   patterns:
@@ -4688,6 +4772,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cloud-provider/plugins.go
   aliases: cloud-provider-built-in
   severity: critical
+  site: [controllers]
   role: cause
   speakers: cluster
   patterns:
@@ -4708,6 +4793,7 @@
 - id: etcd-login
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: any
   tags: [blocks-api]
@@ -4730,6 +4816,7 @@
 - id: etcd-peer-exists
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -5360,6 +5447,7 @@
 - id: etcd-version-mix
   source: etcd-io/etcd server/etcdserver/api/rafthttp/stream.go
   severity: critical
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -5414,6 +5502,7 @@
 - id: node-no-addresses
   source: kubernetes/kubernetes pkg/util/node/node.go
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:

@@ -6,6 +6,7 @@
 - id: db-password-refused
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/security/plain/internals/PlainSaslServer.java; redis/redis src/acl.c
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -66,6 +67,7 @@
 - id: db-password-absent
   source: redis/redis src/server.c
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -96,6 +98,7 @@
 - id: db-user-missing
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -119,6 +122,7 @@
 - id: db-password-unusable
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -139,6 +143,7 @@
 - id: db-missing
   source: minio/minio cmd/api-errors.go; https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -173,6 +178,7 @@
 - id: db-table-missing
   source: https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/libsqlite3-0
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -206,6 +212,7 @@
 - id: db-first-migration
   source: unconfirmed
   severity: harmless
+  site: [pod]
   role: noise
   speakers: any
   patterns:
@@ -228,6 +235,7 @@
 - id: db-host-not-allowed
   source: https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/mariadb-server-core; rabbitmq/rabbitmq-server deps/rabbitmq_web_dispatch/src/rabbit_web_dispatch_access_control.erl
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -253,6 +261,7 @@
 - id: db-right-missing
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/errors/GroupAuthorizationException.java; https://packages.debian.org/bookworm/postgresql-15
   severity: warning
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -284,6 +293,7 @@
 - id: db-login-method
   source: https://packages.debian.org/bookworm/mariadb-server-core
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -333,6 +343,7 @@
 - id: db-address-invalid
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -362,6 +373,7 @@
 - id: db-connections-full
   source: redis/redis src/networking.c; https://packages.debian.org/bookworm/postgresql-15
   severity: warning
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -391,6 +403,7 @@
 - id: db-starting
   source: redis/redis src/server.c; https://packages.debian.org/bookworm/postgresql-15
   severity: harmless
+  site: [pod]
   role: noise
   speakers: any
   patterns:
@@ -413,6 +426,7 @@
 - id: db-crash-recovery
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   patterns:
@@ -442,6 +456,7 @@
 - id: db-client-gone
   source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_reader.erl; https://packages.debian.org/bookworm/mariadb-server-core
   severity: info
+  site: [pod]
   role: state
   speakers: any
   patterns:
@@ -467,6 +482,7 @@
 - id: db-connection-lost
   source: https://packages.debian.org/bookworm/mariadb-server-core
   severity: warning
+  site: [pod, external]
   role: generic
   speakers: any
   patterns:
@@ -495,6 +511,7 @@
 - id: db-request-too-large
   source: https://packages.debian.org/bookworm/mariadb-server-core
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -514,6 +531,7 @@
 - id: db-jdbc-no-connection
   source: unconfirmed
   severity: critical
+  site: [pod, external]
   role: outcome
   speakers: any
   patterns: 'Could not create connection to database server'
@@ -624,6 +642,7 @@
 - id: db-data-locked
   source: apache/kafka core/src/main/scala/kafka/log/LogManager.scala; https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -662,6 +681,7 @@
 - id: db-data-other-release
   source: redis/redis src/rdb.c; https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/mariadb-server-core
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -718,6 +738,7 @@
 - id: db-data-other-owner
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -789,6 +810,7 @@
 - id: db-data-not-empty
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -814,6 +836,7 @@
 - id: db-first-password-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -863,6 +886,7 @@
 - id: db-data-damaged
   source: redis/redis src/rdb.c; https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/libsqlite3-0
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -942,6 +966,7 @@
 - id: db-volume-full
   source: minio/minio cmd/api-errors.go; cloudnative-pg/cloudnative-pg internal/controller/cluster_controller.go; https://packages.debian.org/bookworm/mariadb-server-core
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   matches_info: true
@@ -1188,6 +1213,7 @@
 - id: db-shared-memory-full
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1208,6 +1234,7 @@
 - id: db-memory-full
   source: redis/redis src/server.c
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1271,6 +1298,7 @@
 - id: db-cpu-too-old
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1322,6 +1350,7 @@
 - id: db-write-to-replica
   source: redis/redis src/server.c; https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1365,6 +1394,7 @@
 - id: db-no-leader
   source: openbao/openbao internal/http/handler.go; redis/redis src/cluster.c
   severity: critical
+  site: [pod]
   role: state
   speakers: any
   patterns:
@@ -1439,6 +1469,7 @@
 - id: db-members-too-few
   source: minio/minio cmd/object-api-errors.go; redis/redis src/server.c
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1479,6 +1510,7 @@
 - id: db-member-of-other-cluster
   source: patroni/patroni patroni/ha.py; apache/kafka metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1577,6 +1609,7 @@
 - id: db-replica-too-far-behind
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1916,6 +1949,7 @@
 - id: db-no-server-found
   source: apache/kafka clients/src/main/java/org/apache/kafka/clients/admin/KafkaAdminClient.java; apache/kafka clients/src/main/java/org/apache/kafka/clients/NetworkClient.java
   severity: critical
+  site: [pod, external]
   role: wrapper
   speakers: any
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing, connection-not-made]
@@ -2024,6 +2058,7 @@
 - id: wordpress-no-database
   source: unconfirmed
   severity: critical
+  site: [pod, external]
   role: outcome
   speakers: any
   patterns:
@@ -2046,6 +2081,7 @@
 - id: db-config-wrong
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/config/ConfigDef.java; https://packages.debian.org/bookworm/postgresql-15
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2553,6 +2589,7 @@
 - id: db-pod-not-in-headless
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: state
   speakers: any
   patterns: '{headless} does not contain the IP of this pod: {ip}'
@@ -2599,6 +2636,7 @@
 - id: s3-key-refused
   source: minio/minio cmd/api-errors.go; minio/minio cmd/jwt.go
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -2645,6 +2683,7 @@
 - id: s3-access-denied
   source: unconfirmed
   severity: critical
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -2675,6 +2714,7 @@
 - id: s3-object-missing
   source: minio/minio cmd/api-errors.go
   severity: warning
+  site: [pod, external]
   role: cause
   speakers: any
   patterns:
@@ -3149,6 +3189,7 @@
 - id: db-query-ended
   source: https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/mariadb-server-core; https://packages.debian.org/bookworm/libsqlite3-0
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3179,6 +3220,7 @@
 - id: db-row-refused
   source: https://packages.debian.org/bookworm/postgresql-15; https://packages.debian.org/bookworm/libsqlite3-0
   severity: info
+  site: [pod]
   role: cause
   speakers: any
   patterns:

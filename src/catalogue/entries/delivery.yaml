@@ -956,6 +956,7 @@
 - id: kustomize-yaml-error
   source: kubernetes-sigs/kustomize api/internal/kusterr/yamlformaterror.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -974,6 +975,7 @@
 - id: kustomize-git-failed
   source: kubernetes-sigs/kustomize api/internal/utils/errtimeout.go
   severity: critical
+  site: [kubectl]
   role: wrapper
   speakers: any
   patterns:
@@ -995,6 +997,7 @@
 - id: kustomize-no-folders
   source: unconfirmed
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -4453,6 +4456,7 @@
 - id: kernel-module-unsigned
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   patterns:

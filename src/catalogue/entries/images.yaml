@@ -6,6 +6,7 @@
 - id: image-tag-missing
   source: containerd/containerd core/remotes/docker/resolver.go; containerd/containerd client/pull.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -44,6 +45,7 @@
 - id: image-tag-missing-by-name
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -65,6 +67,7 @@
 - id: image-repository-missing
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -92,6 +95,7 @@
 - id: image-bitnami-moved
   source: https://github.com/bitnami/containers/issues/83267
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -125,6 +129,7 @@
 - id: image-old-kubernetes-registry
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -150,6 +155,7 @@
 - id: image-harbor-artifact-missing
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: not-found
@@ -176,6 +182,7 @@
 - id: image-access-denied
   source: containerd/containerd core/remotes/docker/resolver.go; containerd/containerd core/remotes/docker/errdesc.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: denied
@@ -245,6 +252,7 @@
 - id: image-login-missing
   source: containerd/containerd core/remotes/docker/authorizer.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -295,6 +303,7 @@
 - id: image-login-refused
   source: containers/image docker/errors.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -325,6 +334,7 @@
 - id: image-registry-forbids
   source: containerd/containerd core/remotes/errors/errors.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -355,6 +365,7 @@
 - id: image-ecr-login-expired
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -378,6 +389,7 @@
 - id: image-ecr-no-right
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -404,6 +416,7 @@
 - id: image-ecr-no-login
   source: containerd/containerd core/remotes/docker/authorizer.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -427,6 +440,7 @@
 - id: image-acr-firewall
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -450,6 +464,7 @@
 - id: image-acr-no-right
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -472,6 +487,7 @@
 - id: image-google-no-right
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -499,6 +515,7 @@
 - id: image-github-private
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unauthorized
@@ -530,6 +547,7 @@
 - id: image-harbor-vulnerable
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -552,6 +570,7 @@
 - id: image-pull-secret-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
   severity: warning
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns: 'Unable to retrieve some image pull secrets ({secret...}); attempting to pull the image may not succeed'
@@ -576,6 +595,7 @@
 - id: image-rate-limit
   source: containers/image docker/errors.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: rate-limit
@@ -605,6 +625,7 @@
 - id: image-pull-qps
   source: kubernetes/kubernetes pkg/kubelet/images/helpers.go
   severity: warning
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: rate-limit
@@ -627,6 +648,7 @@
 - id: image-registry-ca-unknown
   source: containers/image docker/docker_client.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: tls
@@ -653,6 +675,7 @@
 - id: image-registry-certificate-expired
   source: containers/image docker/docker_client.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: tls
@@ -679,6 +702,7 @@
 - id: image-registry-certificate-name
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: tls
@@ -702,6 +726,7 @@
 - id: image-registry-plain-http
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: tls
@@ -728,6 +753,7 @@
 - id: image-registry-name-unknown
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: name
@@ -757,6 +783,7 @@
 - id: image-registry-dns-timeout
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: name
@@ -781,6 +808,7 @@
 - id: image-no-name-server
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: name
@@ -806,6 +834,7 @@
 - id: image-registry-timeout
   source: containerd/containerd core/remotes/docker/resolver.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -854,6 +883,7 @@
 - id: image-registry-refuses
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -890,6 +920,7 @@
 - id: image-mirror-silent
   source: containerd/containerd core/remotes/docker/resolver.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -918,6 +949,7 @@
 - id: image-registry-no-route
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -947,6 +979,7 @@
 - id: image-proxy
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -972,6 +1005,7 @@
 - id: image-layers-unreachable
   source: moby/moby daemon/internal/distribution/pull_v2.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -998,6 +1032,7 @@
 - id: image-layers-gone
   source: moby/moby daemon/internal/distribution/pull_v2.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1021,6 +1056,7 @@
 - id: image-download-broken
   source: unconfirmed
   severity: warning
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -1046,6 +1082,7 @@
 - id: image-registry-error
   source: unconfirmed
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1070,6 +1107,7 @@
 - id: image-registry-unavailable
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1091,6 +1129,7 @@
 - id: image-pull-cancelled
   source: containerd/containerd internal/cri/server/images/image_pull.go
   severity: warning
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1113,6 +1152,7 @@
 - id: image-pull-deadline
   source: unconfirmed
   severity: warning
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: unreachable
@@ -1138,6 +1178,7 @@
 - id: image-disk-full
   source: containerd/containerd core/unpack/unpacker.go; moby/moby daemon/internal/distribution/xfer/download.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   pull_failure: disk
@@ -1164,6 +1205,7 @@
 - id: image-platform
   source: containerd/containerd core/images/handlers.go; containers/image internal/manifest/docker_schema2_list.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: platform
@@ -1195,6 +1237,7 @@
 - id: image-of-other-system
   source: moby/moby daemon/internal/distribution/config.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: platform
@@ -1219,6 +1262,7 @@
 - id: image-windows-build
   source: moby/moby daemon/internal/distribution/pull_v2_windows.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   pull_failure: platform
@@ -1245,6 +1289,7 @@
 - id: image-old-manifest
   source: containerd/containerd core/remotes/docker/resolver.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1269,6 +1314,7 @@
 - id: image-layers-unknown
   source: containerd/containerd core/unpack/unpacker.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns: 'number of layers and diffIDs don''t match'
@@ -1288,6 +1334,7 @@
 - id: image-content-damaged
   source: containerd/containerd client/image.go; containerd/containerd plugins/content/local/writer.go; containerd/containerd core/metadata/content.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1314,6 +1361,7 @@
 - id: image-owner-ids
   source: containerd/containerd pkg/archive/tar.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1337,6 +1385,7 @@
 - id: image-inspect-failed
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: any
   covers: [time-limit-passed]
@@ -1362,6 +1411,7 @@
 - id: image-short-name
   source: containers/image pkg/shortnames/shortnames.go; cri-o/cri-o internal/storage/image.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1384,6 +1434,7 @@
 - id: image-name-upper-case
   source: containers/image docker/reference/reference.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1407,6 +1458,7 @@
 - id: image-name-invalid
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1434,6 +1486,7 @@
 - id: image-never-pulled
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1458,6 +1511,7 @@
 - id: image-signature-missing
   source: containers/image signature/policy_eval_signedby.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1482,6 +1536,7 @@
 - id: image-signature-refused
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go; containers/image copy/single.go
   severity: critical
+  site: [runtime, registry]
   role: wrapper
   speakers: any
   patterns:
@@ -1506,6 +1561,7 @@
 - id: image-policy-rejects
   source: kubernetes/kubernetes plugin/pkg/admission/imagepolicy/admission.go; containers/image signature/policy_eval_simple.go
   severity: critical
+  site: [runtime, registry]
   role: cause
   speakers: any
   patterns:
@@ -1531,6 +1587,7 @@
 - id: image-pause-missing
   source: containerd/containerd internal/cri/server/podsandbox/sandbox_run.go
   severity: critical
+  site: [runtime, registry]
   role: wrapper
   speakers: any
   covers: [connection-timed-out, time-limit-passed]
@@ -1560,6 +1617,7 @@
 - id: image-pause-registry
   source: containerd/containerd core/remotes/docker/resolver.go
   severity: warning
+  site: [runtime, registry]
   role: cause
   speakers: any
   tags: [blocks-sandboxes]
@@ -1587,6 +1645,7 @@
 - id: image-pull-back-off
   source: kubernetes/kubernetes pkg/kubelet/images/image_manager.go
   severity: warning
+  site: [runtime, registry]
   role: state
   speakers: any
   superseded_by: image-pull

@@ -6,6 +6,7 @@
 - id: kube-server-refused
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: apiserver-down
@@ -53,6 +54,7 @@
 - id: kube-server-localhost
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: [tool, installer]
   superseded_by: [kubectl-no-config, apiserver-down]
@@ -82,6 +84,7 @@
 - id: kube-server-timeout
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: [tool, installer]
   superseded_by: apiserver-down
@@ -112,6 +115,7 @@
 - id: kube-server-no-route
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: apiserver-down
@@ -137,6 +141,7 @@
 - id: kube-server-unknown-host
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: [tool, installer]
   superseded_by: apiserver-down
@@ -166,6 +171,7 @@
 - id: kube-server-eof
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: apiserver-down
@@ -194,6 +200,7 @@
 - id: kube-server-handshake-timeout
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: apiserver-down
@@ -216,6 +223,7 @@
 - id: kube-server-not-https
   source: kubernetes/kubernetes pkg/kubelet/lifecycle/handlers.go
   severity: critical
+  site: [kubectl, api-server]
   role: generic
   speakers: any
   pull_failure: tls
@@ -237,6 +245,7 @@
 - id: kube-server-wants-https
   source: unconfirmed
   severity: warning
+  site: [kubectl, api-server]
   role: generic
   speakers: any
   patterns: 'Client sent an HTTP request to an HTTPS server'
@@ -254,6 +263,7 @@
 - id: kube-proxy-forbids
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: warning
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: kubectl-no-config
@@ -283,6 +293,7 @@
 - id: kube-x509-unknown-authority
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull]
@@ -308,6 +319,7 @@
 - id: x509-unknown-authority
   source: golang/go src/crypto/x509/verify.go
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -342,6 +354,7 @@
 - id: kube-x509-expired
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: [apiserver-cert-expired, kubeadm-cert-not-yet-valid, x509-not-yet-valid]
@@ -368,6 +381,7 @@
 - id: x509-expired
   source: golang/go src/crypto/x509/verify.go
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -392,6 +406,7 @@
 - id: x509-expired-or-clock
   source: golang/go src/crypto/x509/verify.go
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -412,6 +427,7 @@
 - id: x509-not-yet-valid
   source: golang/go src/crypto/x509/verify.go
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -434,6 +450,7 @@
 - id: x509-name-missing
   source: golang/go src/crypto/x509/verify.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -457,6 +474,7 @@
 - id: x509-common-name
   source: golang/go src/crypto/x509/verify.go
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -479,6 +497,7 @@
 - id: tls-bad-certificate
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -502,6 +521,7 @@
 - id: tls-client-distrusts
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   matches_info: true
@@ -527,6 +547,7 @@
 - id: kube-unauthorized
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go; kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: kubectl-unauthorized
@@ -555,6 +576,7 @@
 - id: kube-anonymous
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go; kubernetes/kubernetes pkg/kubeapiserver/options/authentication.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   superseded_by: kubectl-unauthorized
@@ -579,6 +601,7 @@
 - id: kube-forbidden-account
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
   severity: critical
+  site: [pod, api-server]
   role: cause
   speakers: any
   tags: [grants]
@@ -606,6 +629,7 @@
 - id: kube-forbidden-unnamed
   source: unconfirmed
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   tags: [grants]
@@ -628,6 +652,7 @@
 - id: kube-forbidden-user
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
   severity: warning
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   patterns:
@@ -653,6 +678,7 @@
 - id: kube-escalation
   source: kubernetes/kubernetes pkg/registry/rbac/validation/rule.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'is attempting to grant RBAC permissions not currently held'
@@ -674,6 +700,7 @@
 - id: kube-exec-plugin-missing
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -700,6 +727,7 @@
 - id: kube-exec-plugin-failed
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go
   severity: critical
+  site: [kubectl]
   role: outcome
   speakers: any
   superseded_by: kubectl-unknown-command
@@ -722,6 +750,7 @@
 - id: kube-exec-plugin-version
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -745,6 +774,7 @@
 - id: kube-auth-provider-removed
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/rest/plugin.go; kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/gcp/gcp_stub.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -783,6 +813,7 @@
 - id: kube-oidc-refresh-failed
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/oidc/oidc.go
   severity: critical
+  site: [kubectl]
   role: wrapper
   speakers: [tool, installer]
   patterns:
@@ -804,6 +835,7 @@
 - id: kubeconfig-none
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/validation.go; kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/loader.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   superseded_by: kubectl-no-config
@@ -846,6 +878,7 @@
 - id: kubeconfig-context-missing
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/validation.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/config/use_context.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -873,6 +906,7 @@
 - id: kubeconfig-current-unset
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/config/current_context.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -897,6 +931,7 @@
 - id: kubeconfig-entry-missing
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/validation.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -921,6 +956,7 @@
 - id: kubeconfig-damaged
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/loader.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: [node, tool, installer]
   superseded_by: kubectl-no-config
@@ -943,6 +979,7 @@
 - id: kubeconfig-certificate-file
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/validation.go
   severity: critical
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -1005,6 +1042,7 @@
 - id: kube-pod-not-found
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
@@ -1030,6 +1068,7 @@
 - id: kube-namespace-not-found
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
@@ -1073,6 +1112,7 @@
 - id: kube-object-not-found
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
@@ -1106,6 +1146,7 @@
 - id: kube-reference-missing
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1149,6 +1190,7 @@
 - id: kube-custom-object-missing
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1167,6 +1209,7 @@
 - id: kube-node-not-found
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   programs: [kubectl, oc]
@@ -1190,6 +1233,7 @@
 - id: kube-already-exists
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
@@ -1221,6 +1265,7 @@
 - id: kube-conflict-modified
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
   severity: harmless
+  site: [api-server]
   role: noise
   speakers: any
   patterns:
@@ -1242,6 +1287,7 @@
 - id: kubectl-replace-conflict
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/replace/replace.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -1260,6 +1306,7 @@
 - id: kube-namespace-terminating
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   superseded_by: namespace-terminating-stuck
@@ -1286,6 +1333,7 @@
 - id: kube-resource-type-unknown
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go; kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'the server doesn''t have a resource type "{type}"'
@@ -1307,6 +1355,7 @@
 - id: kube-removed-apps
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/apps/v1beta2/types.go; kubernetes/kubernetes staging/src/k8s.io/api/extensions/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1336,6 +1385,7 @@
 - id: kube-removed-ingress
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/extensions/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1357,6 +1407,7 @@
 - id: kube-removed-cronjob
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/batch/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1376,6 +1427,7 @@
 - id: kube-removed-pdb
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/policy/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
@@ -1393,6 +1445,7 @@
 - id: kube-removed-psp
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'no matches for kind "PodSecurityPolicy" in version "'
@@ -1410,6 +1463,7 @@
 - id: kube-removed-hpa
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1429,6 +1483,7 @@
 - id: kube-removed-networkpolicy
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/extensions/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
@@ -1446,6 +1501,7 @@
 - id: kube-removed-beta-api
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/api/rbac/v1beta1/types.go; kubernetes/kubernetes staging/src/k8s.io/api/admissionregistration/v1beta1/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1478,6 +1534,7 @@
 - id: kube-kind-unknown
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/runtime/error.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1509,6 +1566,7 @@
 - id: kube-core-kind-unknown
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1531,6 +1589,7 @@
 - id: kube-server-no-resource
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: any
   patterns: 'the server could not find the requested resource'
@@ -1553,6 +1612,7 @@
 - id: kube-metrics-api-missing
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/top/top_pod.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   superseded_by: [metrics-api-missing-cascade, apiservice-unavailable]
@@ -1583,6 +1643,7 @@
 - id: kube-metrics-not-yet
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/top/top_pod.go
   severity: warning
+  site: [api-server]
   role: state
   speakers: any
   patterns:
@@ -1604,6 +1665,7 @@
 - id: kube-service-unavailable
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: any
   superseded_by: [apiservice-unavailable, apiserver-unavailable, metrics-api-missing-cascade]
@@ -1629,6 +1691,7 @@
 - id: kube-discovery-incomplete
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/discovery/discovery_client.go; kubernetes/kubernetes staging/src/k8s.io/client-go/discovery/cached/memory/memcache.go
   severity: warning
+  site: [api-server]
   role: wrapper
   speakers: any
   covers: [kube-service-unavailable]
@@ -1655,6 +1718,7 @@
 - id: kube-too-many-requests
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   signal: priority-and-fairness-reject
@@ -1681,6 +1745,7 @@
 - id: kube-client-throttling
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/rest/request.go
   severity: info
+  site: [kubectl, api-server]
   role: noise
   speakers: any
   matches_info: true
@@ -1700,6 +1765,7 @@
 - id: kube-client-out-of-time
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/rest/request.go
   severity: warning
+  site: [kubectl, api-server]
   role: outcome
   speakers: any
   covers: [time-limit-passed]
@@ -1723,6 +1789,7 @@
 - id: kube-request-too-large
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/rest.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1744,6 +1811,7 @@
 - id: kube-configmap-too-large
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go; kubernetes/kubernetes pkg/apis/core/types.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1764,6 +1832,7 @@
 - id: kube-annotation-too-long
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1784,6 +1853,7 @@
 - id: kube-timeout-answer
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/finisher/finisher.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   superseded_by: apiserver-request-timeout-etcd
@@ -1811,6 +1881,7 @@
 - id: kube-internal-error
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: wrapper
   speakers: any
   covers: [download-refused]
@@ -1838,6 +1909,7 @@
 - id: kube-webhook-denied
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/dispatcher.go
   severity: warning
+  site: [api-server]
   role: wrapper
   speakers: any
   superseded_by: kyverno-rule-broken
@@ -1877,6 +1949,7 @@
 - id: kube-webhook-no-dry-run
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -1901,6 +1974,7 @@
 - id: kube-webhook-x509
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
   severity: critical
+  site: [api-server, service]
   role: cause
   speakers: any
   superseded_by: webhook-ca-mismatch
@@ -1927,6 +2001,7 @@
 - id: kube-webhook-not-running
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/util/proxy/proxy.go
   severity: critical
+  site: [api-server, service]
   role: cause
   speakers: any
   superseded_by: webhook-backend-down
@@ -1955,6 +2030,7 @@
 - id: kube-webhook-no-answer
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
   severity: critical
+  site: [api-server, service]
   role: cause
   speakers: any
   superseded_by: webhook-timeout-slow
@@ -1982,6 +2058,7 @@
 - id: kube-webhook-failed
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
   severity: critical
+  site: [api-server, service]
   role: wrapper
   speakers: any
   superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-ca-mismatch]
@@ -2010,6 +2087,7 @@
 - id: kube-podsecurity-violation
   source: kubernetes/kubernetes staging/src/k8s.io/pod-security-admission/admission/admission.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   superseded_by: rs-failedcreate
@@ -2033,6 +2111,7 @@
 - id: kube-podsecurity-would-violate
   source: kubernetes/kubernetes staging/src/k8s.io/pod-security-admission/admission/admission.go
   severity: harmless
+  site: [api-server]
   role: noise
   speakers: any
   patterns:
@@ -2054,6 +2133,7 @@
 - id: kube-selector-immutable
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go; kubernetes/kubernetes pkg/apis/apps/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'spec.selector: Invalid value: … field is immutable'
@@ -2075,6 +2155,7 @@
 - id: kube-job-immutable
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go; kubernetes/kubernetes pkg/apis/batch/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2102,6 +2183,7 @@
 - id: kube-statefulset-immutable
   source: kubernetes/kubernetes pkg/apis/apps/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'updates to statefulset spec for fields other than'
@@ -2123,6 +2205,7 @@
 - id: kube-pod-immutable
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'pod updates may not change fields other than'
@@ -2144,6 +2227,7 @@
 - id: kube-roleref-immutable
   source: kubernetes/kubernetes pkg/apis/rbac/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2167,6 +2251,7 @@
 - id: kube-claim-immutable
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2192,6 +2277,7 @@
 - id: kube-claim-shrink
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'spec.resources.requests.storage: Forbidden: field can not be less than'
@@ -2213,6 +2299,7 @@
 - id: kube-service-ip-immutable
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2237,6 +2324,7 @@
 - id: kube-field-immutable
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2256,6 +2344,7 @@
 - id: kube-selector-labels
   source: kubernetes/kubernetes pkg/apis/apps/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2275,6 +2364,7 @@
 - id: kube-name-invalid
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validate/content/dns.go; kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2298,6 +2388,7 @@
 - id: kube-generate-name
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: cannot use generate name with apply
@@ -2315,6 +2406,7 @@
 - id: kube-label-invalid
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validate/content/kube.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2335,6 +2427,7 @@
 - id: kube-volume-mount-unknown
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'volumeMounts[{index}].name: Not found: "{volume}"'
@@ -2352,6 +2445,7 @@
 - id: kube-mount-path-twice
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'volumeMounts[{index}].mountPath: Invalid value: "{path}": must be unique'
@@ -2369,6 +2463,7 @@
 - id: kube-request-above-limit
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'must be less than or equal to {resource} limit'
@@ -2390,6 +2485,7 @@
 - id: kube-quantity-invalid
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2409,6 +2505,7 @@
 - id: kube-nodeport-taken
   source: kubernetes/kubernetes pkg/registry/core/service/portallocator/allocator.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'nodePort: Invalid value: {port}: provided port is already allocated'
@@ -2430,6 +2527,7 @@
 - id: kube-nodeport-range
   source: kubernetes/kubernetes pkg/registry/core/service/portallocator/allocator.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'nodePort: Invalid value: {port}: provided port is not in the valid range'
@@ -2447,6 +2545,7 @@
 - id: kube-cluster-ip-taken
   source: kubernetes/kubernetes pkg/registry/core/service/storage/alloc.go; kubernetes/kubernetes pkg/registry/core/service/ipallocator/interfaces.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2471,6 +2570,7 @@
 - id: kube-resource-version-missing
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'metadata.resourceVersion: Invalid value: 0x0: must be specified for an update'
@@ -2488,6 +2588,7 @@
 - id: kube-unsupported-value
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: '{field}: Unsupported value: "{bad...}": supported values: {good...}'
@@ -2505,6 +2606,7 @@
 - id: kube-duplicate-value
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: '{field}: Duplicate value: {twice...}'
@@ -2522,6 +2624,7 @@
 - id: kube-required-value
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2542,6 +2645,7 @@
 - id: kube-invalid-value
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2562,6 +2666,7 @@
 - id: kube-crd-schema
   source: kubernetes/kubernetes staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2582,6 +2687,7 @@
 - id: kube-owner-incomplete
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'metadata.ownerReferences … must not be empty'
@@ -2624,6 +2730,7 @@
 - id: kube-invalid-forbidden
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2645,6 +2752,7 @@
 - id: manifest-unknown-field
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/runtime/error.go; kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2667,6 +2775,7 @@
 - id: manifest-required-field
   source: kubernetes/kube-openapi pkg/util/proto/validation/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: [controller, tool, installer]
   patterns:
@@ -2686,6 +2795,7 @@
 - id: manifest-string-expected
   source: kubernetes/kube-openapi pkg/util/proto/validation/errors.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2711,6 +2821,7 @@
 - id: manifest-wrong-type
   source: kubernetes/kube-openapi pkg/util/proto/validation/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: [controller, tool, installer]
   patterns:
@@ -2757,6 +2868,7 @@
 - id: manifest-yaml-error
   source: kubernetes-sigs/kustomize api/internal/kusterr/yamlformaterror.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns: 'error converting YAML to JSON: yaml: {reason...}'
@@ -2774,6 +2886,7 @@
 - id: manifest-no-kind
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/validation/validation.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -2815,6 +2928,7 @@
 - id: manifest-file-missing
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: [tool, installer]
   patterns:
@@ -2834,6 +2948,7 @@
 - id: manifest-nothing-to-apply
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go
   severity: warning
+  site: [kubectl]
   role: outcome
   speakers: any
   patterns:
@@ -2870,6 +2985,7 @@
 - id: apply-conflict
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/conflict.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2890,6 +3006,7 @@
 - id: kustomize-failed
   source: kubernetes-sigs/kustomize api/internal/target/kusttarget.go
   severity: warning
+  site: [kubectl]
   role: wrapper
   speakers: any
   covers: [file-missing]
@@ -2915,6 +3032,7 @@
 - id: kustomize-defined-twice
   source: kubernetes-sigs/kustomize api/resmap/reswrangler.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -2934,6 +3052,7 @@
 - id: kustomize-outside-folder
   source: kubernetes-sigs/kustomize api/internal/loader/loadrestrictions.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -2952,6 +3071,7 @@
 - id: kustomize-too-old
   source: kubernetes-sigs/kustomize api/types/kustomization.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   patterns:
@@ -3209,6 +3329,7 @@
 - id: kubelet-not-reached
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go
   severity: critical
+  site: [api-server, kubelet]
   role: cause
   speakers: any
   superseded_by: kubelet-port-unreachable
@@ -3240,6 +3361,7 @@
 - id: kubelet-no-serving-certificate
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [api-server, kubelet]
   role: generic
   speakers: any
   pull_failure: tls
@@ -3263,6 +3385,7 @@
 - id: kubelet-refuses-apiserver
   source: kubernetes/kubernetes pkg/kubelet/server/server.go
   severity: critical
+  site: [api-server, kubelet]
   role: cause
   speakers: any
   patterns:
@@ -3284,6 +3407,7 @@
 - id: konnectivity-no-agent
   source: kubernetes-sigs/apiserver-network-proxy pkg/server/backend_manager.go
   severity: critical
+  site: [api-server, kubelet]
   role: cause
   speakers: any
   patterns:
@@ -3402,6 +3526,7 @@
 - id: kubelet-refuses-api-server
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go; kubernetes/kubernetes pkg/kubelet/server/server.go
   severity: critical
+  site: [api-server, kubelet]
   role: cause
   speakers: any
   patterns:
@@ -3773,6 +3898,7 @@
 - id: kubectl-defaulted-container
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go
   severity: harmless
+  site: [kubectl]
   role: noise
   speakers: any
   patterns:
@@ -3793,6 +3919,7 @@
 - id: kubectl-deprecated-api
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/deprecation/deprecation.go
   severity: harmless
+  site: [kubectl]
   role: noise
   speakers: any
   patterns:
@@ -3812,6 +3939,7 @@
 - id: kubectl-last-applied-missing
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go
   severity: harmless
+  site: [kubectl]
   role: noise
   speakers: any
   patterns: 'is missing the kubectl.kubernetes.io/last-applied-configuration annotation'
@@ -3829,6 +3957,7 @@
 - id: kubectl-notice
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/attach/attach.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/exec/exec.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/delete/delete.go
   severity: harmless
+  site: [kubectl]
   role: noise
   speakers: any
   patterns:
@@ -3880,6 +4009,7 @@
 - id: kubectl-nothing-found
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/describe/describe.go
   severity: info
+  site: [kubectl]
   role: state
   speakers: any
   tags: [blocks-kubectl]
@@ -3898,6 +4028,7 @@
 - id: kubectl-version-skew
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/version/skew_warning.go
   severity: harmless
+  site: [kubectl, api-server]
   role: noise
   speakers: any
   patterns: 'version difference between client ({client}) and server ({server}) exceeds the supported minor version skew'
@@ -3917,6 +4048,7 @@
 - id: reflector-forbidden
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/cache/reflector.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
   severity: critical
+  site: [pod, api-server]
   role: cause
   speakers: any
   tags: [grants]
@@ -3944,6 +4076,7 @@
 - id: reflector-unreachable
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/cache/reflector.go
   severity: critical
+  site: [pod, api-server]
   role: generic
   speakers: any
   tags: [unreachable]
@@ -4084,6 +4217,7 @@
 - id: kubectl-manifest-url
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go
   severity: warning
+  site: [kubectl]
   role: wrapper
   speakers: any
   tags: [blocks-kubectl]
@@ -4105,6 +4239,7 @@
 - id: kubectl-openapi-download
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/query_param_verifier.go
   severity: critical
+  site: [kubectl, api-server]
   role: wrapper
   speakers: any
   tags: [blocks-kubectl]
@@ -4129,6 +4264,7 @@
 - id: kubectl-schema-error
   source: unconfirmed
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4151,6 +4287,7 @@
 - id: kubectl-unknown-command
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4391,6 +4528,7 @@
 - id: kubectl-usage
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4435,6 +4573,7 @@
 - id: kubectl-wait-no-match
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/wait/wait.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4471,6 +4610,7 @@
 - id: kubectl-jsonpath
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/printers/jsonpath.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4492,6 +4632,7 @@
 - id: kube-method-not-allowed
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: any
   patterns: 'the server does not allow this method on the requested resource'
@@ -4513,6 +4654,7 @@
 - id: kube-request-not-understood
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/errors.go
   severity: warning
+  site: [api-server]
   role: generic
   speakers: any
   patterns:
@@ -4539,6 +4681,7 @@
 - id: kube-continue-expired
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/storage/etcd3/errors.go
   severity: harmless
+  site: [api-server]
   role: noise
   speakers: any
   patterns:
@@ -4581,6 +4724,7 @@
 - id: kubectl-watch-ended
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/watch/until.go
   severity: info
+  site: [kubectl]
   role: generic
   speakers: [tool, installer]
   tags: [blocks-kubectl]
@@ -4605,6 +4749,7 @@
 - id: kubectl-debug-unsupported
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/debug/debug.go
   severity: warning
+  site: [kubectl]
   role: cause
   speakers: any
   tags: [blocks-kubectl]
@@ -4627,6 +4772,7 @@
 - id: kube-rejected-login
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/cache/reflector.go
   severity: critical
+  site: [kubectl, api-server]
   role: cause
   speakers: any
   patterns:
@@ -4781,6 +4927,7 @@
 - id: api-service-unreachable
   source: unconfirmed
   severity: critical
+  site: [pod, api-server]
   role: cause
   speakers: any
   signal: pod-api-unreachable
@@ -4823,6 +4970,7 @@
 - id: kube-recreate-rolling-update
   source: kubernetes/kubernetes pkg/apis/apps/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
@@ -4840,6 +4988,7 @@
 - id: kube-port-name-long
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/util/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -4859,6 +5008,7 @@
 - id: kube-cron-schedule
   source: kubernetes/kubernetes pkg/apis/batch/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'spec.schedule: Invalid value: "{bad...}": {reason...}'
@@ -4876,6 +5026,7 @@
 - id: kube-env-both
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'may not be specified when `value` is not empty'
@@ -4893,6 +5044,7 @@
 - id: kube-secret-base64
   source: unconfirmed
   severity: warning
+  site: [api-server]
   role: cause
   speakers: [controller, tool, installer]
   patterns:
@@ -4913,6 +5065,7 @@
 - id: kube-immutable-config
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'field is immutable when `immutable` is set'
@@ -4930,6 +5083,7 @@
 - id: kube-docker-secret
   source: kubernetes/kubernetes pkg/apis/core/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -4949,6 +5103,7 @@
 - id: kube-path-type
   source: kubernetes/kubernetes pkg/apis/networking/validation/validation.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'pathType: Required value: pathType must be specified'
@@ -4966,6 +5121,7 @@
 - id: kube-old-resource-version
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go; kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'Error from server (Conflict): error when applying patch'
@@ -4983,6 +5139,7 @@
 - id: kube-overwrite-label
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/label/label.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/set/set_env.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'already has a value ({old}), and --overwrite is false'
@@ -5000,6 +5157,7 @@
 - id: kube-paused-deployment
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/objectrestarter.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollback.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -5019,6 +5177,7 @@
 - id: kube-quota-answer
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   superseded_by: quota-exceeded
@@ -5043,6 +5202,7 @@
 - id: kube-account-answer
   source: kubernetes/kubernetes plugin/pkg/admission/serviceaccount/admission.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns: 'error when {doing} "{file}": pods "{refused}" is forbidden: error looking up service account {space}/{account}: {reason...}'
@@ -5064,6 +5224,7 @@
 - id: kube-field-selector
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/runtime/conversion.go; kubernetes/kubernetes pkg/apis/core/pods/helpers.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -5083,6 +5244,7 @@
 - id: kube-selector-syntax
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/labels/selector.go
   severity: warning
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -5123,6 +5285,7 @@
 - id: kube-plugin-output
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/plugin/pkg/client/auth/exec/exec.go
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -5174,6 +5337,7 @@
 - id: kube-cloud-user-unknown
   source: unconfirmed
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -5199,6 +5363,7 @@
 - id: kubectl-notice-more
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/auth/cani.go; kubernetes/kubernetes pkg/serviceaccount/legacy.go
   severity: harmless
+  site: [kubectl]
   role: noise
   speakers: any
   patterns:

@@ -6,6 +6,7 @@
 - id: kubelet-swap-on
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -28,6 +29,7 @@
 - id: kubelet-cgroup-driver-mismatch
   source: Mirantis/cri-dockerd core/docker_service.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: cluster
   fatal: true
@@ -48,6 +50,7 @@
 - id: kubelet-config-missing
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -78,6 +81,7 @@
 - id: kubelet-config-invalid
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -97,6 +101,7 @@
 - id: kubelet-config-not-read
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
+  site: [kubelet]
   role: wrapper
   speakers: cluster
   fatal: true
@@ -117,6 +122,7 @@
 - id: kubelet-unknown-flag
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -139,6 +145,7 @@
 - id: kubelet-option-refused
   source: kubernetes/kubernetes staging/src/k8s.io/component-base/logs/api/v1/options.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -169,6 +176,7 @@
 - id: kubelet-no-runtime-endpoint
   source: unconfirmed
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -191,6 +199,7 @@
 - id: kubelet-feature-gate-unknown
   source: kubernetes/kubernetes staging/src/k8s.io/component-base/featuregate/feature_gate.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -211,6 +220,7 @@
 - id: kubelet-client-cert-expired
   source: kubernetes/kubernetes pkg/kubelet/certificate/bootstrap/bootstrap.go
   severity: critical
+  site: [kubelet, api-server]
   role: cause
   speakers: cluster
   fatal: true
@@ -240,6 +250,7 @@
 - id: kubelet-cri-v1-missing
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/remote_runtime.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: cluster
   fatal: true
@@ -268,6 +279,7 @@
 - id: kubelet-runtime-socket
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/remote_image.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: cluster
   fatal: true
@@ -304,6 +316,7 @@
 - id: kubelet-dockershim-socket
   source: unconfirmed
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: cluster
   fatal: true
@@ -325,6 +338,7 @@
 - id: kubelet-cgroup-v1
   source: kubernetes/kubernetes pkg/kubelet/apis/config/validation/validation_linux.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -349,6 +363,7 @@
 - id: kubelet-cgroup-v1-notice
   source: unconfirmed
   severity: info
+  site: [kubelet]
   role: state
   speakers: cluster
   matches_info: true
@@ -371,6 +386,7 @@
 - id: runtime-cgroup-v1-missing
   source: unconfirmed
   severity: critical
+  site: [runtime]
   role: cause
   speakers: cluster
   patterns:
@@ -398,6 +414,7 @@
 - id: kubelet-cgroup-subsystem
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -419,6 +436,7 @@
 - id: kubelet-kernel-settings
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -437,6 +455,7 @@
 - id: kubelet-in-container
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: [node, tool, installer]
   fatal: true
@@ -459,6 +478,7 @@
 - id: kubelet-not-root
   source: kubernetes/kubernetes cmd/kubelet/app/server_others.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: cluster
   patterns: 'kubelet needs to run as uid'
@@ -476,6 +496,7 @@
 - id: kubelet-node-ip-unknown
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -498,6 +519,7 @@
 - id: kubelet-ended
   source: kubernetes/kubernetes cmd/kubelet/app/server.go
   severity: critical
+  site: [kubelet]
   role: wrapper
   speakers: cluster
   fatal: true
@@ -525,6 +547,7 @@
 - id: kubelet-not-allowed-to-modify
   source: kubernetes/kubernetes plugin/pkg/admission/noderestriction/admission.go
   severity: critical
+  site: [kubelet, api-server]
   role: cause
   speakers: cluster
   fatal: true
@@ -551,6 +574,7 @@
 - id: kubelet-label-forbidden
   source: kubernetes/kubernetes cmd/kubelet/app/options/options.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -572,6 +596,7 @@
 - id: kubelet-register-failed
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
+  site: [kubelet, api-server]
   role: wrapper
   speakers: cluster
   covers: [connection-refused]
@@ -600,6 +625,7 @@
 - id: kubelet-login-refused
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
+  site: [kubelet, api-server]
   role: cause
   speakers: cluster
   patterns:
@@ -655,6 +681,7 @@
 - id: kubelet-api-refused
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: critical
+  site: [kubelet, api-server]
   role: wrapper
   speakers: [node, tool, installer]
   covers: [connection-refused]
@@ -708,6 +735,7 @@
 - id: kubelet-node-missing
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: warning
+  site: [kubelet, api-server]
   role: state
   speakers: [node, installer]
   signal: kubelet-node-not-found
@@ -736,6 +764,7 @@
 - id: node-stopped-posting
   source: kubernetes/kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
   severity: critical
+  site: [kubelet, api-server]
   role: state
   speakers: cluster
   superseded_by: [node-unknown-lost-heartbeat, node-not-ready, node-all-notready-same-time]
@@ -760,6 +789,7 @@
 - id: kubelet-serving-certificate
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   superseded_by: csr-pending
@@ -814,6 +844,7 @@
 - id: kubelet-bootstrap-user-forbidden
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/util/certificate/csr/csr.go
   severity: critical
+  site: [kubelet, api-server]
   role: cause
   speakers: cluster
   fatal: true
@@ -861,6 +892,7 @@
 - id: static-pod-manifest
   source: kubernetes/kubernetes pkg/kubelet/config/file.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   patterns:
@@ -881,6 +913,7 @@
 - id: kubelet-manifests-missing
   source: kubernetes/kubernetes pkg/kubelet/config/file.go
   severity: harmless
+  site: [kubelet]
   role: noise
   speakers: cluster
   patterns: 'Unable to read config path … path does not exist, ignoring'
@@ -900,6 +933,7 @@
 - id: node-pleg
   source: kubernetes/kubernetes pkg/kubelet/pleg/generic.go
   severity: critical
+  site: [kubelet, runtime]
   role: state
   speakers: cluster
   signal: node-runtime-down
@@ -927,6 +961,7 @@
 - id: runtime-too-slow
   source: moby/moby daemon/kill.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: cluster
   superseded_by: node-runtime-down
@@ -954,6 +989,7 @@
 - id: runtime-needs-root
   source: unconfirmed
   severity: warning
+  site: [runtime]
   role: cause
   speakers: [tool, installer]
   patterns: 'dial unix {socket}: connect: permission denied'
@@ -972,6 +1008,7 @@
 - id: node-runtime-stopped
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [kubelet, runtime]
   role: state
   speakers: cluster
   signal: node-runtime-down
@@ -1001,6 +1038,7 @@
 - id: node-network-not-ready
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [kubelet, network]
   role: cause
   speakers: cluster
   tags: [no-pod-network]
@@ -1032,6 +1070,7 @@
 - id: kubelet-starting
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: harmless
+  site: [kubelet]
   role: noise
   speakers: cluster
   patterns:
@@ -1063,6 +1102,7 @@
 - id: kubelet-noise
   source: kubernetes/kubernetes pkg/kubelet/certificate/transport.go
   severity: harmless
+  site: [kubelet]
   role: noise
   speakers: cluster
   patterns:
@@ -1123,6 +1163,7 @@
 - id: kubelet-orphaned-volumes
   source: kubernetes/kubernetes pkg/kubelet/kubelet_volumes.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: cluster
   patterns:
@@ -1150,6 +1191,7 @@
 - id: node-reclaims-disk
   source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: cluster
   signal: node-disk-pressure
@@ -1201,6 +1243,7 @@
 - id: node-reclaims-memory
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: cluster
   signal: node-memory-pressure
@@ -1232,6 +1275,7 @@
 - id: node-reclaims-pids
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
+  site: [kubelet]
   role: cause
   speakers: cluster
   signal: node-pid-pressure
@@ -1260,6 +1304,7 @@
 - id: node-image-gc
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   superseded_by: node-image-gc-failing
@@ -1285,6 +1330,7 @@
 - id: node-image-gc-started
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: info
+  site: [kubelet]
   role: cause
   speakers: cluster
   superseded_by: [node-image-gc, node-image-gc-failing]
@@ -1305,6 +1351,7 @@
 - id: node-image-gc-error
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: warning
+  site: [kubelet]
   role: wrapper
   speakers: cluster
   superseded_by: node-image-gc-failing
@@ -1330,6 +1377,7 @@
 - id: node-image-gc-in-use
   source: kubernetes/kubernetes pkg/kubelet/images/image_gc_manager.go
   severity: warning
+  site: [kubelet]
   role: wrapper
   speakers: cluster
   superseded_by: node-image-gc-failing
@@ -1355,6 +1403,7 @@
   source: kubernetes/kubernetes pkg/kubelet/oom/oom_watcher_linux.go
   aliases: kernel-oom-node
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   signal: oom-killed-node
@@ -1385,6 +1434,7 @@
 - id: node-allocatable-failed
   source: kubernetes/kubernetes pkg/kubelet/cm/node_container_manager_linux.go
   severity: warning
+  site: [node]
   role: wrapper
   speakers: cluster
   covers: [errno-busy]
@@ -1405,6 +1455,7 @@
 - id: node-swap-secrets
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: info
+  site: [node]
   role: cause
   speakers: cluster
   matches_info: true
@@ -1423,6 +1474,7 @@
 - id: node-rebooted
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns: 'has been rebooted, boot id: {boot}'
@@ -1444,6 +1496,7 @@
 - id: node-shutdown
   source: kubernetes/kubernetes pkg/kubelet/nodeshutdown/nodeshutdown_manager.go
   severity: info
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -1469,6 +1522,7 @@
 - id: node-state-events
   source: kubernetes/kubernetes pkg/kubelet/cm/node_container_manager_linux.go
   severity: harmless
+  site: [node]
   role: noise
   speakers: cluster
   patterns:
@@ -1514,6 +1568,7 @@
 - id: node-unschedulable
   source: kubernetes/kubernetes pkg/kubelet/events/event.go
   severity: info
+  site: [node]
   role: state
   speakers: cluster
   patterns: 'status is now: NodeNotSchedulable'
@@ -1535,6 +1590,7 @@
 - id: node-not-ready-event
   source: kubernetes/kubernetes pkg/kubelet/nodestatus/setters.go
   severity: critical
+  site: [node]
   role: state
   speakers: cluster
   superseded_by: [node-all-notready-same-time, node-not-ready, node-unknown-lost-heartbeat, node-runtime-down, node-cni-not-initialised]
@@ -1555,6 +1611,7 @@
 - id: node-resolv-conf-limits
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: harmless
+  site: [node]
   role: noise
   speakers: cluster
   patterns:
@@ -1576,6 +1633,7 @@
 - id: node-resolv-conf-search
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: info
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -1595,6 +1653,7 @@
 - id: kubelet-no-cluster-dns
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   patterns:
@@ -1620,6 +1679,7 @@
 - id: containerd-cri-plugin-failed
   source: containerd/containerd plugins/cri/runtime/plugin.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   superseded_by: node-runtime-down
@@ -1647,6 +1707,7 @@
 - id: containerd-config-unreadable
   source: containerd/containerd cmd/containerd/server/config/config.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: cluster
   patterns:
@@ -1674,6 +1735,7 @@
 - id: containerd-cni-at-start
   source: containerd/containerd internal/cri/server/cni_conf_syncer.go
   severity: info
+  site: [runtime]
   role: cause
   speakers: cluster
   patterns: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
@@ -1695,6 +1757,7 @@
 - id: containerd-noise
   source: containerd/containerd core/runtime/v2/shim.go
   severity: harmless
+  site: [runtime]
   role: noise
   speakers: any
   matches_info: true
@@ -1733,6 +1796,7 @@
 - id: containerd-timeout
   source: moby/moby daemon/internal/containerd/server/supervisor/remote_daemon.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   superseded_by: node-runtime-down
@@ -1762,6 +1826,7 @@
 - id: runtime-database-damaged
   source: unconfirmed
   severity: critical
+  site: [runtime]
   role: cause
   speakers: cluster
   patterns:
@@ -1825,6 +1890,7 @@
 - id: runtime-container-fails
   source: unconfirmed
   severity: warning
+  site: [runtime]
   role: state
   speakers: cluster
   patterns:
@@ -1861,6 +1927,7 @@
 - id: runtime-layer-damaged
   source: containerd/containerd pkg/rootfs/apply.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   covers: [file-missing, file-not-permitted, errno-access-denied]
@@ -1892,6 +1959,7 @@
 - id: crio-runtime-missing
   source: cri-o/cri-o pkg/config/config.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   covers: [file-missing]
@@ -1920,6 +1988,7 @@
 - id: crio-storage-damaged
   source: cri-o/cri-o internal/criocli/check.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   covers: [file-missing]
@@ -1945,6 +2014,7 @@
 - id: runtime-cni-config-broken
   source: Mirantis/cri-dockerd network/cni/cni.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   patterns:
@@ -2120,6 +2190,7 @@
 - id: node-program-missing
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   tags: [blocks-sandboxes]
@@ -2165,6 +2236,7 @@
 - id: systemd-exec-missing
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   superseded_by: node-service-ends
@@ -2186,6 +2258,7 @@
 - id: systemd-unit-missing
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2212,6 +2285,7 @@
 - id: systemd-unit-masked
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2232,6 +2306,7 @@
 - id: systemd-oom-kill
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2256,6 +2331,7 @@
 - id: systemd-start-limit
   source: unconfirmed
   severity: critical
+  site: [node]
   role: outcome
   speakers: cluster
   superseded_by: [node-service-ends, service-stopped]
@@ -2291,6 +2367,7 @@
 - id: systemd-start-timeout
   source: unconfirmed
   severity: critical
+  site: [node]
   role: outcome
   speakers: cluster
   patterns:
@@ -2315,6 +2392,7 @@
 - id: systemd-job-failed
   source: unconfirmed
   severity: critical
+  site: [node]
   role: outcome
   speakers: cluster
   superseded_by: [node-service-ends, service-stopped]
@@ -2340,6 +2418,7 @@
 - id: systemd-changed-on-disk
   source: unconfirmed
   severity: info
+  site: [node]
   role: state
   speakers: cluster
   patterns: 'changed on disk. Run ''systemctl daemon-reload'' to reload units'
@@ -2357,6 +2436,7 @@
 - id: systemd-none
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: any
   patterns:
@@ -2379,6 +2459,7 @@
 - id: kernel-oom-container
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   superseded_by: exit-137-oom
@@ -2404,6 +2485,7 @@
 - id: kernel-invoked-oom
   source: unconfirmed
   severity: warning
+  site: [node]
   role: outcome
   speakers: cluster
   superseded_by: [exit-137-oom, exit-137-node-oom]
@@ -2422,6 +2504,7 @@
 - id: kernel-oom-reaped
   source: unconfirmed
   severity: warning
+  site: [node]
   role: outcome
   speakers: cluster
   superseded_by: [node-oom-event, kernel-oom-container]
@@ -2440,6 +2523,7 @@
 - id: kernel-soft-lockup
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2466,6 +2550,7 @@
 - id: kernel-task-blocked
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
+  site: [node]
   role: state
   speakers: cluster
   patterns: 'task {task} blocked for more than {seconds} seconds'
@@ -2487,6 +2572,7 @@
 - id: kernel-allocation-failed
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2510,6 +2596,7 @@
 - id: kernel-panic
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns: 'Kernel panic - not syncing: {reason...}'
@@ -2531,6 +2618,7 @@
 - id: kernel-bug
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2553,6 +2641,7 @@
 - id: kernel-hardware
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2579,6 +2668,7 @@
 - id: kernel-thermal
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2598,6 +2688,7 @@
 - id: kernel-files-limit
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns: 'VFS: file-max limit {limit} reached'
@@ -2619,6 +2710,7 @@
 - id: kernel-nvidia-xid
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2645,6 +2737,7 @@
 - id: kernel-disk-error
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
+  site: [node]
   role: generic
   speakers: cluster
   patterns:
@@ -2679,6 +2772,7 @@
 - id: kernel-readonly-remount
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2707,6 +2801,7 @@
 - id: kernel-filesystem-error
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2735,6 +2830,7 @@
 - id: kernel-disk-timeout
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2762,6 +2858,7 @@
 - id: kernel-nfs-not-responding
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2789,6 +2886,7 @@
 - id: conntrack-full
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2812,6 +2910,7 @@
 - id: kernel-neighbour-table
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2836,6 +2935,7 @@
 - id: kernel-syn-flood
   source: unconfirmed
   severity: info
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2855,6 +2955,7 @@
 - id: kernel-tcp-memory
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2878,6 +2979,7 @@
 - id: kernel-link-down
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2905,6 +3007,7 @@
 - id: kernel-nic-hangs
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -2929,6 +3032,7 @@
 - id: kernel-unregister-netdevice
   source: kubernetes/node-problem-detector config/kernel-monitor.json
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns: 'unregister_netdevice: waiting for {device} to become free'
@@ -2946,6 +3050,7 @@
 - id: kernel-noise
   source: unconfirmed
   severity: harmless
+  site: [node]
   role: noise
   speakers: any
   matches_info: true
@@ -2981,6 +3086,7 @@
 - id: clock-not-synchronised
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -3065,6 +3171,7 @@
 - id: node-host-ip-unknown
   source: kubernetes/kubernetes pkg/util/node/node.go
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -3088,6 +3195,7 @@
 - id: kubelet-root-cgroup
   source: kubernetes/kubernetes pkg/kubelet/cm/qos_container_manager_linux.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -3109,6 +3217,7 @@
 - id: systemd-exited
   source: unconfirmed
   severity: critical
+  site: [node]
   role: outcome
   speakers: cluster
   tags: [exit]
@@ -3141,6 +3250,7 @@
 - id: kernel-segfault
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -3165,6 +3275,7 @@
 - id: kernel-disk-full-node
   source: unconfirmed
   severity: critical
+  site: [node]
   role: generic
   speakers: cluster
   pull_failure: disk
@@ -3189,6 +3300,7 @@
 - id: filesystem-full
   source: kubernetes/kubernetes pkg/kubelet/eviction/defaults_linux.go
   severity: warning
+  site: [node]
   role: cause
   speakers: any
   programs: [df]
@@ -3214,6 +3326,7 @@
 - id: etcd-manifest-missing
   source: unconfirmed
   severity: warning
+  site: [etcd]
   role: cause
   speakers: cluster
   tags: [blocks-api]
@@ -3239,6 +3352,7 @@
 - id: node-problem-detector
   source: kubernetes/node-problem-detector pkg/util/helpers.go
   severity: warning
+  site: [node]
   role: wrapper
   speakers: cluster
   patterns:
@@ -3262,6 +3376,7 @@
 - id: node-lease-normal
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: harmless
+  site: [node]
   role: noise
   speakers: cluster
   matches_info: true
@@ -3301,6 +3416,7 @@
 - id: cgroup-create-failed
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: cluster
   patterns:
@@ -3349,6 +3465,7 @@
 - id: cpu-manager-state
   source: kubernetes/kubernetes pkg/kubelet/cm/cpumanager/state/state_checkpoint.go; kubernetes/kubernetes pkg/kubelet/allocation/state/state_checkpoint.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: cluster
   fatal: true
@@ -3371,6 +3488,7 @@
 - id: kubelet-port-used
   source: kubernetes/kubernetes pkg/kubelet/server/server.go
   severity: critical
+  site: [kubelet]
   role: cause
   speakers: [node, tool, installer]
   fatal: true
@@ -3396,6 +3514,7 @@
 - id: kubelet-device-plugin
   source: kubernetes/kubernetes pkg/kubelet/cm/devicemanager/plugin/v1beta1/client.go
   severity: info
+  site: [kubelet]
   role: state
   speakers: cluster
   patterns:
@@ -3424,6 +3543,7 @@
 - id: node-no-processes
   source: unconfirmed
   severity: critical
+  site: [node]
   role: generic
   speakers: any
   patterns:
@@ -3450,6 +3570,7 @@
 - id: kubelet-container-manager
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
+  site: [kubelet]
   role: wrapper
   speakers: cluster
   fatal: true
@@ -3476,6 +3597,7 @@
 - id: node-slow-start
   source: kubernetes/kubernetes pkg/kubelet/kubelet_node_status.go
   severity: warning
+  site: [node]
   role: state
   speakers: cluster
   patterns: 'Node not becoming ready in time after startup'
@@ -3520,6 +3642,7 @@
 - id: kernel-raid-failure
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -3544,6 +3667,7 @@
 - id: kernel-thin-pool-full
   source: unconfirmed
   severity: critical
+  site: [node]
   role: cause
   speakers: cluster
   patterns:
@@ -3568,6 +3692,7 @@
 - id: kernel-apparmor
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   matches_info: true
@@ -3588,6 +3713,7 @@
 - id: kernel-selinux
   source: unconfirmed
   severity: warning
+  site: [node]
   role: cause
   speakers: cluster
   matches_info: true

@@ -6,6 +6,7 @@
 - id: cni-calico-not-running
   source: projectcalico/calico cni-plugin/pkg/plugin/plugin.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -27,6 +28,7 @@
 - id: cni-calico-unauthorized
   source: projectcalico/calico cni-plugin/pkg/plugin/plugin.go; projectcalico/calico libcalico-go/lib/errors/errors.go
   severity: critical
+  site: [network, api-server]
   role: cause
   speakers: any
   patterns:
@@ -49,6 +51,7 @@
 - id: cni-calico-locked
   source: projectcalico/calico cni-plugin/pkg/plugin/plugin.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'Calico is currently not ready to process requests'
@@ -68,6 +71,7 @@
 - id: cni-calico-settings-missing
   source: projectcalico/calico cni-plugin/pkg/plugin/plugin.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -88,6 +92,7 @@
 - id: cni-kubeconfig-missing
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -112,6 +117,7 @@
 - id: cni-cilium-not-running
   source: cilium/cilium plugins/cilium-cni/cmd/cmd.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -135,6 +141,7 @@
 - id: cni-flannel-not-running
   source: flannel-io/cni-plugin flannel.go; flannel-io/flannel main.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -159,6 +166,7 @@
 - id: cni-weave-not-running
   source: weaveworks/weave plugin/net/cni.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -180,6 +188,7 @@
 - id: weave-peer-lost
   source: unconfirmed
   severity: warning
+  site: [network]
   role: wrapper
   speakers: any
   matches_info: true
@@ -201,6 +210,7 @@
 - id: weave-seeded-apart
   source: weaveworks/weave ipam/allocator.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   matches_info: true
@@ -221,6 +231,7 @@
 - id: cni-antrea-not-running
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -241,6 +252,7 @@
 - id: cni-ovn-not-running
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -262,6 +274,7 @@
 - id: cni-ovn-port-slow
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -283,6 +296,7 @@
 - id: cni-aws-not-running
   source: aws/amazon-vpc-cni-k8s cmd/aws-vpc-cni/main.go; aws/amazon-vpc-cni-k8s cmd/routed-eni-cni-plugin/cni.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -308,6 +322,7 @@
 - id: cni-aws-starting
   source: aws/amazon-vpc-cni-k8s docs/troubleshooting.md
   severity: info
+  site: [runtime, network]
   role: state
   speakers: any
   matches_info: true
@@ -328,6 +343,7 @@
 - id: cni-azure-not-running
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -349,6 +365,7 @@
 - id: cni-multus-waits
   source: k8snetworkplumbingwg/multus-cni pkg/multus/multus.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -370,6 +387,7 @@
 - id: cni-multus-not-running
   source: k8snetworkplumbingwg/multus-cni pkg/server/api/api.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -391,6 +409,7 @@
 - id: cni-istio-not-running
   source: istio/istio cni/pkg/plugin/cnieventclient.go; istio/istio cni/pkg/constants/constants.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -411,6 +430,7 @@
 - id: cni-ztunnel-not-running
   source: istio/istio cni/pkg/nodeagent/ztunnelserver_linux.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -432,6 +452,7 @@
 - id: cni-dhcp-not-running
   source: containernetworking/plugins plugins/ipam/dhcp/main.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -451,6 +472,7 @@
 - id: cni-token-refused
   source: unconfirmed
   severity: critical
+  site: [network, api-server]
   role: cause
   speakers: any
   patterns:
@@ -473,6 +495,7 @@
 - id: cni-ca-unknown
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -496,6 +519,7 @@
 - id: cni-api-unreachable
   source: unconfirmed
   severity: critical
+  site: [network, api-server]
   role: cause
   speakers: any
   patterns:
@@ -518,6 +542,7 @@
 - id: cni-through-proxy
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -546,6 +571,7 @@
 - id: cni-node-range-full
   source: containernetworking/plugins plugins/ipam/host-local/backend/allocator/allocator.go; containernetworking/plugins plugins/ipam/host-local/main.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -571,6 +597,7 @@
 - id: cni-address-taken
   source: containernetworking/plugins plugins/ipam/host-local/backend/allocator/allocator.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'requested IP address {ip} is not available in range set {range}'
@@ -590,6 +617,7 @@
 - id: cni-whereabouts-full
   source: unconfirmed
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'Could not allocate IP in range: ip: {first} / - {last} / range: {range}'
@@ -609,6 +637,7 @@
 - id: cni-calico-no-address
   source: projectcalico/calico libcalico-go/lib/ipam/ipam.go; projectcalico/calico cni-plugin/pkg/ipamplugin/ipam_plugin.go; projectcalico/calico libcalico-go/lib/ipam/ipam_block_reader_writer.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -633,6 +662,7 @@
 - id: cni-cilium-no-address
   source: cilium/cilium plugins/cilium-cni/cmd/cmd.go
   severity: critical
+  site: [runtime, network]
   role: wrapper
   speakers: any
   patterns:
@@ -654,6 +684,7 @@
 - id: cni-aws-no-address
   source: aws/amazon-vpc-cni-k8s cmd/routed-eni-cni-plugin/cni.go; aws/amazon-vpc-cni-k8s pkg/ipamd/rpc_handler.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -677,6 +708,7 @@
 - id: cni-aws-subnet-full
   source: aws/amazon-vpc-cni-k8s pkg/ipamd/ipamd.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -701,6 +733,7 @@
 - id: cni-aws-config-missing
   source: aws/amazon-vpc-cni-k8s pkg/ipamd/ipamd.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -721,6 +754,7 @@
 - id: cni-aws-no-trunk
   source: aws/amazon-vpc-cni-k8s pkg/ipamd/rpc_handler.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'No trunk ENI found, cannot add a pod ENI'
@@ -740,6 +774,7 @@
 - id: cni-aws-policy-agent
   source: aws/amazon-vpc-cni-k8s cmd/routed-eni-cni-plugin/cni.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'add cmd: failed to setup network policy'
@@ -759,6 +794,7 @@
 - id: cni-azure-no-address
   source: https://github.com/Azure/azure-container-networking/issues/333; https://github.com/Azure/aks-engine/issues/4263
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -783,6 +819,7 @@
 - id: kube-ovn-subnet-full
   source: kubeovn/kube-ovn pkg/ipam/ipam.go; kubeovn/kube-ovn pkg/controller/pod.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -806,6 +843,7 @@
 - id: kube-ovn-no-address
   source: kubeovn/kube-ovn pkg/daemon/handler.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   superseded_by: kube-ovn-subnet-full
@@ -858,6 +896,7 @@
 - id: cni-plugin-missing
   source: containernetworking/cni pkg/invoke/find.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -881,6 +920,7 @@
 - id: cni-plugin-cannot-run
   source: containernetworking/cni pkg/invoke/raw_exec.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -906,6 +946,7 @@
 - id: cni-version-unsupported
   source: containernetworking/cni pkg/version/reconcile.go; containernetworking/cni pkg/skel/skel.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -928,6 +969,7 @@
 - id: cni-version-missing
   source: https://github.com/cri-o/cri-o/pull/2026
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'cannot convert version ["" "0.1.0" "0.2.0"] to {wanted}'
@@ -949,6 +991,7 @@
 - id: cni-bridge-old-address
   source: containernetworking/plugins plugins/main/bridge/bridge.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -972,6 +1015,7 @@
 - id: cni-calico-old-route
   source: projectcalico/calico cni-plugin/pkg/dataplane/linux/dataplane_linux.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -995,6 +1039,7 @@
 - id: cni-extra-network-missing
   source: k8snetworkplumbingwg/multus-cni pkg/k8sclient/k8sclient.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -1016,6 +1061,7 @@
 - id: cni-extra-network-elsewhere
   source: k8snetworkplumbingwg/multus-cni pkg/k8sclient/k8sclient.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns: 'namespace isolation enabled, annotation violates permission, pod is in namespace {of} but refers to target namespace {target}'
@@ -1035,6 +1081,7 @@
 - id: cni-plugin-failed
   source: containernetworking/cni libcni/api.go
   severity: critical
+  site: [runtime, network]
   role: wrapper
   speakers: any
   superseded_by: pod-sandbox-failed
@@ -1057,6 +1104,7 @@
 - id: cni-host-interface-missing
   source: containernetworking/plugins plugins/main/macvlan/macvlan.go
   severity: critical
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -1079,6 +1127,7 @@
 - id: cni-portmap-iptables
   source: containernetworking/plugins plugins/meta/portmap/portmap_iptables.go; containernetworking/plugins pkg/ip/ipmasq_iptables_linux.go
   severity: critical
+  site: [runtime, network]
   role: wrapper
   speakers: any
   patterns:
@@ -1111,6 +1160,7 @@
 - id: cni-cilium-busy
   source: https://github.com/cilium/cilium/issues/15394; https://github.com/cilium/cilium/issues/21604
   severity: warning
+  site: [runtime, network]
   role: cause
   speakers: any
   patterns:
@@ -1134,6 +1184,7 @@
 - id: cilium-no-iptables
   source: unconfirmed
   severity: warning
+  site: [network]
   role: cause
   speakers: any
   patterns: 'iptables modules could not be initialized'
@@ -1155,6 +1206,7 @@
 - id: cilium-program-refused
   source: unconfirmed
   severity: critical
+  site: [network]
   role: wrapper
   speakers: any
   patterns:
@@ -1176,6 +1228,7 @@
 - id: cilium-kernel-old
   source: unconfirmed
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'minimal supported kernel version is {needed}; kernel version that is running is: {version}'
@@ -1193,6 +1246,7 @@
 - id: cilium-no-device
   source: unconfirmed
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1213,6 +1267,7 @@
 - id: cilium-no-api
   source: unconfirmed
   severity: critical
+  site: [network, api-server]
   role: wrapper
   speakers: any
   covers: [api-service-unreachable, connection-timed-out, time-limit-passed]
@@ -1235,6 +1290,7 @@
 - id: cilium-tunnel-taken
   source: https://github.com/cilium/cilium/issues/38581; https://github.com/cilium/cilium/issues/8990
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'setting up device cilium_vxlan: address already in use'
@@ -1256,6 +1312,7 @@
 - id: cilium-address-gone
   source: https://github.com/cilium/cilium/issues/13451; https://github.com/cilium/cilium/issues/14437
   severity: warning
+  site: [network]
   role: cause
   speakers: any
   patterns: 'drop (Stale or unroutable IP)'
@@ -1275,6 +1332,7 @@
 - id: cilium-drop-noise
   source: https://github.com/cilium/cilium-cli/pull/2436; https://github.com/cilium/cilium/issues/18257
   severity: harmless
+  site: [network]
   role: noise
   speakers: any
   unless: ['tcp SYN']
@@ -1287,6 +1345,7 @@
 - id: cilium-connections-full
   source: unconfirmed
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'CT: Map insertion failed'
@@ -1304,6 +1363,7 @@
 - id: network-policy-drops
   source: unconfirmed
   severity: warning
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1324,6 +1384,7 @@
 - id: weave-policy-drops
   source: weaveworks/weave npc/metrics/metrics.go
   severity: warning
+  site: [network]
   role: cause
   speakers: any
   patterns: 'connection from {source} to {target} blocked by Weave NPC'
@@ -1343,6 +1404,7 @@
 - id: cilium-routes-and-tunnel
   source: unconfirmed
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'auto-direct-node-routes cannot be used with tunneling'
@@ -1364,6 +1426,7 @@
 - id: sandbox-name-reserved
   source: containerd/containerd internal/cri/server/sandbox_run.go; containerd/containerd internal/cri/server/restart.go; cri-o/cri-o internal/lib/container_server.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1399,6 +1462,7 @@
 - id: sandbox-timeout
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: critical
+  site: [runtime]
   role: generic
   speakers: any
   patterns:
@@ -1422,6 +1486,7 @@
 - id: sandbox-runtime-ended
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: critical
+  site: [kubelet, runtime]
   role: cause
   speakers: any
   patterns:
@@ -1443,6 +1508,7 @@
 - id: sandbox-disk-full
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1465,6 +1531,7 @@
 - id: sandbox-no-resolv-conf
   source: kubernetes/kubernetes pkg/kubelet/network/dns/dns.go
   severity: critical
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1488,6 +1555,7 @@
 - id: sandbox-refused
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: critical
+  site: [runtime]
   role: wrapper
   speakers: any
   patterns:
@@ -1511,6 +1579,7 @@
 - id: sandbox-netns-gone
   source: containerd/containerd internal/cri/server/sandbox_run.go; containernetworking/plugins pkg/ns/ns_linux.go
   severity: warning
+  site: [runtime]
   role: cause
   speakers: any
   patterns:
@@ -1533,6 +1602,7 @@
 - id: sandbox-changed
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: info
+  site: [runtime]
   role: state
   speakers: any
   patterns:
@@ -1555,6 +1625,7 @@
 - id: calico-starting
   source: projectcalico/calico node/pkg/health/health.go
   severity: info
+  site: [network]
   role: state
   speakers: any
   patterns:
@@ -1579,6 +1650,7 @@
 - id: calico-iptables-failed
   source: projectcalico/calico felix/iptables/table.go; projectcalico/calico felix/routerule/route_rule.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: any
   patterns:
@@ -1603,6 +1675,7 @@
 - id: calico-usage-report
   source: projectcalico/calico felix/usagerep/usagerep.go
   severity: harmless
+  site: [network]
   role: noise
   speakers: any
   matches_info: true
@@ -1622,6 +1695,7 @@
 - id: calico-no-bgp
   source: projectcalico/calico node/pkg/health/health.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   signal: bgp-not-established
@@ -1646,6 +1720,7 @@
 - id: calico-rpf-loose
   source: https://github.com/projectcalico/felix/pull/1322; https://github.com/projectcalico/libcalico-go/pull/1181
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   matches_info: true
@@ -1668,6 +1743,7 @@
 - id: calico-typha-unreachable
   source: projectcalico/calico felix/daemon/daemon.go; projectcalico/calico typha/pkg/syncclientutils/startsyncerclient.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: any
   patterns:
@@ -1688,6 +1764,7 @@
 - id: calico-address-conflict
   source: projectcalico/calico node/pkg/lifecycle/startup/startup.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1708,6 +1785,7 @@
 - id: calico-unknown-peer
   source: unconfirmed
   severity: warning
+  site: [network]
   role: cause
   speakers: any
   patterns: 'Unexpected connect from unknown address {address}'
@@ -1725,6 +1803,7 @@
 - id: calico-no-interface
   source: projectcalico/calico node/pkg/lifecycle/startup/startup.go; projectcalico/calico node/pkg/lifecycle/startup/autodetection/autodetection_methods.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1746,6 +1825,7 @@
 - id: flannel-no-subnet
   source: flannel-io/flannel pkg/subnet/kube/kube.go; flannel-io/flannel Documentation/troubleshooting.md
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'failed to acquire lease: node "{node}" pod cidr not assigned'
@@ -1767,6 +1847,7 @@
 - id: flannel-no-interface
   source: flannel-io/flannel main.go; flannel-io/flannel pkg/ipmatch/match.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1791,6 +1872,7 @@
 - id: flannel-old-address
   source: https://github.com/flannel-io/flannel/pull/1401; https://github.com/flannel-io/flannel/issues/1018
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns: 'has incompatible addresses. Remove additional addresses and try again'
@@ -1812,6 +1894,7 @@
 - id: flannel-no-vxlan
   source: flannel-io/flannel main.go; flannel-io/flannel Documentation/backends.md
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1836,6 +1919,7 @@
 - id: network-no-pod-cidr
   source: kubernetes/kubernetes pkg/controller/nodeipam/node_ipam_controller.go; Mirantis/cri-dockerd network/kubenet/kubenet_linux.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   superseded_by: node-pod-cidr-missing
@@ -1863,6 +1947,7 @@
 - id: flannel-no-config
   source: flannel-io/flannel main.go
   severity: critical
+  site: [network]
   role: wrapper
   speakers: any
   patterns:
@@ -1884,6 +1969,7 @@
 - id: flannel-wrong-range
   source: flannel-io/flannel pkg/subnet/kube/kube.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:
@@ -1904,6 +1990,7 @@
 - id: flannel-no-br-netfilter
   source: flannel-io/flannel main.go
   severity: critical
+  site: [network]
   role: cause
   speakers: any
   patterns:

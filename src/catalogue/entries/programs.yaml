@@ -22,6 +22,7 @@
 - id: program-gives-up
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: outcome
   speakers: any
   en:
@@ -70,6 +71,7 @@
 - id: host-unknown
   source: golang/go src/net/net.go
   severity: warning
+  site: [pod, dns]
   role: generic
   speakers: any
   pull_failure: name
@@ -145,6 +147,7 @@
 - id: pod-name-unknown
   source: unconfirmed
   severity: warning
+  site: [pod, dns]
   role: cause
   speakers: any
   patterns:
@@ -171,6 +174,7 @@
 - id: dns-no-answer
   source: bminor/glibc resolv/netdb.h
   severity: warning
+  site: [pod, dns]
   role: generic
   speakers: [pod, controller, tool]
   pull_failure: name
@@ -221,6 +225,7 @@
 - id: connection-refused
   source: torvalds/linux include/uapi/asm-generic/errno.h; kubernetes/kubernetes pkg/proxy/iptables/proxier.go
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: unreachable
@@ -313,6 +318,7 @@
 - id: connection-not-made
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing]
@@ -411,6 +417,7 @@
 - id: connection-refused-localhost
   source: torvalds/linux include/uapi/asm-generic/errno.h
   severity: warning
+  site: [pod]
   role: cause
   speakers: [pod, tool]
   pull_failure: unreachable
@@ -497,6 +504,7 @@
 - id: connection-timed-out
   source: torvalds/linux include/uapi/asm-generic/errno.h
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: unreachable
@@ -573,6 +581,7 @@
 - id: answer-too-late
   source: urllib3/urllib3 src/urllib3/response.py
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: unreachable
@@ -987,6 +996,7 @@
 - id: no-route-to-host
   source: torvalds/linux include/uapi/asm-generic/errno.h
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: unreachable
@@ -1032,6 +1042,7 @@
 - id: connection-reset
   source: torvalds/linux include/uapi/asm-generic/errno.h
   severity: info
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: unreachable
@@ -1097,6 +1108,7 @@
 - id: tls-ca-unknown
   source: openjdk/jdk src/java.base/share/classes/sun/security/validator/PKIXValidator.java
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -1141,6 +1153,7 @@
 - id: tls-cert-expired
   source: openjdk/jdk src/java.base/share/classes/sun/security/x509/CertificateValidity.java
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -1185,6 +1198,7 @@
 - id: tls-name-differs
   source: openjdk/jdk src/java.base/share/classes/sun/security/util/HostnameChecker.java
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -1220,6 +1234,7 @@
 - id: tls-to-plain-port
   source: openjdk/jdk src/java.base/share/classes/sun/security/ssl/SSLSocketInputRecord.java
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -1275,6 +1290,7 @@
 - id: tls-no-common-version
   source: openjdk/jdk src/java.base/share/classes/sun/security/ssl/HandshakeContext.java
   severity: warning
+  site: [pod]
   role: generic
   speakers: any
   pull_failure: tls
@@ -1304,6 +1320,7 @@
 - id: tls-handshake-failed
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/network/SslTransportLayer.java
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -1381,6 +1398,7 @@
 - id: port-in-use
   source: torvalds/linux include/uapi/asm-generic/errno.h; benoitc/gunicorn gunicorn/sock.py
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   patterns:
@@ -1686,6 +1704,7 @@
 - id: dotnet-runtime-refused
   source: https://github.com/dotnet/runtime/issues/46093; https://github.com/dotnet/runtime/issues/86259
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1773,6 +1792,7 @@
 - id: dotnet-watches-root
   source: https://github.com/dotnet/dotnet-docker/issues/485
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -1955,6 +1975,7 @@
 - id: webhook-server-no-certificate
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2039,6 +2060,7 @@
 - id: variable-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: [pod]
   patterns:
@@ -2106,6 +2128,7 @@
 - id: python-key-missing
   source: python/cpython Lib/os.py
   severity: critical
+  site: [pod]
   role: cause
   speakers: [pod]
   patterns:
@@ -2127,6 +2150,7 @@
 - id: config-not-parsed
   source: yaml/pyyaml lib/yaml/scanner.py
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -2254,6 +2278,7 @@
   source: python/cpython Lib/threading.py
   fallback: true
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   patterns:
@@ -2533,6 +2558,7 @@
 - id: java-heap-full
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2556,6 +2582,7 @@
 - id: java-memory-outside-heap
   source: openjdk/jdk src/java.base/share/classes/java/nio/Bits.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2585,6 +2612,7 @@
 - id: java-option-unknown
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2611,6 +2639,7 @@
 - id: java-jar-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2633,6 +2662,7 @@
 - id: java-class-missing
   source: openjdk/jdk src/java.base/share/classes/java/lang/ClassLoader.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2659,6 +2689,7 @@
 - id: java-release-older
   source: openjdk/jdk src/java.base/share/classes/java/lang/UnsupportedClassVersionError.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2680,6 +2711,7 @@
 - id: java-module-closed
   source: openjdk/jdk src/java.base/share/classes/java/lang/reflect/AccessibleObject.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2699,6 +2731,7 @@
 - id: spring-no-database-url
   source: spring-projects/spring-boot module/spring-boot-jdbc/src/main/java/org/springframework/boot/jdbc/autoconfigure/DataSourceBeanCreationFailureAnalyzer.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2720,6 +2753,7 @@
 - id: spring-property-missing
   source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/context/config/ConfigDataLocationNotFoundException.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2745,6 +2779,7 @@
 - id: spring-bean-missing
   source: spring-projects/spring-boot core/spring-boot-autoconfigure/src/main/java/org/springframework/boot/autoconfigure/diagnostics/analyzer/NoSuchBeanDefinitionFailureAnalyzer.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2765,6 +2800,7 @@
 - id: spring-bean-cycle
   source: spring-projects/spring-boot core/spring-boot/src/main/java/org/springframework/boot/diagnostics/analyzer/BeanCurrentlyInCreationFailureAnalyzer.java
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -2784,6 +2820,7 @@
   source: spring-projects/spring-boot module/spring-boot-tomcat/src/main/java/org/springframework/boot/tomcat/TomcatWebServer.java
   fallback: true
   severity: info
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -2807,6 +2844,7 @@
 - id: spring-stopped
   source: spring-projects/spring-boot module/spring-boot-tomcat/src/main/java/org/springframework/boot/tomcat/GracefulShutdown.java
   severity: info
+  site: [pod]
   role: state
   speakers: any
   matches_info: true
@@ -2881,6 +2919,7 @@
 - id: java-api-call-failed
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: wrapper
   speakers: any
   tags: [grants]
@@ -2947,6 +2986,7 @@
 - id: db-pool-empty
   source: brettwooldridge/HikariCP src/main/java/com/zaxxer/hikari/pool/HikariPool.java
   severity: warning
+  site: [pod, external]
   role: generic
   speakers: any
   patterns:
@@ -2973,6 +3013,7 @@
 - id: db-migration-failed
   source: golang-migrate/migrate migrate.go
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -3006,6 +3047,7 @@
 - id: db-migration-locked
   source: knex/knex lib/migrations/migrate/Migrator.js
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3028,6 +3070,7 @@
 - id: db-release-too-old
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3068,6 +3111,7 @@
 - id: node-module-missing
   source: nodejs/node lib/internal/modules/cjs/loader.js
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3093,6 +3137,7 @@
 - id: node-heap-full
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3114,6 +3159,7 @@
 - id: node-module-type
   source: nodejs/node lib/internal/modules/cjs/loader.js; nodejs/node lib/internal/modules/esm/module_job.js
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3138,6 +3184,7 @@
 - id: node-build-missing
   source: npm/cli lib/commands/run.js
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3279,6 +3326,7 @@
 - id: program-ended
   source: apache/kafka core/src/main/scala/kafka/Kafka.scala
   severity: info
+  site: [pod]
   role: outcome
   speakers: any
   tags: [exit]
@@ -3477,6 +3525,7 @@
 - id: node-openssl-old-hash
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3496,6 +3545,7 @@
 - id: node-release-older
   source: npm/cli lib/utils/error-message.js
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3517,6 +3567,7 @@
 - id: node-release-older-warning
   source: unconfirmed
   severity: info
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3557,6 +3608,7 @@
 - id: node-exception
   source: nodejs/node lib/internal/process/promises.js
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   patterns:
@@ -3591,6 +3643,7 @@
 - id: python-module-missing
   source: python/cpython Lib/runpy.py
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3612,6 +3665,7 @@
 - id: python-name-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3631,6 +3685,7 @@
 - id: python-settings-invalid
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -3892,6 +3947,7 @@
 - id: python-app-not-loaded
   source: benoitc/gunicorn gunicorn/util.py
   severity: critical
+  site: [pod]
   role: outcome
   speakers: any
   superseded_by: [python-module-missing, python-name-missing, python-settings-invalid, python-key-missing]
@@ -3924,6 +3980,7 @@
 - id: celery-broker-unreachable
   source: celery/celery celery/worker/consumer/consumer.py
   severity: warning
+  site: [pod, external]
   role: wrapper
   speakers: any
   patterns:
@@ -4124,6 +4181,7 @@
 - id: go-panic
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: generic
   speakers: any
   patterns:
@@ -4150,6 +4208,7 @@
 - id: dotnet-runtime-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4179,6 +4238,7 @@
 - id: dotnet-service-unregistered
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4199,6 +4259,7 @@
 - id: dotnet-setting-empty
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4222,6 +4283,7 @@
 - id: dotnet-icu-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4241,6 +4303,7 @@
 - id: dotnet-https-certificate
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns: 'Unable to configure HTTPS endpoint. No server certificate was specified'
@@ -4258,6 +4321,7 @@
 - id: dotnet-keys-not-kept
   source: unconfirmed
   severity: info
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4279,6 +4343,7 @@
 - id: php-memory-limit
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns: 'Allowed memory size of {size} bytes exhausted'
@@ -4296,6 +4361,7 @@
 - id: php-part-missing
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4320,6 +4386,7 @@
 - id: php-fpm-full
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: cause
   speakers: any
   patterns:
@@ -4384,6 +4451,7 @@
 - id: rust-panic
   source: unconfirmed
   severity: critical
+  site: [pod]
   role: wrapper
   speakers: any
   patterns:
@@ -4408,6 +4476,7 @@
 - id: nginx-host-unknown
   source: nginx/nginx src/core/ngx_inet.c
   severity: critical
+  site: [pod, dns]
   role: cause
   speakers: any
   patterns:
@@ -4487,6 +4556,7 @@
 - id: upstream-refused
   source: nginx/nginx src/http/ngx_http_upstream.c
   severity: warning
+  site: [entry, service]
   role: cause
   speakers: any
   superseded_by: log-refused-joined
@@ -4541,6 +4611,7 @@
 - id: upstream-none-left
   source: nginx/nginx src/http/ngx_http_upstream.c
   severity: warning
+  site: [entry, service]
   role: state
   speakers: any
   patterns:
@@ -4571,6 +4642,7 @@
 - id: upstream-slow
   source: nginx/nginx src/http/ngx_http_upstream.c
   severity: warning
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -4632,6 +4704,7 @@
 - id: upstream-closed
   source: nginx/nginx src/http/ngx_http_upstream.c
   severity: warning
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -5283,6 +5356,7 @@
 - id: program-noise
   source: pypa/pip src/pip/_internal/cli/req_command.py
   severity: harmless
+  site: [pod]
   role: noise
   speakers: any
   patterns:

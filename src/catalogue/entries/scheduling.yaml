@@ -8,6 +8,7 @@
 - id: no-node-fits
   source: kubernetes/kubernetes pkg/scheduler/framework/types.go
   severity: critical
+  site: [scheduler, node]
   role: wrapper
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -29,6 +30,7 @@
 - id: no-nodes-at-all
   source: kubernetes/kubernetes pkg/scheduler/scheduler.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   patterns:
@@ -52,6 +54,7 @@
 - id: no-node-with-room
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/noderesources/fit.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -80,6 +83,7 @@
 - id: no-node-with-room-nor-label
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -105,6 +109,7 @@
 - id: no-node-with-device
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/noderesources/fit.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -126,6 +131,7 @@
 - id: nodes-full-of-pods
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/noderesources/fit.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -151,6 +157,7 @@
 - id: no-node-with-free-port
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodeports/node_ports.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -176,6 +183,7 @@
 - id: nodes-cordoned
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -200,6 +208,7 @@
 - id: taint-not-tolerated
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -229,6 +238,7 @@
 - id: taint-control-plane-only
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -254,6 +264,7 @@
 - id: taint-node-not-ready
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -282,6 +293,7 @@
 - id: taint-node-pressure
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -306,6 +318,7 @@
 - id: taint-being-removed
   source: kubernetes/autoscaler cluster-autoscaler/utils/taints/taints.go; kubernetes-sigs/karpenter pkg/apis/v1/taints.go
   severity: warning
+  site: [scheduler, node]
   role: cause
   speakers: any
   patterns:
@@ -329,6 +342,7 @@
 - id: taint-network-agent
   source: unconfirmed
   severity: warning
+  site: [scheduler, node]
   role: cause
   speakers: any
   patterns:
@@ -354,6 +368,7 @@
 - id: no-node-with-labels
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -396,6 +411,7 @@
 - id: no-node-of-that-name
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodename/node_name.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -417,6 +433,7 @@
 - id: node-lacks-features
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodedeclaredfeatures/nodedeclaredfeatures.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   patterns:
@@ -441,6 +458,7 @@
 - id: anti-affinity-leaves-no-node
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -469,6 +487,7 @@
 - id: affinity-finds-no-pod
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -493,6 +512,7 @@
 - id: spread-leaves-no-node
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -520,6 +540,7 @@
 - id: spread-label-missing
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/podtopologyspread/plugin.go
   severity: critical
+  site: [scheduler, node]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -545,6 +566,7 @@
 - id: claim-unbound
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   tags: [waits-for-claim]
@@ -572,6 +594,7 @@
 - id: claim-missing
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   superseded_by: pvc-unbound
@@ -594,6 +617,7 @@
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
   aliases: mount-claim-being-deleted
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   patterns:
@@ -617,6 +641,7 @@
 - id: claim-lost-its-volume
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   superseded_by: pvc-lost
@@ -642,6 +667,7 @@
 - id: claim-of-ephemeral-volume
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
   severity: harmless
+  site: [scheduler, storage]
   role: noise
   speakers: any
   patterns: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
@@ -659,6 +685,7 @@
 - id: volume-on-other-node
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
@@ -688,6 +715,7 @@
 - id: volume-limit-of-nodes
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: '0/{count} nodes are available: … node(s) exceed max volume count'
@@ -710,6 +738,7 @@
 - id: volume-driver-not-on-node
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: '{driver} CSI driver is not installed on the node'
@@ -731,6 +760,7 @@
 - id: no-volume-to-bind
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   patterns: "node(s) didn't find available persistent volumes to bind"
@@ -752,6 +782,7 @@
 - id: no-storage-left-on-nodes
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   patterns: 'node(s) did not have enough free storage'
@@ -772,6 +803,7 @@
 - id: claim-for-one-pod-only
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
   severity: critical
+  site: [scheduler, storage]
   role: cause
   speakers: any
   patterns: 'PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
@@ -811,6 +843,7 @@
 - id: volume-binding-timeout
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go; kubernetes/kubernetes pkg/scheduler/framework/runtime/framework.go
   severity: critical
+  site: [scheduler, storage]
   role: outcome
   speakers: any
   covers: [time-limit-passed]
@@ -838,6 +871,7 @@
 - id: scheduling-gated
   source: kubernetes/kubernetes pkg/registry/core/pod/strategy.go
   severity: info
+  site: [scheduler]
   role: state
   speakers: any
   patterns:
@@ -1097,6 +1131,7 @@
 - id: preemption-forbidden
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go
   severity: info
+  site: [scheduler, node]
   role: state
   speakers: any
   patterns: 'not eligible due to preemptionPolicy=Never'
@@ -1116,6 +1151,7 @@
 - id: preemption-no-help
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go
   severity: info
+  site: [scheduler, node]
   role: state
   speakers: any
   patterns:

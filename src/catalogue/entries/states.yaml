@@ -55,6 +55,7 @@
 - id: named-cordoned
   source: kubernetes/kubernetes pkg/printers/internalversion/printers.go
   severity: warning
+  site: [node]
   role: hearsay
   speakers: any
   patterns:
@@ -79,6 +80,7 @@
 - id: named-claim-pending
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: warning
+  site: [storage]
   role: hearsay
   speakers: any
   patterns:
@@ -106,6 +108,7 @@
 - id: named-no-room
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/noderesources/fit.go
   severity: warning
+  site: [scheduler, node]
   role: hearsay
   speakers: any
   patterns:
@@ -131,6 +134,7 @@
 - id: named-taint
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go
   severity: warning
+  site: [scheduler, node]
   role: hearsay
   speakers: any
   patterns:
@@ -153,6 +157,7 @@
 - id: named-evicted
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
+  site: [pod]
   role: hearsay
   speakers: any
   patterns:
@@ -178,6 +183,7 @@
 - id: named-probe
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: warning
+  site: [pod]
   role: hearsay
   speakers: any
   patterns:
@@ -208,6 +214,7 @@
 - id: named-container-config
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_container.go; kubernetes/kubernetes pkg/kubelet/container/sync_result.go
   severity: warning
+  site: [kubelet, config]
   role: hearsay
   speakers: any
   patterns:
@@ -232,6 +239,7 @@
 - id: named-image-pull
   source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go; kubernetes/kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go
   severity: warning
+  site: [runtime, registry]
   role: hearsay
   speakers: any
   patterns:
@@ -269,6 +277,7 @@
 - id: named-oom-killed
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/helpers.go
   severity: warning
+  site: [pod]
   role: hearsay
   speakers: any
   patterns:
@@ -330,6 +339,7 @@
 - id: named-crash-loop
   source: kubernetes/kubernetes pkg/kubelet/container/sync_result.go
   severity: warning
+  site: [pod]
   role: hearsay
   speakers: any
   patterns:
@@ -372,6 +382,7 @@
 - id: named-exit-code
   source: unconfirmed
   severity: warning
+  site: [pod]
   role: hearsay
   speakers: any
   patterns:
@@ -427,6 +438,7 @@
 - id: named-gateway-error
   source: unconfirmed
   severity: warning
+  site: [entry, service]
   role: hearsay
   speakers: any
   patterns:
@@ -487,6 +499,7 @@
 - id: named-node-not-ready
   source: kubernetes/kubernetes pkg/printers/internalversion/printers.go
   severity: warning
+  site: [node]
   role: hearsay
   speakers: any
   patterns:
@@ -572,6 +585,7 @@
 - id: named-api-silent
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
   severity: warning
+  site: [kubectl, api-server]
   role: hearsay
   speakers: any
   patterns:
@@ -623,6 +637,7 @@
 - id: named-forbidden
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go
   severity: warning
+  site: [kubectl, api-server]
   role: hearsay
   speakers: any
   tags: [grants]
@@ -711,6 +726,7 @@
 - id: named-ingress-no-address
   source: unconfirmed
   severity: warning
+  site: [entry]
   role: hearsay
   speakers: any
   patterns:
@@ -909,6 +925,7 @@
 - id: node-without-figures
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/metricsutil/metrics_printer.go
   severity: warning
+  site: [node]
   role: state
   speakers: any
   patterns: 'usage: <unknown>'

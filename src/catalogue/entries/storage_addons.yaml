@@ -6,6 +6,7 @@
 - id: longhorn-not-ready
   source: longhorn/longhorn-manager csi/controller_server.go; longhorn/longhorn-manager csi/node_server.go; longhorn/longhorn-manager controller/volume_controller.go
   severity: critical
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -35,6 +36,7 @@
 - id: longhorn-engine-missing
   source: longhorn/longhorn-manager manager/volume.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -60,6 +62,7 @@
 - id: longhorn-engine-silent
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -81,6 +84,7 @@
 - id: longhorn-no-space
   source: longhorn/longhorn-manager controller/volume_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -106,6 +110,7 @@
 - id: longhorn-disk-unused
   source: longhorn/longhorn-manager controller/node_controller.go
   severity: warning
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -125,6 +130,7 @@
 - id: longhorn-node-lacks
   source: longhorn/longhorn-manager controller/monitor/environment_check_monitor.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -144,6 +150,7 @@
 - id: longhorn-no-place
   source: longhorn/longhorn-manager controller/volume_controller.go; longhorn/longhorn-manager manager/volume.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -168,6 +175,7 @@
 - id: longhorn-object-failed
   source: longhorn/longhorn-manager controller/backing_image_controller.go; longhorn/longhorn-manager controller/backing_image_data_source_controller.go
   severity: warning
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -190,6 +198,7 @@
 - id: longhorn-copy-failed
   source: longhorn/longhorn-manager controller/engine_controller.go; longhorn/longhorn-manager controller/monitor/snapshot_monitor.go
   severity: warning
+  site: [storage]
   role: outcome
   speakers: any
   patterns:
@@ -212,6 +221,7 @@
 - id: longhorn-no-manager
   source: longhorn/longhorn-manager engineapi/instance_manager.go
   severity: critical
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -232,6 +242,7 @@
 - id: longhorn-webhook-unreachable
   source: longhorn/longhorn-manager webhook/webhook.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -252,6 +263,7 @@
 - id: longhorn-uninstall-flag
   source: longhorn/longhorn-manager controller/uninstall_controller.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -271,6 +283,7 @@
 - id: longhorn-backup-failed
   source: longhorn/longhorn-manager controller/backup_target_controller.go; longhorn/longhorn-manager api/backup.go; longhorn/longhorn-manager engineapi/backup_monitor.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -298,6 +311,7 @@
 - id: longhorn-release-skipped
   source: longhorn/longhorn-manager upgrade/util/util.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -316,6 +330,7 @@
 - id: longhorn-noise
   source: unconfirmed
   severity: harmless
+  site: [storage]
   role: noise
   speakers: any
   patterns:
@@ -326,6 +341,7 @@
 - id: longhorn-no-iscsi
   source: longhorn/longhorn-manager app/daemon.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -376,6 +392,7 @@
 - id: iscsi-login-failed
   source: kubernetes/kubernetes pkg/volume/iscsi/iscsi_util.go; open-iscsi/open-iscsi usr/iscsi_err.c
   severity: critical
+  site: [kubelet, storage]
   role: wrapper
   speakers: any
   superseded_by: iscsid-not-running
@@ -405,6 +422,7 @@
 - id: iscsi-module-missing
   source: open-iscsi/open-iscsi usr/discovery.c
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -428,6 +446,7 @@
 - id: iscsi-connection-lost
   source: open-iscsi/open-iscsi usr/initiator.c
   severity: warning
+  site: [kubelet, storage]
   role: state
   speakers: any
   patterns:
@@ -452,6 +471,7 @@
 - id: ceph-unreachable
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -482,6 +502,7 @@
 - id: ceph-no-monitor
   source: rook/rook Documentation/Troubleshooting/ceph-common-issues.md
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -505,6 +526,7 @@
 - id: ceph-login-refused
   source: rook/rook Documentation/Storage-Configuration/Advanced/cephx-key-rotation.md
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -533,6 +555,7 @@
 - id: ceph-key-unreadable
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -554,6 +577,7 @@
 - id: ceph-secret-incomplete
   source: ceph/ceph-csi internal/util/credentials.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -575,6 +599,7 @@
 - id: ceph-no-subvolume-group
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'subvolume group ''{group}'' does not exist'
@@ -594,6 +619,7 @@
 - id: ceph-protocol-differs
   source: https://github.com/rook/rook/issues/11522; https://github.com/ceph/ceph/pull/44886
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -616,6 +642,7 @@
 - id: ceph-map-failed
   source: ceph/ceph-csi internal/rbd/rbd_attach.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   covers: [kernel-disk-error]
@@ -641,6 +668,7 @@
 - id: ceph-image-features
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -663,6 +691,7 @@
 - id: ceph-image-in-use
   source: ceph/ceph-csi internal/rbd/rbd_attach.go; ceph/ceph-csi internal/rbd/controllerserver.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -684,6 +713,7 @@
 - id: ceph-image-missing
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -707,6 +737,7 @@
 - id: ceph-pool-missing
   source: ceph/ceph-csi internal/util/cephconf.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -728,6 +759,7 @@
 - id: csi-volume-id-foreign
   source: ceph/ceph-csi internal/cephfs/errors/errors.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'invalid VolumeID'
@@ -747,6 +779,7 @@
 - id: csi-call-failed
   source: ceph/ceph-csi internal/csi-common/utils.go
   severity: warning
+  site: [storage]
   role: wrapper
   speakers: any
   matches_info: true
@@ -772,6 +805,7 @@
 - id: csi-driver-ended
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -796,6 +830,7 @@
 - id: csi-socket-silent
   source: kubernetes-csi/external-snapshotter cmd/csi-snapshotter/main.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   matches_info: true
@@ -823,6 +858,7 @@
 - id: ceph-cluster-id-unknown
   source: ceph/ceph-csi internal/util/csiconfig.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -844,6 +880,7 @@
 - id: rook-no-devices
   source: rook/rook pkg/daemon/ceph/osd/daemon.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -867,6 +904,7 @@
 - id: rook-osd-failed
   source: rook/rook pkg/daemon/ceph/osd/daemon.go; rook/rook pkg/operator/ceph/cluster/osd/status.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -888,6 +926,7 @@
 - id: rook-device-used
   source: rook/rook pkg/daemon/ceph/osd/daemon.go
   severity: info
+  site: [storage]
   role: cause
   speakers: any
   matches_info: true
@@ -906,6 +945,7 @@
 - id: ceph-no-quorum
   source: rook/rook pkg/operator/ceph/cluster/mon/mon.go; rook/rook pkg/operator/ceph/cluster/cluster.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -927,6 +967,7 @@
 - id: ceph-too-few-osds
   source: https://packages.debian.org/bookworm/librados2
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'OSD count {count} < osd_pool_default_size {copies}'
@@ -948,6 +989,7 @@
 - id: ceph-osd-no-disk
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -973,6 +1015,7 @@
 - id: ceph-data-unavailable
   source: https://packages.debian.org/bookworm/librados2
   severity: critical
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -995,6 +1038,7 @@
 - id: ceph-part-down
   source: rook/rook pkg/operator/ceph/cluster/mon/health.go; https://packages.debian.org/bookworm/librados2
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1024,6 +1068,7 @@
 - id: ceph-slow
   source: rook/rook Documentation/Troubleshooting/ceph-csi-common-issues.md
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1045,6 +1090,7 @@
 - id: ceph-full
   source: https://packages.debian.org/bookworm/librados2
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1066,6 +1112,7 @@
 - id: ceph-nearfull
   source: https://packages.debian.org/bookworm/librados2
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1087,6 +1134,7 @@
 - id: ceph-warns
   source: ceph/ceph src/include/health.h
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1106,6 +1154,7 @@
 - id: ceph-health-error
   source: ceph/ceph src/include/health.h
   severity: critical
+  site: [storage]
   role: state
   speakers: any
   unless: [nearfull, osds down, mons down, Degraded data, Reduced data, clock skew, full osd, OSD count]
@@ -1127,6 +1176,7 @@
 - id: nfs-client-missing
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1155,6 +1205,7 @@
 - id: nfs-option-unknown
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   superseded_by: nfs-statd
@@ -1197,6 +1248,7 @@
 - id: nfs-access-denied
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1224,6 +1276,7 @@
 - id: nfs-unreachable
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1267,6 +1320,7 @@
 - id: nfs-path-missing
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1290,6 +1344,7 @@
 - id: nfs-name-unknown
   source: https://packages.debian.org/bookworm/nfs-common; https://packages.debian.org/bookworm/cifs-utils
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1313,6 +1368,7 @@
 - id: nfs-statd
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1335,6 +1391,7 @@
 - id: nfs-version-refused
   source: https://packages.debian.org/bookworm/nfs-common
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1356,6 +1413,7 @@
 - id: nfs-export-read-only
   source: kubernetes-csi/csi-driver-nfs pkg/nfs/controllerserver.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1377,6 +1435,7 @@
 - id: nfs-stale
   source: kubernetes/kubernetes pkg/volume/util/subpath/subpath_linux.go; kubernetes-sigs/vsphere-csi-driver pkg/csi/service/osutils/linux_os_utils.go
   severity: critical
+  site: [kubelet, storage]
   role: generic
   speakers: any
   patterns:
@@ -1399,6 +1458,7 @@
 - id: nfs-directory-refused
   source: kubernetes-csi/csi-driver-nfs pkg/nfs/controllerserver.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1420,6 +1480,7 @@
 - id: smb-login-refused
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1444,6 +1505,7 @@
 - id: smb-version-refused
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns: 'mount error(95): Operation not supported'
@@ -1463,6 +1525,7 @@
 - id: smb-unreachable
   source: https://packages.debian.org/bookworm/cifs-utils
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1490,6 +1553,7 @@
 - id: ebs-forbidden
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go; kubernetes-sigs/aws-ebs-csi-driver docs/install.md
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1516,6 +1580,7 @@
 - id: ebs-key-unusable
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'failed to get an available volume in EC2: … InvalidVolume.NotFound'
@@ -1535,6 +1600,7 @@
 - id: ebs-no-instance-id
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/metadata/k8s.go; kubernetes-sigs/aws-efs-csi-driver pkg/cloud/k8s_metadata.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1581,6 +1647,7 @@
 - id: ebs-changed-recently
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go; https://github.com/awslabs/data-on-eks/pull/1106
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1605,6 +1672,7 @@
 - id: cloud-disk-limit
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/devicemanager/manager.go; kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1631,6 +1699,7 @@
 - id: cloud-disk-type-unfit
   source: kubernetes-sigs/gcp-compute-persistent-disk-csi-driver pkg/gce-cloud-provider/compute/gce-compute.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1674,6 +1743,7 @@
 - id: cloud-disk-missing
   source: kubernetes-sigs/gcp-compute-persistent-disk-csi-driver pkg/gce-pd-csi-driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1697,6 +1767,7 @@
 - id: cloud-disk-other-zone
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1722,6 +1793,7 @@
 - id: cloud-disk-held
   source: longhorn/longhorn-manager controller/volume_attachment_controller.go; kubernetes-sigs/azuredisk-csi-driver pkg/azuredisk/azure_controller_common.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1761,6 +1833,7 @@
 - id: cloud-disk-not-seen
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/driver/node.go; kubernetes-sigs/azuredisk-csi-driver pkg/azuredisk/nodeserver.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1783,6 +1856,7 @@
 - id: efs-no-mount-target
   source: kubernetes-sigs/aws-efs-csi-driver pkg/cloud/cloud.go; aws/efs-utils src/mount_efs/dns_resolver.py
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1815,6 +1889,7 @@
 - id: efs-missing
   source: kubernetes-sigs/aws-efs-csi-driver pkg/driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'provision volume … desc = File System does not exist'
@@ -1856,6 +1931,7 @@
 - id: efs-access-denied
   source: https://github.com/awslabs/cdk-eks-blueprints/issues/1052
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'access denied by server while mounting 127.0.0.1:'
@@ -1875,6 +1951,7 @@
 - id: efs-no-port
   source: aws/efs-utils src/efs_utils_common/proxy.py
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1895,6 +1972,7 @@
 - id: efs-no-right
   source: kubernetes-sigs/aws-efs-csi-driver pkg/driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'Access Denied. Please ensure you have the right AWS permissions'
@@ -1948,6 +2026,7 @@
 - id: cloud-disk-quota
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1972,6 +2051,7 @@
 - id: cloud-disk-type-absent
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -2424,6 +2504,7 @@
 - id: local-path-helper-stuck
   source: rancher/local-path-provisioner provisioner.go
   severity: critical
+  site: [storage]
   role: outcome
   speakers: any
   patterns:
@@ -2444,6 +2525,7 @@
 - id: local-path-no-directory
   source: rancher/local-path-provisioner provisioner.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -2469,6 +2551,7 @@
 - id: openebs-no-pool
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -2492,6 +2575,7 @@
 - id: openebs-no-volume-group
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:

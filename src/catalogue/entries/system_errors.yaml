@@ -226,6 +226,7 @@
 - id: dns-lookup-failed
   source: unconfirmed
   severity: warning
+  site: [pod, dns]
   role: generic
   speakers: any
   pull_failure: name

@@ -6,6 +6,7 @@
 - id: nginx-no-endpoint
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
+  site: [entry, service]
   role: state
   speakers: any
   signal: svc-no-endpoints
@@ -31,6 +32,7 @@
 - id: service-no-ready-pod
   source: kubernetes/kubernetes pkg/registry/core/service/storage/storage.go
   severity: critical
+  site: [service, pod]
   role: generic
   speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
@@ -53,6 +55,7 @@
 - id: gke-backend-unhealthy
   source: unconfirmed
   severity: critical
+  site: [entry, service]
   role: state
   speakers: any
   patterns:
@@ -122,6 +125,7 @@
 - id: ingress-default-backend
   source: kubernetes/ingress-gce cmd/404-server-with-metrics/server-with-metrics.go; kubernetes/ingress-gce cmd/404-server/server.go
   severity: info
+  site: [entry]
   role: cause
   speakers: any
   matches_info: true
@@ -146,6 +150,7 @@
 - id: ingress-no-server
   source: nginx/nginx src/http/ngx_http_special_response.c
   severity: critical
+  site: [entry]
   role: generic
   speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
@@ -171,6 +176,7 @@
 - id: ingress-bad-gateway
   source: nginx/nginx src/http/ngx_http_special_response.c
   severity: warning
+  site: [entry, service]
   role: generic
   speakers: any
   patterns:
@@ -212,6 +218,7 @@
 - id: ingress-service-missing
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go; kubernetes/ingress-nginx internal/ingress/controller/endpointslices.go; traefik/traefik pkg/provider/kubernetes/crd/kubernetes_http.go
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   superseded_by: ingress-backend-missing
@@ -260,6 +267,7 @@
 - id: ingress-certificate-missing
   source: kubernetes/ingress-nginx internal/ingress/controller/store/backend_ssl.go; kubernetes/ingress-gce pkg/controller/controller.go; kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
+  site: [entry, config]
   role: cause
   speakers: any
   superseded_by: [ingress-tls-missing, certmanager-not-ready]
@@ -288,6 +296,7 @@
 - id: nginx-cert-expired
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   superseded_by: certmanager-not-ready
@@ -308,6 +317,7 @@
 - id: nginx-cert-expires-soon
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'SSL certificate for server "{host}" is about to expire'
@@ -327,6 +337,7 @@
 - id: nginx-cert-other-name
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -348,6 +359,7 @@
 - id: nginx-upstream-unreachable
   source: nginx/nginx src/http/ngx_http_upstream.c
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -375,6 +387,7 @@
 - id: dns-kubernetes-unknown
   source: unconfirmed
   severity: warning
+  site: [pod, dns]
   role: cause
   speakers: any
   patterns:
@@ -403,6 +416,7 @@
 - id: dns-answers-failure
   source: coredns/coredns plugin/kubernetes/handler.go; coredns/coredns plugin/kubernetes/README.md
   severity: warning
+  site: [pod, dns]
   role: generic
   speakers: any
   matches_info: true
@@ -433,6 +447,7 @@
 - id: nginx-backend-protocol
   source: nginx/nginx src/http/modules/ngx_http_proxy_module.c
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -514,6 +529,7 @@
 - id: nginx-path-defined-twice
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
@@ -533,6 +549,7 @@
 - id: nginx-snippet-forbidden
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go; kubernetes/ingress-nginx internal/ingress/errors/errors.go; kubernetes/ingress-nginx internal/ingress/controller/config/config.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -557,6 +574,7 @@
 - id: nginx-annotation-refused
   source: kubernetes/ingress-nginx internal/ingress/annotations/annotations.go; kubernetes/ingress-nginx internal/ingress/annotations/auth/main.go; kubernetes/ingress-nginx internal/ingress/controller/store/store.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -586,6 +604,7 @@
 - id: nginx-path-type
   source: kubernetes/ingress-nginx internal/ingress/inspector/inspector.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'path {path} cannot be used with pathType {type}'
@@ -643,6 +662,7 @@
 - id: nginx-config-invalid
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -669,6 +689,7 @@
 - id: nginx-class-ignored
   source: kubernetes/ingress-nginx internal/ingress/controller/store/store.go
   severity: harmless
+  site: [entry]
   role: noise
   speakers: any
   patterns:
@@ -724,6 +745,7 @@
 - id: traefik-no-endpoints
   source: traefik/traefik pkg/provider/kubernetes/ingress/kubernetes.go
   severity: critical
+  site: [entry, service]
   role: state
   speakers: any
   superseded_by: svc-no-endpoints
@@ -753,6 +775,7 @@
 - id: traefik-middleware-missing
   source: traefik/traefik pkg/server/middleware/middlewares.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -774,6 +797,7 @@
 - id: traefik-service-missing
   source: traefik/traefik pkg/server/service/service.go
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -795,6 +819,7 @@
 - id: traefik-other-namespace
   source: traefik/traefik pkg/provider/kubernetes/crd/kubernetes_http.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -816,6 +841,7 @@
 - id: traefik-service-port
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go; traefik/traefik pkg/provider/kubernetes/ingress/kubernetes.go; envoyproxy/gateway internal/gatewayapi/validate.go
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   patterns:
@@ -845,6 +871,7 @@
 - id: traefik-acme-failed
   source: traefik/traefik pkg/provider/acme/provider.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -867,6 +894,7 @@
 - id: traefik-name-unknown
   source: traefik/traefik cmd/traefik/traefik.go; traefik/traefik pkg/config/runtime/runtime_tcp.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -886,6 +914,7 @@
 - id: traefik-rule-refused
   source: traefik/traefik pkg/muxer/http/matcher.go; traefik/traefik pkg/muxer/http/mux.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -907,6 +936,7 @@
 - id: traefik-acme-file
   source: traefik/traefik pkg/provider/acme/local_store_unix.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'permissions {mode} for {file} are too open, please use 600'
@@ -924,6 +954,7 @@
 - id: ingress-external-name
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go; traefik/traefik pkg/provider/kubernetes/ingress/kubernetes.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -943,6 +974,7 @@
 - id: haproxy-backend-missing
   source: unconfirmed
   severity: warning
+  site: [entry, service]
   role: cause
   speakers: any
   superseded_by: ingress-service-missing
@@ -965,6 +997,7 @@
 - id: kong-no-route
   source: unconfirmed
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'no Route matched with those values'
@@ -984,6 +1017,7 @@
 - id: kong-object-refused
   source: unconfirmed
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -1027,6 +1061,7 @@
 - id: contour-reference-missing
   source: projectcontour/contour internal/dag/httpproxy_processor.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1049,6 +1084,7 @@
 - id: contour-host-twice
   source: projectcontour/contour internal/dag/httpproxy_processor.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
@@ -1068,6 +1104,7 @@
 - id: contour-proxy-orphaned
   source: projectcontour/contour internal/dag/httpproxy_processor.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
@@ -1386,6 +1423,7 @@
 - id: gateway-no-controller
   source: kubernetes-sigs/gateway-api apis/v1/gatewayclass_types.go
   severity: critical
+  site: [entry]
   role: state
   speakers: any
   patterns: 'Waiting for controller'
@@ -1407,6 +1445,7 @@
 - id: gateway-proxy-not-running
   source: envoyproxy/gateway internal/gatewayapi/status/gateway.go
   severity: critical
+  site: [entry]
   role: state
   speakers: any
   patterns:
@@ -1431,6 +1470,7 @@
 - id: gateway-no-address
   source: envoyproxy/gateway internal/gatewayapi/status/gateway.go
   severity: warning
+  site: [entry]
   role: state
   speakers: any
   patterns: 'No addresses have been assigned to the Gateway'
@@ -1450,6 +1490,7 @@
 - id: gateway-backend-missing
   source: envoyproxy/gateway internal/gatewayapi/validate.go; istio/istio pilot/pkg/config/kube/gateway/conversion.go
   severity: critical
+  site: [entry, service]
   role: cause
   speakers: any
   superseded_by: ingress-backend-missing
@@ -1478,6 +1519,7 @@
 - id: gateway-route-failed
   source: traefik/traefik pkg/provider/kubernetes/gateway/httproute.go; envoyproxy/gateway internal/gatewayapi/route.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -1506,6 +1548,7 @@
 - id: gateway-reference-not-permitted
   source: envoyproxy/gateway internal/gatewayapi/validate.go; istio/istio pilot/pkg/config/kube/agentgateway/listener.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1529,6 +1572,7 @@
 - id: gateway-route-not-allowed
   source: projectcontour/contour internal/dag/gatewayapi_processor.go; istio/istio pilot/pkg/config/kube/agentgateway/parentref.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1553,6 +1597,7 @@
 - id: gateway-hostname-differs
   source: envoyproxy/gateway internal/gatewayapi/route.go; istio/istio pilot/pkg/config/kube/agentgateway/parentref.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1577,6 +1622,7 @@
 - id: gateway-listener-missing
   source: projectcontour/contour internal/dag/gatewayapi_processor.go; istio/istio pilot/pkg/config/kube/agentgateway/types.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1598,6 +1644,7 @@
 - id: gateway-listener-conflict
   source: envoyproxy/gateway internal/gatewayapi/validate.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -1620,6 +1667,7 @@
 - id: gateway-certificate-missing
   source: istio/istio pilot/pkg/config/kube/agentgateway/listener.go; istio/istio pilot/pkg/xds/sds.go
   severity: critical
+  site: [entry, config]
   role: cause
   speakers: any
   patterns:
@@ -2135,6 +2183,7 @@
 - id: kube-webhook-through-proxy
   source: unconfirmed
   severity: critical
+  site: [api-server]
   role: cause
   speakers: any
   patterns:
@@ -2255,6 +2304,7 @@
 - id: webhook-certificate-not-generated
   source: unconfirmed
   severity: info
+  site: [api-server, service]
   role: state
   speakers: any
   patterns:
@@ -2590,6 +2640,7 @@
 - id: metallb-no-address
   source: metallb/metallb controller/service.go; metallb/metallb internal/allocator/allocation.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2615,6 +2666,7 @@
 - id: metallb-refused
   source: metallb/metallb speaker/main.go; metallb/metallb controller/service.go; metallb/metallb internal/config/config.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   programs: [metallb, controller, speaker]
@@ -2640,6 +2692,7 @@
 - id: metallb-starting
   source: unconfirmed
   severity: info
+  site: [entry]
   role: state
   speakers: any
   patterns:
@@ -2658,6 +2711,7 @@
 - id: metallb-address-not-in-pool
   source: metallb/metallb controller/service.go; metallb/metallb internal/allocator/allocator.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2681,6 +2735,7 @@
 - id: metallb-address-shared
   source: metallb/metallb internal/allocator/allocator.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'can''t change sharing key for "{service}", address also in use by {others...}'
@@ -2700,6 +2755,7 @@
 - id: metallb-no-bgp
   source: metallb/metallb speaker/bgp_controller.go; metallb/metallb internal/bgp/native/native.go
   severity: critical
+  site: [entry]
   role: state
   speakers: any
   patterns:
@@ -2719,6 +2775,7 @@
 - id: metallb-pools-overlap
   source: metallb/metallb internal/config/config.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
@@ -2736,6 +2793,7 @@
 - id: metallb-nodes-excluded
   source: metallb/metallb speaker/bgp_controller.go; metallb/metallb speaker/layer2_controller.go; metallb/metallb speaker/main.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2756,6 +2814,7 @@
 - id: metallb-no-eligible-node
   source: metallb/metallb speaker/layer2_controller.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2776,6 +2835,7 @@
 - id: aws-lb-no-subnet
   source: kubernetes-sigs/aws-load-balancer-controller pkg/networking/subnet_resolver.go; kubernetes-sigs/aws-load-balancer-controller pkg/ingress/model_build_load_balancer.go; kubernetes-sigs/aws-load-balancer-controller docs/deploy/subnet_discovery.md
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -2802,6 +2862,7 @@
 - id: aws-lb-too-few-zones
   source: kubernetes-sigs/aws-load-balancer-controller pkg/networking/subnet_resolver.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'subnets count less than minimal required count: {found} < {wanted}'
@@ -2821,6 +2882,7 @@
 - id: aws-lb-unknown-part
   source: kubernetes-sigs/aws-load-balancer-controller pkg/networking/security_group_resolver.go; kubernetes-sigs/aws-load-balancer-controller pkg/networking/subnet_resolver.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2842,6 +2904,7 @@
 - id: aws-lb-group-differs
   source: kubernetes-sigs/aws-load-balancer-controller pkg/ingress/model_build_load_balancer.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'Failed build model due to conflicting {what...}: …'
@@ -2862,6 +2925,7 @@
 - id: aws-lb-name-taken
   source: unconfirmed
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'A load balancer with the same name ''{balancer}'' exists, but with different settings'
@@ -2881,6 +2945,7 @@
 - id: aws-lb-protected
   source: kubernetes-sigs/aws-load-balancer-controller pkg/ingress/model_builder.go; kubernetes-sigs/aws-load-balancer-controller pkg/service/model_builder.go
   severity: warning
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2902,6 +2967,7 @@
 - id: aws-lb-class-missing
   source: kubernetes-sigs/aws-load-balancer-controller pkg/ingress/class_loader.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'invalid ingress class: {resource} "{class}" not found'
@@ -2945,6 +3011,7 @@
 - id: aws-lb-no-certificate
   source: kubernetes-sigs/aws-load-balancer-controller pkg/certs/cert_discovery.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2967,6 +3034,7 @@
 - id: aws-lb-security-group
   source: kubernetes-sigs/aws-load-balancer-controller pkg/networking/networking_manager.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -2990,6 +3058,7 @@
 - id: aws-lb-target-unhealthy
   source: unconfirmed
   severity: warning
+  site: [entry, service]
   role: state
   speakers: any
   patterns:
@@ -3010,6 +3079,7 @@
 - id: aws-lb-pod-address
   source: kubernetes-sigs/aws-load-balancer-controller pkg/networking/pod_eni_info_resolver.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'cannot resolve pod ENI for pods: {pods...}'
@@ -3053,6 +3123,7 @@
 - id: aws-lb-no-node-port
   source: kubernetes-sigs/aws-load-balancer-controller pkg/ingress/model_build_target_group.go; kubernetes-sigs/aws-load-balancer-controller pkg/service/model_build_target_group.go; kubernetes-sigs/aws-load-balancer-controller pkg/backend/endpoint_resolver.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:
@@ -3091,6 +3162,7 @@
 - id: aws-lb-no-right
   source: unconfirmed
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'is not authorized to perform: elasticloadbalancing:{action}'
@@ -3128,6 +3200,7 @@
 - id: aws-lb-failed
   source: kubernetes-sigs/aws-load-balancer-controller controllers/ingress/group_controller.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   covers: [not-supported]
@@ -3151,6 +3224,7 @@
 - id: google-lb-failed
   source: kubernetes/ingress-gce pkg/sync/sync.go; kubernetes/ingress-gce pkg/controller/controller.go
   severity: critical
+  site: [entry]
   role: wrapper
   speakers: any
   patterns:
@@ -3175,6 +3249,7 @@
 - id: google-lb-service-type
   source: kubernetes/ingress-gce pkg/controller/errors/errors.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
@@ -3194,6 +3269,7 @@
 - id: google-lb-no-protocol
   source: kubernetes/ingress-gce pkg/loadbalancers/l7.go
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
@@ -3213,6 +3289,7 @@
 - id: google-lb-no-proxy-subnet
   source: unconfirmed
   severity: critical
+  site: [entry]
   role: cause
   speakers: any
   patterns:

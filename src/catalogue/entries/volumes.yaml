@@ -6,6 +6,7 @@
 - id: mount-secret-missing
   source: kubernetes/kubernetes pkg/volume/secret/secret.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   superseded_by: mount-missing-secret-cm
@@ -29,6 +30,7 @@
 - id: mount-configmap-missing
   source: kubernetes/kubernetes pkg/volume/configmap/configmap.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   superseded_by: mount-missing-secret-cm
@@ -52,6 +54,7 @@
 - id: mount-key-missing
   source: kubernetes/kubernetes pkg/volume/secret/secret.go; kubernetes/kubernetes pkg/volume/configmap/configmap.go
   severity: critical
+  site: [kubelet, config]
   role: cause
   speakers: any
   patterns:
@@ -75,6 +78,7 @@
 - id: mount-object-not-registered
   source: kubernetes/kubernetes pkg/kubelet/util/manager/watch_based_manager.go
   severity: harmless
+  site: [kubelet, config]
   role: noise
   speakers: any
   patterns:
@@ -93,6 +97,7 @@
 - id: mount-cache-not-synced
   source: kubernetes/kubernetes pkg/kubelet/util/manager/watch_based_manager.go
   severity: info
+  site: [kubelet, config]
   role: state
   speakers: any
   patterns:
@@ -114,6 +119,7 @@
 - id: mount-service-account-missing
   source: kubernetes/kubernetes pkg/kubelet/token/token_manager.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -135,6 +141,7 @@
 - id: mount-local-path-missing
   source: kubernetes/kubernetes pkg/volume/util/hostutil/hostutil.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -155,6 +162,7 @@
 - id: mount-host-read-only
   source: kubernetes/kubernetes pkg/volume/hostpath/host_path.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : mkdir {path}: read-only file system'
@@ -176,6 +184,7 @@
 - id: mount-host-socket-missing
   source: kubernetes/kubernetes pkg/volume/hostpath/host_path.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -199,6 +208,7 @@
 - id: mount-host-path-type
   source: kubernetes/kubernetes pkg/volume/hostpath/host_path.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -223,6 +233,7 @@
 - id: mount-claim-not-bound
   source: kubernetes/kubernetes pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
   severity: critical
+  site: [kubelet, storage]
   role: state
   speakers: any
   patterns:
@@ -245,6 +256,7 @@
 - id: mount-volume-mode
   source: kubernetes/kubernetes pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -268,6 +280,7 @@
 - id: claim-no-class
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   superseded_by: pvc-pending-no-class
@@ -291,6 +304,7 @@
 - id: default-class-missing
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'Default StorageClass was not found'
@@ -312,6 +326,7 @@
 - id: claim-class-missing
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   superseded_by: pvc-pending-class-missing
@@ -335,6 +350,7 @@
 - id: claim-waits-for-pod
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: harmless
+  site: [storage]
   role: noise
   speakers: any
   patterns:
@@ -355,6 +371,7 @@
 - id: claim-waits-for-provisioner
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   superseded_by: [pvc-provisioner-absent, pvc-provisioning-failed]
@@ -379,6 +396,7 @@
 - id: claim-volume-mismatch
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -399,6 +417,7 @@
 - id: claim-volume-taken
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -419,6 +438,7 @@
 - id: claim-lost-volume
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   superseded_by: pvc-lost
@@ -442,6 +462,7 @@
 - id: claim-no-topology
   source: kubernetes-csi/external-provisioner pkg/controller/controller.go; kubernetes-csi/external-provisioner pkg/controller/topology.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -489,6 +510,7 @@
 - id: claim-access-mode
   source: rancher/local-path-provisioner provisioner.go; kubernetes-sigs/aws-ebs-csi-driver pkg/driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -520,6 +542,7 @@
 - id: claim-class-binds-too-early
   source: rancher/local-path-provisioner provisioner.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -543,6 +566,7 @@
 - id: claim-parameter-missing
   source: kubernetes-csi/csi-driver-nfs pkg/nfs/nodeserver.go; ceph/ceph-csi internal/cephfs/store/volumeoptions.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -567,6 +591,7 @@
 - id: claim-parameter-refused
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go; kubernetes-sigs/aws-ebs-csi-driver pkg/driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -590,6 +615,7 @@
 - id: claim-selector
   source: rancher/local-path-provisioner provisioner.go; kubernetes-csi/external-provisioner pkg/controller/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -611,6 +637,7 @@
 - id: claim-still-creating
   source: unconfirmed
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns: 'provision volume … Volume {volume} not ready, current state: CREATING'
@@ -630,6 +657,7 @@
 - id: claim-refused
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -655,6 +683,7 @@
 - id: claim-too-few-zones
   source: kubernetes-sigs/gcp-compute-persistent-disk-csi-driver pkg/gce-pd-csi-driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'need {wanted} zones from topology, only got {count} unique zones'
@@ -695,6 +724,7 @@
 - id: claim-storage-full
   source: kubernetes-sigs/gcp-compute-persistent-disk-csi-driver pkg/common/utils.go; kubernetes-sigs/aws-ebs-csi-driver pkg/driver/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -725,6 +755,7 @@
 - id: claim-storage-denied
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -751,6 +782,7 @@
 - id: claim-storage-silent
   source: kubernetes-csi/external-provisioner pkg/controller/controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -773,6 +805,7 @@
 - id: volume-storage-unreachable
   source: unconfirmed
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -800,6 +833,7 @@
 - id: claim-driver-secret-missing
   source: kubernetes/kubernetes pkg/volume/csi/csi_attacher.go; kubernetes/kubernetes pkg/volume/csi/csi_mounter.go; kubernetes-csi/external-resizer pkg/resizer/csi_resizer.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   covers: [named-object-missing]
@@ -826,6 +860,7 @@
 - id: claim-node-gone
   source: kubernetes/kubernetes pkg/controller/volume/persistentvolume/pv_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -850,6 +885,7 @@
 - id: node-attachment-limit
   source: kubernetes/kubernetes pkg/kubelet/volumemanager/volume_manager.go
   severity: critical
+  site: [node]
   role: cause
   speakers: any
   patterns: 'Node has reached its volume attachment limit, rejecting pod'
@@ -869,6 +905,7 @@
 - id: attach-still-in-use
   source: kubernetes/kubernetes pkg/controller/volume/attachdetach/reconciler/reconciler.go
   severity: critical
+  site: [controllers, storage]
   role: cause
   speakers: any
   superseded_by: volume-multi-attach
@@ -892,6 +929,7 @@
 - id: attach-held-by-old-node
   source: kubernetes/kubernetes pkg/controller/volume/attachdetach/reconciler/reconciler.go; kubernetes/kubernetes pkg/controller/volume/attachdetach/attach_detach_controller.go
   severity: critical
+  site: [controllers, storage]
   role: cause
   speakers: any
   superseded_by: volume-multi-attach
@@ -919,6 +957,7 @@
 - id: attach-driver-silent
   source: kubernetes/kubernetes pkg/volume/csi/csi_attacher.go
   severity: critical
+  site: [controllers, storage]
   role: outcome
   speakers: any
   patterns:
@@ -942,6 +981,7 @@
 - id: attach-machine-gone
   source: kubernetes-sigs/aws-ebs-csi-driver pkg/cloud/cloud.go; kubernetes/kubernetes staging/src/k8s.io/cloud-provider/cloud.go
   severity: critical
+  site: [controllers, storage]
   role: cause
   speakers: any
   patterns:
@@ -967,6 +1007,7 @@
 - id: detach-failed
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: warning
+  site: [controllers, storage]
   role: wrapper
   speakers: any
   patterns:
@@ -988,6 +1029,7 @@
 - id: attach-being-undone
   source: kubernetes/kubernetes pkg/volume/csi/csi_attacher.go
   severity: warning
+  site: [controllers, storage]
   role: state
   speakers: any
   patterns:
@@ -1009,6 +1051,7 @@
 - id: attach-volume-being-deleted
   source: kubernetes-csi/external-attacher pkg/controller/csi_handler.go
   severity: critical
+  site: [controllers, storage]
   role: cause
   speakers: any
   patterns: 'AttachVolume.… PersistentVolume "{volume}" is marked for deletion'
@@ -1028,6 +1071,7 @@
 - id: attach-not-reported-yet
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: info
+  site: [controllers, storage]
   role: state
   speakers: any
   patterns:
@@ -1052,6 +1096,7 @@
 - id: mount-driver-not-registered
   source: kubernetes/kubernetes pkg/volume/csi/csi_client.go; kubernetes-csi/external-attacher pkg/controller/csi_handler.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   superseded_by: csi-node-plugin-missing-on-node
@@ -1077,6 +1122,7 @@
 - id: csi-lifecycle-mode
   source: kubernetes/kubernetes pkg/volume/csi/csi_mounter.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'volume mode "{mode}" not supported by driver {driver}'
@@ -1117,6 +1163,7 @@
 - id: mount-plugin-unknown
   source: kubernetes/kubernetes pkg/volume/plugins.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1140,6 +1187,7 @@
 - id: claim-made-by-hand
   source: kubernetes/kubernetes pkg/volume/plugins.go; kubernetes/kubernetes staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   superseded_by: pvc-unbound
@@ -1163,6 +1211,7 @@
 - id: mount-operation-pending
   source: ceph/ceph-csi internal/util/idlocker.go
   severity: warning
+  site: [kubelet, storage]
   role: state
   speakers: any
   superseded_by: claim-storage-silent
@@ -1187,6 +1236,7 @@
 - id: mount-storage-silent
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go; kubernetes/kubernetes pkg/volume/csi/csi_attacher.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1209,6 +1259,7 @@
 - id: mount-timed-out
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go; kubernetes/kubernetes pkg/kubelet/volumemanager/volume_manager.go
   severity: critical
+  site: [kubelet, storage]
   role: outcome
   speakers: any
   superseded_by: [volume-mount-failed, volume-multi-attach, mount-missing-secret-cm, csi-node-plugin-missing-on-node]
@@ -1263,6 +1314,7 @@
 - id: mount-program-missing
   source: kubernetes/kubernetes staging/src/k8s.io/mount-utils/mount_linux.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1290,6 +1342,7 @@
 - id: mount-command-failed
   source: kubernetes/kubernetes staging/src/k8s.io/mount-utils/mount_linux.go
   severity: critical
+  site: [kubelet, storage]
   role: outcome
   speakers: any
   patterns: 'mount failed: exit status {code}'
@@ -1310,6 +1363,7 @@
 - id: mount-fuse-ended
   source: kubernetes/kubernetes staging/src/k8s.io/mount-utils/mount_helper_unix.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1334,6 +1388,7 @@
 - id: mount-in-other-directory
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1382,6 +1437,7 @@
 - id: mount-on-wrong-node
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: critical
+  site: [kubelet, storage]
   role: wrapper
   speakers: any
   patterns: 'MountVolume.NodeAffinity check failed for volume "{volume}"'
@@ -1401,6 +1457,7 @@
 - id: mount-other-file-system
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1422,6 +1479,7 @@
 - id: mount-needs-check
   source: kubernetes/kubernetes staging/src/k8s.io/mount-utils/mount_linux.go
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1445,6 +1503,7 @@
 - id: mount-refused-by-kernel
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1469,6 +1528,7 @@
 - id: mount-type-unknown
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1491,6 +1551,7 @@
 - id: mount-device-busy
   source: unconfirmed
   severity: critical
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1520,6 +1581,7 @@
 - id: unmount-busy
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: warning
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1546,6 +1608,7 @@
 - id: unmount-volume-unknown
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: warning
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1566,6 +1629,7 @@
 - id: unmount-data-file-missing
   source: kubernetes/kubernetes pkg/volume/csi/csi_util.go
   severity: warning
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1589,6 +1653,7 @@
 - id: volume-refused
   source: kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -1619,6 +1684,7 @@
 - id: volume-ownership-slow
   source: kubernetes/kubernetes pkg/volume/volume_linux.go
   severity: warning
+  site: [kubelet, storage]
   role: cause
   speakers: any
   patterns:
@@ -1643,6 +1709,7 @@
 - id: volume-ownership-refused
   source: kubernetes/kubernetes pkg/volume/csi/csi_mounter.go
   severity: critical
+  site: [kubelet, storage]
   role: wrapper
   speakers: any
   covers: [errno-not-permitted, access-refused, file-not-permitted]
@@ -1666,6 +1733,7 @@
 - id: resize-waits-for-driver
   source: kubernetes/kubernetes pkg/controller/volume/expand/expand_controller.go
   severity: info
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1687,6 +1755,7 @@
 - id: resize-waits-for-mount
   source: kubernetes-csi/external-resizer pkg/controller/controller.go; kubernetes/kubernetes pkg/volume/util/resize_util.go
   severity: info
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1708,6 +1777,7 @@
 - id: resize-failed
   source: kubernetes-csi/external-resizer pkg/controller/controller.go; kubernetes/kubernetes pkg/volume/util/operationexecutor/operation_generator.go
   severity: warning
+  site: [storage]
   role: wrapper
   speakers: any
   superseded_by: pvc-resize-failed
@@ -1794,6 +1864,7 @@
 - id: snapshot-no-default-class
   source: kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1815,6 +1886,7 @@
 - id: snapshot-class-missing
   source: kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns: 'volumesnapshotclass.snapshot.storage.k8s.io "{class}" not found'
@@ -1834,6 +1906,7 @@
 - id: snapshot-not-csi
   source: kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1854,6 +1927,7 @@
 - id: snapshot-content-missing
   source: kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go
   severity: critical
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1877,6 +1951,7 @@
 - id: snapshot-failed
   source: kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go; kubernetes-csi/external-snapshotter pkg/sidecar-controller/snapshot_controller.go
   severity: critical
+  site: [storage]
   role: wrapper
   speakers: any
   patterns:
@@ -1900,6 +1975,7 @@
 - id: snapshot-not-ready
   source: kubernetes-csi/external-provisioner pkg/controller/controller.go
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns:
@@ -1943,6 +2019,7 @@
 - id: volume-delete-by-hand
   source: kubernetes/kubernetes pkg/volume/plugins.go; kubernetes/kubernetes pkg/volume/hostpath/host_path.go
   severity: warning
+  site: [storage]
   role: cause
   speakers: any
   patterns:
@@ -1965,6 +2042,7 @@
 - id: volume-delete-still-attached
   source: kubernetes-csi/external-provisioner pkg/controller/controller.go
   severity: warning
+  site: [storage]
   role: state
   speakers: any
   patterns:

@@ -6,6 +6,7 @@
 - id: quota-used-up
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   superseded_by: quota-exceeded
@@ -29,6 +30,7 @@
 - id: quota-wants-requests
   source: kubernetes/kubernetes pkg/quota/v1/evaluator/core/pods.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   superseded_by: quota-requires-limits
@@ -91,6 +93,7 @@
 - id: limitrange-maximum
   source: kubernetes/kubernetes plugin/pkg/admission/limitranger/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns:
@@ -114,6 +117,7 @@
 - id: limitrange-minimum
   source: kubernetes/kubernetes plugin/pkg/admission/limitranger/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns:
@@ -136,6 +140,7 @@
 - id: limitrange-ratio
   source: kubernetes/kubernetes plugin/pkg/admission/limitranger/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns:
@@ -159,6 +164,7 @@
 - id: serviceaccount-missing
   source: kubernetes/kubernetes plugin/pkg/admission/serviceaccount/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns: 'error looking up service account {where}/{account}: serviceaccount "{name}" not found'
@@ -260,6 +266,7 @@
 - id: podsecurity-restricted
   source: kubernetes/kubernetes staging/src/k8s.io/pod-security-admission/admission/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns:
@@ -284,6 +291,7 @@
 - id: podsecurity-baseline
   source: kubernetes/kubernetes staging/src/k8s.io/pod-security-admission/admission/admission.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   patterns:
@@ -544,6 +552,7 @@
 - id: workload-pods-refused
   source: kubernetes/kubernetes pkg/controller/controller_utils.go
   severity: critical
+  site: [controllers, api-server]
   role: wrapper
   speakers: any
   superseded_by: [rs-failedcreate, quota-exceeded, quota-requires-limits, limitrange-violation, webhook-backend-down, webhook-ca-mismatch, webhook-timeout-slow, webhook-blocks-own-recovery]
@@ -589,6 +598,7 @@
 - id: workload-pods-time-out
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
   severity: critical
+  site: [controllers, api-server]
   role: cause
   speakers: any
   superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-blocks-own-recovery]
@@ -729,6 +739,7 @@
 - id: statefulset-claim-refused
   source: kubernetes/kubernetes pkg/controller/statefulset/stateful_pod_control.go
   severity: critical
+  site: [controllers, api-server]
   role: wrapper
   speakers: any
   patterns:
@@ -916,6 +927,7 @@
 - id: cron-too-many-missed
   source: kubernetes/kubernetes pkg/controller/cronjob/utils.go
   severity: warning
+  site: [controllers]
   role: state
   speakers: any
   superseded_by: cron-missed
@@ -940,6 +952,7 @@
 - id: cron-missed-run
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: warning
+  site: [controllers]
   role: outcome
   speakers: any
   superseded_by: cron-missed
@@ -960,6 +973,7 @@
 - id: cron-still-running
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: info
+  site: [controllers]
   role: cause
   speakers: any
   patterns:
@@ -981,6 +995,7 @@
 - id: cron-job-refused
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: critical
+  site: [controllers, api-server]
   role: wrapper
   speakers: any
   patterns: 'Error creating job: {reason...}'
@@ -1000,6 +1015,7 @@
 - id: cron-foreign-job
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: info
+  site: [controllers]
   role: cause
   speakers: any
   patterns:
@@ -1041,6 +1057,7 @@
 - id: cron-schedule-invalid
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   patterns:
@@ -1063,6 +1080,7 @@
 - id: cron-timezone-unknown
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   patterns: 'invalid timeZone: "{zone}": {reason...}'
@@ -1082,6 +1100,7 @@
 - id: cron-timezone-in-schedule
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go
   severity: info
+  site: [controllers]
   role: cause
   speakers: any
   patterns: 'CRON_TZ or TZ used in schedule "{schedule...}" is not officially supported'
@@ -1103,6 +1122,7 @@
 - id: hpa-metrics-api-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/metrics/client.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   tags: [of-autoscaler]
@@ -1127,6 +1147,7 @@
 - id: hpa-metrics-api-down
   source: kubernetes/kubernetes pkg/controller/podautoscaler/metrics/client.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: any
   patterns:
@@ -1151,6 +1172,7 @@
 - id: hpa-no-figures-yet
   source: kubernetes/kubernetes pkg/controller/podautoscaler/metrics/client.go
   severity: warning
+  site: [controllers]
   role: state
   speakers: any
   patterns:
@@ -1176,6 +1198,7 @@
 - id: hpa-request-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/replica_calculator.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   tags: [of-autoscaler]
@@ -1202,6 +1225,7 @@
 - id: hpa-custom-metric-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/metrics/client.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: any
   tags: [of-autoscaler]
@@ -1230,6 +1254,7 @@
 - id: hpa-external-metric-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/replica_calculator.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: any
   tags: [of-autoscaler]
@@ -1256,6 +1281,7 @@
 - id: hpa-target-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: critical
+  site: [controllers]
   role: wrapper
   speakers: any
   patterns:
@@ -1279,6 +1305,7 @@
 - id: hpa-target-not-found
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   event_reasons: [FailedGetScale]
@@ -1302,6 +1329,7 @@
 - id: hpa-several
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   tags: [of-autoscaler]
@@ -1322,6 +1350,7 @@
 - id: hpa-selector-missing
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   tags: [of-autoscaler]
@@ -1344,6 +1373,7 @@
 - id: hpa-target-at-zero
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: info
+  site: [controllers]
   role: state
   speakers: any
   patterns: 'scaling is disabled since the replica count of the target is zero'
@@ -1363,6 +1393,7 @@
 - id: hpa-wants-more
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: warning
+  site: [controllers]
   role: state
   speakers: any
   superseded_by: hpa-at-max
@@ -1383,6 +1414,7 @@
 - id: hpa-works
   source: kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go
   severity: harmless
+  site: [controllers]
   role: noise
   speakers: any
   patterns:
@@ -1618,6 +1650,7 @@
 - id: namespace-has-finalizers
   source: kubernetes/kubernetes pkg/controller/namespace/deletion/status_condition_utils.go
   severity: warning
+  site: [controllers]
   role: cause
   speakers: any
   superseded_by: namespace-terminating-stuck
@@ -1638,6 +1671,7 @@
 - id: namespace-has-content
   source: kubernetes/kubernetes pkg/controller/namespace/deletion/status_condition_utils.go
   severity: info
+  site: [controllers]
   role: state
   speakers: any
   superseded_by: namespace-terminating-stuck
@@ -1658,6 +1692,7 @@
 - id: namespace-discovery-failed
   source: kubernetes/kubernetes pkg/controller/namespace/deletion/status_condition_utils.go
   severity: critical
+  site: [controllers]
   role: cause
   speakers: any
   superseded_by: [namespace-terminating-stuck, apiservice-unavailable]
@@ -1767,6 +1802,7 @@
 - id: node-lost-pod-deleted
   source: kubernetes/kubernetes pkg/controller/tainteviction/taint_eviction.go
   severity: info
+  site: [node]
   role: outcome
   speakers: any
   patterns:
@@ -1802,6 +1838,7 @@
 - id: node-back-pod-kept
   source: kubernetes/kubernetes pkg/controller/tainteviction/taint_eviction.go
   severity: harmless
+  site: [node]
   role: noise
   speakers: any
   patterns: 'Cancelling deletion of Pod {pod}'

@@ -1,20 +1,17 @@
 //! An open message with a meaning → a candidate, with the severity and confidence that the text supports.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Speaker};
-use crate::diagnose::candidate::{Candidate, Reading};
+use crate::diagnose::candidate::Reading;
 use crate::diagnose::collect::self_reported;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Confidence, Finding, Proof, Severity};
+use crate::diagnose::entry_title;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Message, Messages};
-use crate::model::object_ref::ObjectRef;
+use crate::diagnose::texts::collect_from_messages as texts;
 use crate::model::statement::Carrier;
-use crate::phrase;
 
 /// One candidate for each open message. Entries without a title only mark noise and are skipped.
 pub(super) fn candidates<'a>(messages: &'a Messages<'_>) -> impl Iterator<Item = Candidate> + 'a {
@@ -30,15 +27,15 @@ pub(super) fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_
     let overdue_secs = message.lasted_secs(messages.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);
     let severity = if overdue_secs.is_some() { Severity::Warning } else { severity(messages, at, message, &chain) };
     let subject = subject(message, &chain).unwrap_or_else(ObjectRef::cluster);
-    let draft = Finding::with_severity(severity, Phrase::default()).confidence(confidence(message, &chain)).about(&subject);
-    let mut finding = draft.proof(Proof::new(message.statement.span, note(message.statement.carrier)));
-    chain.outer.entry.id.clone_into(&mut finding.rule);
+    let title = entry_title::without_subject(messages, message, &chain);
+    let draft = Candidate::with_severity(severity, title).confidence(confidence(message, &chain)).about(&subject);
+    let proved = draft.proof(Proof::new(message.statement.span, note(message.statement.carrier)));
     Candidate {
-        finding,
+        id: chain.outer.entry.id,
         depth: chain.cause().entry.role().into(),
-        rule: None,
         reading: Some(Reading { message: at, chain, is_only_reason: false, overdue_secs }),
         messages: vec![at],
+        ..proved
     }
 }
 
@@ -99,11 +96,11 @@ fn subject(message: &Message<'_>, chain: &Chain) -> Option<ObjectRef> {
     statement.object.clone().filter(|it| !it.is_stand_in()).or_else(in_slot).or_else(|| statement.object.clone())
 }
 
-fn note(carrier: Carrier) -> Phrase {
+fn note(carrier: Carrier) -> Wording {
     match carrier {
-        Carrier::Event => phrase!("event", "事件原文"),
-        Carrier::Status => phrase!("status message", "状态原文"),
-        Carrier::Log => phrase!("log line", "日志原文"),
-        Carrier::Answer => phrase!("kubectl error", "kubectl 的报错"),
+        Carrier::Event => say!(event),
+        Carrier::Status => say!(status_message),
+        Carrier::Log => say!(log_line),
+        Carrier::Answer => say!(kubectl_error),
     }
 }

@@ -1,19 +1,15 @@
 //! The DNS pods of the cluster, and the signs that a program fails because they are down.
 
-use crate::base::i18n::Phrase;
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::log_findings::is_from_pod;
-use crate::diagnose::finding::Finding;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_dns as texts;
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
-use crate::phrase;
 
 /// The DNS servers that should run: no evicted or finished pods, no node-local caches.
 pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
@@ -59,13 +55,13 @@ pub fn lookup_failed<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a Lo
 }
 
 /// The finding is about a DNS server itself.
-pub fn is_server(cluster: &Cluster, _: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn is_server(cluster: &Cluster, _: &Candidate, effect: &Candidate) -> Option<Wording> {
     let server = servers(cluster).iter().any(|pod| pod.id == effect.subject);
-    server.then(|| phrase!("this is a cluster DNS pod", "它是集群 DNS 的 Pod"))
+    server.then(|| say!(cluster_dns_pod))
 }
 
 /// The finding is about a program that fails without DNS.
-pub fn misses_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn misses_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     if let Some(because) = is_server(cluster, cause, effect) {
         return Some(because);
     }
@@ -74,7 +70,7 @@ pub fn misses_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option
     }
     let mut pods = effect.objects();
     if pods.any(|pod| lookup_failed(cluster, pod).is_some()) {
-        return Some(phrase!("its log shows failed DNS lookups", "它自己的日志表明域名解析失败"));
+        return Some(say!(log_shows_failed));
     }
     // A program that answers 503 is running.
     let answers = |it: &Event| {
@@ -83,23 +79,10 @@ pub fn misses_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option
             && answer(&it.message) == Some(Answer::Status(503))
     };
     let pod = cluster.pods.get(&effect.subject)?;
-    (effect.rule == "readiness-failing" && pod.events.iter().any(answers)).then(|| {
-        phrase!(
-            "it is running but returns 503, probably because it cannot reach a dependency without DNS",
-            "它在运行但返回 503，很可能是因为没有 DNS，无法访问依赖的服务",
-        )
-    })
+    (effect.id == "readiness-failing" && pod.events.iter().any(answers)).then(|| say!(running_but_returns))
 }
 
 /// The finding is about a program that runs but is not ready while DNS is down.
-pub fn may_miss_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    misses_it(cluster, cause, effect).or_else(|| {
-        (!all_down(cluster).is_empty()).then(|| {
-            phrase!(
-                "applications cannot reach services by name without DNS; if the pod is still not ready once DNS works, diagnose it \
-                separately",
-                "没有 DNS，程序无法按名称访问服务；如果 DNS 恢复后仍未就绪，再单独检查它",
-            )
-        })
-    })
+pub fn may_miss_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    misses_it(cluster, cause, effect).or_else(|| (!all_down(cluster).is_empty()).then(|| say!(applications_cannot_reach)))
 }

@@ -2,13 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
 use crate::base::span::Seen;
-use crate::diagnose::finding::Proof;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_duplicate_values as texts;
 use crate::model::component::Role;
-use crate::model::pod::Pod;
-use crate::phrase;
 
 /// Nodes with the same value.
 pub struct DuplicateValue<'a> {
@@ -16,7 +13,7 @@ pub struct DuplicateValue<'a> {
     /// The names of the nodes, two or more.
     pub nodes: Vec<&'a str>,
     /// The line of each node.
-    pub evidence: Proof,
+    pub evidence: Proof<Wording>,
 }
 
 impl DuplicateValue<'_> {
@@ -44,7 +41,7 @@ pub fn addresses(cluster: &Cluster) -> Values<'_> {
 }
 
 /// The values that several nodes share; `label` is the note for the first line.
-pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Phrase) -> Vec<DuplicateValue<'a>> {
+pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Wording) -> Vec<DuplicateValue<'a>> {
     let mut by_value: BTreeMap<&str, Values<'a>> = BTreeMap::new();
     for (node, seen) in values {
         by_value.entry(seen.value.as_str()).or_default().push((node, seen));
@@ -55,8 +52,7 @@ pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Phrase) -> Vec<Du
     several
         .filter_map(|(value, nodes)| {
             let ((_, first), rest) = nodes.split_first()?;
-            let evidence =
-                rest.iter().fold(Proof::new(first.span, label()), |proof, (_, seen)| proof.and(seen.span, phrase!("the same", "同上")));
+            let evidence = rest.iter().fold(Proof::new(first.span, label()), |proof, (_, seen)| proof.and(seen.span, say!(note)));
             Some(DuplicateValue { value, nodes: nodes.iter().map(|(node, _)| *node).collect(), evidence })
         })
         .collect()

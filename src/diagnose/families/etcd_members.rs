@@ -1,15 +1,14 @@
 //! Evidence that lists the state of each etcd member.
 
 use crate::base::span::Span;
-use crate::diagnose::finding::Proof;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_etcd_members as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::topology::Presence;
-use crate::phrase;
 
 /// One line for every member.
-pub fn members(cluster: &Cluster) -> Option<Proof> {
-    let mut proof: Option<Proof> = None;
+pub fn members(cluster: &Cluster) -> Option<Proof<Wording>> {
+    let mut proof: Option<Proof<Wording>> = None;
     // The clearest line about a member that is down.
     let mut down: Option<Span> = None;
     let mut add = |span: Span, note| {
@@ -24,13 +23,9 @@ pub fn members(cluster: &Cluster) -> Option<Proof> {
             Presence::Seen(id) => {
                 let Some(pod) = cluster.pods.get(id) else { continue };
                 let note = match (pod.is_ready() == Some(true), silent) {
-                    (true, Some(node)) => phrase!(
-                        "on {node}: last reported as ready, but the node is not responding",
-                        "{node} 上：仍显示就绪，但该节点没有响应，这只是最后的已知状态",
-                        node = node.id.name
-                    ),
-                    (true, None) => phrase!("on {node}: ready", "{node} 上：就绪", node = it.node),
-                    (false, _) => phrase!("on {node}: not ready", "{node} 上：未就绪", node = it.node),
+                    (true, Some(node)) => say!(note, node = node.id.name),
+                    (true, None) => say!(ready, node = it.node),
+                    (false, _) => say!(not_ready, node = it.node),
                 };
                 if pod.is_ready() != Some(true) {
                     down = Some(pod_line(pod));
@@ -42,13 +37,13 @@ pub fn members(cluster: &Cluster) -> Option<Proof> {
         if let Some(node) = silent {
             let status = node.status.as_ref().map(|status| status.span).unwrap_or_default();
             down = Some(status);
-            add(status, phrase!("the member's node is not responding", "该成员所在节点没有响应"));
+            add(status, say!(member_node_not));
         }
     }
     // The header of a list shows the least, so it comes last.
     for it in &cluster.topology.control_plane {
         if let Presence::Absent { list, .. } = &it.etcd {
-            add(*list, phrase!("no member on {node} in this list", "列表中 {node} 上没有成员", node = it.node));
+            add(*list, say!(no_member_list, node = it.node));
         }
     }
     Some(proof?.led_by(down.unwrap_or_default()))

@@ -1,21 +1,25 @@
-//! The lines that prove a finding about a group of pods.
+//! The title and the proof of a candidate about a group of pods.
 
-use crate::base::i18n::Phrase;
-use crate::diagnose::finding::Proof;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_group_proof as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::{Group, status_line};
-use crate::phrase;
 
 impl Group<'_> {
+    /// The first text for a single pod, else the second, which gets the number of pods and their workload.
+    pub(crate) fn one_or_several(&self, one: Wording, several: impl Fn(usize, &str) -> Wording) -> Wording {
+        if self.rest.is_empty() { one } else { several(self.rest.len() + 1, &self.workload) }
+    }
+
     /// A proof with the line of each pod.
-    pub fn proof(&self, note: Phrase) -> Proof {
+    pub(crate) fn quote(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(pod_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), phrase!("the same", "同上")))
+        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), say!(note)))
     }
 
     /// A proof with the STATUS line of each pod. In a description, restarts are on another line.
-    pub fn proof_of_status(&self, note: Phrase) -> Proof {
+    pub(crate) fn quote_status(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(status_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), phrase!("the same", "同上")))
+        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), say!(note)))
     }
 }

@@ -1,16 +1,12 @@
 //! The Service that an init container waits for.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Seen;
 use crate::diagnose::families::webhook::{is_pod_behind, selector_of};
-use crate::diagnose::finding::Finding;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_init_wait as texts;
+use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
-use crate::phrase;
 
 /// `Init:0/2` → completed init containers and their total.
 pub fn init_progress(pod: &Pod) -> Option<(u32, u32)> {
@@ -38,7 +34,7 @@ pub fn awaited_service(container: &Container) -> Option<(&str, &Seen<String>)> {
 }
 
 /// The init container waits for these pods: its command names a Service that selects them or has their name.
-pub fn link_awaited_pods(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn link_awaited_pods(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let waiting = cluster.pods.get(&effect.subject)?;
     let (host, _) = awaited_service(running_init_container(waiting)?)?;
     let service = ObjectRef { kind: Kind::Service, namespace: waiting.id.namespace.clone(), name: host.to_owned() };
@@ -47,11 +43,5 @@ pub fn link_awaited_pods(cluster: &Cluster, cause: &Finding, effect: &Finding) -
         if selected { is_pod_behind(cluster, pod, &service) } else { pod.id.namespace == service.namespace && workload_of(pod) == host }
     };
     let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
-    pods.any(serves).then(|| {
-        phrase!(
-            "its init container is waiting for {service}, which these pods serve",
-            "它的 Init 容器在等待 {service}，而这些正是 {service} 的 Pod",
-            service = host
-        )
-    })
+    pods.any(serves).then(|| say!(init_container_waiting, service = host))
 }

@@ -2,17 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
-use crate::diagnose::finding::{Draft, Finding, Proof};
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{self, Resolution, Standing};
-use crate::model::cluster::Cluster;
+use crate::diagnose::texts::families_log_findings as texts;
 use crate::model::log_fact::{Level, LogFact};
-use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 /// The log facts with one meaning that are still current.
 pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFact> {
@@ -57,12 +53,12 @@ pub fn log_object(cluster: &Cluster, fact: &LogFact) -> ObjectRef {
 }
 
 /// Whether a finding is about this object, first or among others.
-pub fn is_about(finding: &Finding, object: &ObjectRef) -> bool {
+pub fn is_about(finding: &Candidate, object: &ObjectRef) -> bool {
     finding.subject == *object || finding.also.contains(object)
 }
 
 /// Whether a finding from logs is about a pod. `crictl logs <id>` does not name it: then the pod must be the only failing one of its role.
-pub fn is_about_pod(cluster: &Cluster, cause: &Finding, pod: &ObjectRef) -> bool {
+pub fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bool {
     let role = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map(|it| it.role);
     let alone = || {
         let failing = cluster.pods.values().filter(|it| it.is_ready() == Some(false) && role(&it.id) == role(pod));
@@ -97,7 +93,7 @@ pub fn excerpt(message: &str) -> String {
 }
 
 /// One finding for all facts: about the pod, or about the cluster if there are several pods.
-pub fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Finding> {
+pub fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Candidate> {
     let Some((first, rest)) = facts.split_first() else { return Vec::new() };
     let subject = log_object(cluster, first);
     let mut also: Vec<ObjectRef> = Vec::new();
@@ -119,15 +115,11 @@ pub fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Findi
 }
 
 /// The last line of a fact as proof.
-pub fn log_proof(fact: &LogFact) -> Proof {
+pub fn log_proof(fact: &LogFact) -> Proof<Wording> {
     Proof::new(fact.last_span, log_note(fact))
 }
 
 /// The note beside the line of a fact.
-pub fn log_note(fact: &LogFact) -> Phrase {
-    if fact.count > 1 {
-        phrase!("the last of {n} such log lines", "同类日志共 {n} 行，这是最后一行", n = fact.count)
-    } else {
-        phrase!("log line", "日志原文")
-    }
+pub fn log_note(fact: &LogFact) -> Wording {
+    if fact.count > 1 { say!(last_such_log, n = fact.count) } else { say!(log_line) }
 }

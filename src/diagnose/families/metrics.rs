@@ -1,16 +1,12 @@
 //! Autoscalers that wait for a metrics API.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::catalogue::said::Said;
-use crate::diagnose::finding::Finding;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::phrase;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_metrics as texts;
 
 /// The group of a metrics API, from the name of its `APIService`: `v1beta1.custom.metrics.k8s.io`. Defaults to the group for CPU and memory
 /// if the finding names no `APIService`.
-fn group(cause: &Finding) -> Option<&str> {
+fn group(cause: &Candidate) -> Option<&str> {
     if cause.subject.kind != Kind::APIService {
         return Some("metrics.k8s.io");
     }
@@ -19,7 +15,7 @@ fn group(cause: &Finding) -> Option<&str> {
 }
 
 /// The autoscaler uses the API that does not answer.
-pub fn link_unread_metrics(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn link_unread_metrics(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let group = group(cause)?;
     let asks = |id: &ObjectRef| {
         let failed = |it: &&crate::model::event::Event| it.object.as_ref() == Some(id) && it.reason.starts_with("FailedGet");
@@ -38,5 +34,5 @@ pub fn link_unread_metrics(cluster: &Cluster, cause: &Finding, effect: &Finding)
         }
     };
     let asks = effect.objects().any(asks);
-    asks.then(|| phrase!("the autoscaler reads its metrics from this API", "HPA 从这个 API 读取指标"))
+    asks.then(|| say!(autoscaler_reads_metrics))
 }

@@ -2,14 +2,12 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::service_log::is_up;
-use crate::diagnose::hazard::LastResort;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_node_trouble as texts;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
-use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_reason};
-use crate::phrase;
 
 /// Why a node is not Ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -154,16 +152,5 @@ pub fn ready_changed(node: &Node) -> Option<i64> {
 /// How to release the volumes of a node that is off, and how to use the node again afterwards.
 /// Source: kubernetes.io, "Node Shutdowns", non-graceful node shutdown: the taint is removed by hand.
 pub(crate) fn out_of_service(node: &str) -> LastResort {
-    LastResort::if_node_lost(phrase!(
-        "If you have confirmed that the node is powered off and will not return soon, run `kubectl taint node {node} \
-        node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This deletes its pods and detaches their volumes so that \
-        StatefulSet pods can start elsewhere. Never do this if the node might still be running: two pods could write to one volume \
-        and corrupt its data. Once the node is back, remove the taint so that it can run pods again: `kubectl taint node {node} \
-        node.kubernetes.io/out-of-service-`.",
-        "如果确认节点已关机且短期内不会恢复，执行 `kubectl taint node {node} \
-        node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`：该节点上的 Pod 会被删除，卷会被释放，StatefulSet \
-        的 Pod 可以在其他节点启动。节点可能仍在运行时绝不要这样做：两个 Pod 可能同时写入一个卷，损坏数据。节点恢复后要\
-        移除污点，否则它无法再运行 Pod：`kubectl taint node {node} node.kubernetes.io/out-of-service-`。",
-        node = node,
-    ))
+    LastResort::if_node_lost(say!(last_resort, node,))
 }

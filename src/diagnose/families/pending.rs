@@ -2,18 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::command::Command;
-use crate::diagnose::finding::{Confidence, Finding, Proof, Severity, Step};
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
-use crate::model::cluster::Cluster;
+use crate::diagnose::texts::families_pending as texts;
 use crate::model::node::Node;
-use crate::model::pod::Pod;
 use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, groups, workload_of};
-use crate::phrase;
 
 /// What has to change for the pod to get a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,7 +93,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
 }
 
 /// The findings of the rule for one verdict.
-pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Finding> {
+pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
     let unlisted = unlisted(cluster);
     let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
     let unlisted_stuck = unlisted_stuck.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted);
@@ -106,12 +101,12 @@ pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>)
     if wanted != Verdict::Insufficient {
         return all.map(|stuck| finding(cluster, &stuck, words(cluster, &stuck))).collect();
     }
-    let mut by_reason: Vec<(Phrase, Vec<Finding>)> = Vec::new();
+    let mut by_reason: Vec<(Wording, Vec<Candidate>)> = Vec::new();
     for stuck in all {
         let words = words(cluster, &stuck);
         let tail = words.tail.clone();
         let found = finding(cluster, &stuck, words);
-        let is_same = |other: &Finding| is_same_shortage(&found, other);
+        let is_same = |other: &Candidate| is_same_shortage(&found, other);
         match by_reason.iter_mut().find(|(known, group)| *known == tail && group.first().is_some_and(is_same)) {
             Some((_, group)) => group.push(found),
             None => by_reason.push((tail, vec![found])),
@@ -126,26 +121,20 @@ const MIN_JOINED_WORKLOADS: usize = 3;
 const MAX_QUOTED_WORKLOADS: usize = 4;
 
 /// Whether two findings say the same. Pods of the cluster's own services stay apart, because they have effects of their own.
-fn is_same_shortage(one: &Finding, other: &Finding) -> bool {
+fn is_same_shortage(one: &Candidate, other: &Candidate) -> bool {
     (one.severity, &one.why, &one.fix) == (other.severity, &other.why, &other.fix)
         && [one, other].iter().all(|it| it.subject.namespace.as_deref() != Some("kube-system"))
 }
 
 /// One finding for workloads that wait for the same reason, if there are enough of them.
-fn join_workloads(tail: &Phrase, group: Vec<Finding>) -> Vec<Finding> {
+fn join_workloads(tail: &Wording, group: Vec<Candidate>) -> Vec<Candidate> {
     let Some((first, rest)) = group.split_first().filter(|_| group.len() >= MIN_JOINED_WORKLOADS) else { return group };
     let mut joined = first.clone();
-    joined.also.extend(rest.iter().flat_map(Finding::objects).cloned());
+    joined.also.extend(rest.iter().flat_map(Candidate::objects).cloned());
     for line in rest.iter().take(MAX_QUOTED_WORKLOADS - 1).flat_map(|it| it.evidence.iter()) {
         joined.evidence = joined.evidence.and(line.span, line.note.clone());
     }
-    joined.title = phrase!(
-        "No node for {pods} pods of {workloads} workloads: {tail}",
-        "{workloads} 个工作负载的 {pods} 个 Pod 没有可用的节点：{tail}",
-        pods = joined.also.len() + 1,
-        workloads = group.len(),
-        tail = tail
-    );
+    joined.title = say!(title, pods = joined.also.len() + 1, workloads = group.len(), tail);
     vec![joined]
 }
 
@@ -226,7 +215,7 @@ fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
 }
 
 /// How many nodes the scheduler refused for which reason: `2 nodes short of cpu, 2 tainted`.
-pub fn counts(refusal: &Refusal<'_>) -> Phrase {
+pub fn counts(refusal: &Refusal<'_>) -> Wording {
     // The scheduler lists each taint separately.
     let mut merged: Vec<Reason<'_>> = Vec::new();
     for it in &refusal.reasons {
@@ -235,75 +224,68 @@ pub fn counts(refusal: &Refusal<'_>) -> Phrase {
             None => merged.push(*it),
         }
     }
-    let mut all = Phrase::default();
+    let mut all = Wording::default();
     for it in &merged {
         let why = match it.what {
-            RefusalReason::Unschedulable if it.is_cordon() => phrase!("cordoned", "已标记为不可调度"),
-            RefusalReason::Unschedulable => phrase!("not ready", "未就绪"),
-            RefusalReason::Taint => phrase!("tainted", "有污点"),
-            RefusalReason::Selector => phrase!("without matching labels", "标签不匹配"),
-            RefusalReason::Ports => phrase!("with the port in use", "端口被占用"),
+            RefusalReason::Unschedulable if it.is_cordon() => say!(why),
+            RefusalReason::Unschedulable => say!(not_ready),
+            RefusalReason::Taint => say!(tainted),
+            RefusalReason::Selector => say!(without_matching_labels),
+            RefusalReason::Ports => say!(port_use),
             RefusalReason::Insufficient => match it.resource().unwrap_or_default() {
-                "pods" => phrase!("full", " Pod 已满"),
-                resource => Phrase { en: format!("short of {resource}"), zh: format!("{}不足", in_chinese(resource)) },
+                "pods" => say!(full),
+                "memory" => say!(short_memory),
+                "cpu" => say!(short_cpu),
+                resource => say!(short, resource),
             },
-            RefusalReason::Volume => phrase!("unable to use its volume", "无法使用它的卷"),
-            RefusalReason::Spread => phrase!("excluded by topology spread", "不满足分布约束"),
-            RefusalReason::Affinity => phrase!("excluded by pod affinity", "没有它需要的 Pod"),
-            RefusalReason::AntiAffinity => phrase!("excluded by anti-affinity", "有它要避开的 Pod"),
+            RefusalReason::Volume => say!(unable_use_volume),
+            RefusalReason::Spread => say!(excluded_topology_spread),
+            RefusalReason::Affinity => say!(excluded_pod_affinity),
+            RefusalReason::AntiAffinity => say!(excluded_anti_affinity),
             RefusalReason::Other | RefusalReason::Quoted | RefusalReason::Claim => {
                 let words = it.words.trim_start_matches("node(s) ").trim_end_matches('.');
-                Phrase { en: words.to_owned(), zh: if it.nodes == 0 { words.to_owned() } else { format!(" {words}") } }
+                if it.nodes == 0 { Wording::value(words) } else { say!(words, words) }
             }
         };
-        let first = all.en.is_empty();
+        let first = all.is_empty();
         all = match (it.nodes, first) {
             (0, true) => why,
-            (0, false) => phrase!("{all}, {why}", "{all}，{why}", all = all, why = why),
-            (1, true) => phrase!("1 node {why}", "1 个节点{why}", why = why),
-            (n, true) => phrase!("{n} nodes {why}", "{n} 个节点{why}", n = n, why = why),
-            (n, false) => phrase!("{all}, {n} {why}", "{all}，{n} 个{why}", all = all, n = n, why = why),
+            (0, false) => say!(all_why, all, why),
+            (1, true) => say!(node, why),
+            (n, true) => say!(nodes, n, why),
+            (n, false) => say!(all_n_why, all, n, why),
         };
     }
     all
 }
 
-/// The name of a resource as it is written before 不足 ("insufficient") in Chinese.
-pub fn in_chinese(resource: &str) -> String {
-    match resource {
-        "memory" => "内存".to_owned(),
-        "cpu" => " CPU ".to_owned(),
-        other => format!(" {other} "),
-    }
-}
-
 /// `No node for 3 pods of web: …`.
-fn title(stuck: &Stuck<'_>, tail: &Phrase) -> Phrase {
+fn title(stuck: &Stuck<'_>, tail: &Wording) -> Wording {
     let first = stuck.pod;
     let who = if stuck.group.rest.is_empty() {
-        Phrase::untranslated(first.id.name.as_str())
+        Wording::value(first.id.name.as_str())
     } else {
-        phrase!("{n} pods of {workload}", "{workload} 的 {n} 个 Pod", n = stuck.group.rest.len() + 1, workload = workload_of(first))
+        say!(pods, n = stuck.group.rest.len() + 1, workload = workload_of(first))
     };
-    phrase!("No node for {who}: {tail}", "{who} 没有可用的节点：{tail}", who = who, tail = tail)
+    say!(no_node, who, tail)
 }
 
 /// The texts of a rule about waiting pods.
 pub struct Words {
     /// The end of the title: why no node takes them.
-    pub tail: Phrase,
-    pub why: Phrase,
-    pub fix: Phrase,
+    pub tail: Wording,
+    pub why: Wording,
+    pub fix: Wording,
     /// Commands before `kubectl describe pod`.
-    pub next: Vec<Step>,
+    pub next: Vec<Suggestion>,
 }
 
 /// The finding; its first line is the scheduler's.
-pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
+pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate {
     let group = &stuck.group;
     let first = stuck.pod;
-    let pods = group.proof(phrase!("waiting for a node", "等待分配节点"));
-    let mut evidence = Proof::new(stuck.refusal.span, phrase!("the scheduler's reason", "调度器报告的原因"));
+    let pods = group.quote(say!(note_waiting_node));
+    let mut evidence = Proof::new(stuck.refusal.span, say!(note_scheduler_reason));
     for line in pods.iter() {
         evidence = evidence.and(line.span, line.note.clone());
     }
@@ -317,10 +299,8 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
     };
     let describe = Command::describe("pod", &first.id);
     let mut next = words.next;
-    next.push(
-        describe.step(phrase!("its requests, selectors, tolerations and latest event", "它的资源请求、选择算符、容忍度，以及最新事件")),
-    );
-    Finding::with_severity(severity, title(stuck, &words.tail))
+    next.push(describe.suggest(say!(shows)));
+    Candidate::with_severity(severity, title(stuck, &words.tail))
         .confidence(if first.status.is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&first.id)
         .also(group.pods().filter(|pod| pod.id != first.id).map(|pod| pod.id.clone()).collect())
@@ -331,7 +311,7 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
 }
 
 /// Pods wait because of the taint that Kubernetes puts on nodes that are not ready.
-pub fn node_taint(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn node_taint(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let pod = cluster.pods.get(&effect.subject)?;
     let refusal = refusal(pod).filter(|it| matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
     let own = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
@@ -339,6 +319,5 @@ pub fn node_taint(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Optio
     let named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(own);
     let shown = refusal.of_kind(RefusalReason::Taint).next().is_some()
         && untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(own));
-    (named || shown || refusal.of_kind(RefusalReason::Unschedulable).next().is_some())
-        .then(|| phrase!("a node that is not ready accepts no new pods", "未就绪的节点不接受新的 Pod"))
+    (named || shown || refusal.of_kind(RefusalReason::Unschedulable).next().is_some()).then(|| say!(node_not_ready))
 }

@@ -2,23 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::command::command;
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::finding::{Finding, Proof};
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_per_node as texts;
 use crate::model::component::{Placement, Role};
 use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pods_of};
-use crate::phrase;
 
 /// The Ready nodes without a pod of that role, the product, and the proof. Only if all nodes and pods are listed, and most nodes have the
 /// pod: a DaemonSet may be meant for a few.
-fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
+fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof<Wording>)> {
     let mut pods = pods_of(cluster, role).filter(|pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::PerNode));
     let first = pods.next()?;
     let product = first.component.as_ref()?.product.as_str();
@@ -34,41 +28,30 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| node.is_ready() == Some(true) && usual(node) && !has(node)).collect();
     let few = nodes.len() * 2 < cluster.nodes.len();
     let status = nodes.first().filter(|_| few)?.status.as_ref()?;
-    let mut proof = Proof::new(status.span, phrase!("Ready, but without this pod", "节点为 Ready，但其上没有该 Pod"));
+    let mut proof = Proof::new(status.span, say!(note_ready_but));
     for pod in all.iter().take(2) {
-        proof = proof.and(pod_line(pod), phrase!("another node has one", "其他节点上有"));
+        proof = proof.and(pod_line(pod), say!(note_another_node));
     }
     Some((nodes, product, proof))
 }
 
 /// The finding about nodes that lack the agent. `why` describes the consequence, given the product's name.
-pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Phrase) -> Option<Finding> {
+pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Wording) -> Option<Candidate> {
     let (nodes, product, evidence) = lacking(cluster, role)?;
     let name = products::name(product);
     Some(
-        Finding::critical(phrase!(
-            "{name} is missing on {which}",
-            "{which} 上缺少 {name}",
-            name = name,
-            which = name_list(nodes.iter().map(|node| node.id.name.as_str()))
-        ))
-        .likely()
-        .about(&nodes.first().filter(|_| nodes.len() == 1).map_or_else(ObjectRef::cluster, |node| node.id.clone()))
-        .also(nodes.iter().map(|node| node.id.clone()).collect())
-        .why(why(name))
-        .fix(phrase!(
-            "Compare the node's taints and labels with the DaemonSet's tolerations and nodeSelector.",
-            "对比该节点的污点、标签与 DaemonSet 的容忍度、nodeSelector。"
-        ))
-        .run(
-            command!("kubectl get daemonsets -A -o wide")
-                .step(phrase!("the desired pod count and node selector", "期望的 Pod 数量与节点选择算符")),
-        )
-        .run(
-            command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'")
-                .step(phrase!("a taint that the DaemonSet does not tolerate", "DaemonSet 不容忍的污点")),
-        )
-        .proof(evidence),
+        Candidate::critical(say!(title, name, which = name_list(nodes.iter().map(|node| node.id.name.as_str()))))
+            .likely()
+            .about(&nodes.first().filter(|_| nodes.len() == 1).map_or_else(ObjectRef::cluster, |node| node.id.clone()))
+            .also(nodes.iter().map(|node| node.id.clone()).collect())
+            .why(why(name))
+            .fix(say!(fix))
+            .run(command!("kubectl get daemonsets -A -o wide").suggest(say!(shows_desired_pod)))
+            .run(
+                command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'")
+                    .suggest(say!(shows_taint_daemonset)),
+            )
+            .proof(evidence),
     )
 }
 

@@ -1,42 +1,39 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
-use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::kubelet_facts;
-use crate::diagnose::finding::{Confidence, Finding, Proof, Step};
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_pressure as texts;
 use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::{pod_line, pod_status};
-use crate::phrase;
 
 /// The texts for one kind of pressure.
 pub struct Words {
     /// What the node lacks, as the end of a sentence.
-    pub does: fn() -> Phrase,
+    pub does: fn() -> Wording,
     /// Why the pressure matters.
-    pub why: fn() -> Phrase,
+    pub why: fn() -> Wording,
     /// What to do.
-    pub fix: fn() -> Phrase,
+    pub fix: fn() -> Wording,
     /// The commands, with the node's name.
-    pub next: fn(&str) -> Vec<Step>,
+    pub next: fn(&str) -> Vec<Suggestion>,
 }
 
 /// Findings from the node condition, else from the kubelet log.
-pub fn check(cluster: &Cluster, rule: &'static str, condition: &str, words: &Words) -> Vec<Finding> {
-    let mut found: Vec<Finding> = cluster.nodes.values().filter_map(|node| by_node(cluster, rule, condition, node, words)).collect();
+pub fn check(cluster: &Cluster, rule: &'static str, condition: &str, words: &Words) -> Vec<Candidate> {
+    let mut found: Vec<Candidate> = cluster.nodes.values().filter_map(|node| by_node(cluster, rule, condition, node, words)).collect();
     // A kubelet's log without a list of nodes.
     if cluster.nodes.is_empty()
         && let Some(fact) = cluster.logs.iter().find(|it| it.signature == rule)
     {
         let subject = fact.name.as_deref().map_or_else(ObjectRef::cluster, ObjectRef::node);
-        let proof = Proof::new(fact.span, phrase!("the kubelet's log", "kubelet 的日志"));
+        let proof = Proof::new(fact.span, say!(note_kubelet_log));
         found.push(finding(subject, Confidence::Likely, proof, Vec::new(), words));
     }
     found
 }
 
-fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, words: &Words) -> Option<Finding> {
+fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, words: &Words) -> Option<Candidate> {
     // `OutOfDisk` is the condition's name before Kubernetes 1.13.
     let old = node.conditions.get("OutOfDisk").filter(|it| condition == "DiskPressure" && it.value.status == "True");
     let seen = old.or_else(|| node.conditions.get(condition));
@@ -47,23 +44,19 @@ fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, 
         None => (kubelet_facts(cluster, node, rule).next()?.last_span, Confidence::Likely),
     };
     let evicted: Vec<_> = cluster.pods_on(&node.id.name).filter(|pod| pod_status(pod) == "Evicted").collect();
-    let mut proof = Proof::new(span, phrase!("reported by the kubelet", "kubelet 报告的状态"));
+    let mut proof = Proof::new(span, say!(note_reported_kubelet));
     for pod in evicted.iter().take(3) {
-        proof = proof.and(pod_line(pod), phrase!("evicted from that node", "已从该节点驱逐"));
+        proof = proof.and(pod_line(pod), say!(note_evicted_node));
     }
     Some(finding(node.id.clone(), confidence, proof, evicted.iter().map(|pod| pod.id.clone()).collect(), words))
 }
 
-fn finding(subject: ObjectRef, confidence: Confidence, evidence: Proof, also: Vec<ObjectRef>, words: &Words) -> Finding {
+fn finding(subject: ObjectRef, confidence: Confidence, evidence: Proof<Wording>, also: Vec<ObjectRef>, words: &Words) -> Candidate {
     let name = subject.name.clone();
     let does = (words.does)();
     let who_is_named = subject.kind == crate::base::kind::Kind::Node;
-    let who = if who_is_named {
-        phrase!("Node {name} ", "节点 {name} ", name = name)
-    } else {
-        phrase!("The node with this kubelet log ", "该 kubelet 日志所属的节点")
-    };
-    Finding::critical(Phrase { en: who.en + &does.en, zh: who.zh + &does.zh })
+    let who = if who_is_named { say!(node, name) } else { say!(node_kubelet_log) };
+    Candidate::critical(who.followed_by(does))
         .confidence(confidence)
         .about(&subject)
         .also(also)

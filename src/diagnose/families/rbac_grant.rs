@@ -1,10 +1,9 @@
 //! A permission that the API server refused, and the Role that grants exactly this.
 
-use crate::base::i18n::Phrase;
 use crate::base::strings::is_generated;
-use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::refused_pods::between;
-use crate::phrase;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_rbac_grant as texts;
 
 /// A missing permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -146,11 +145,6 @@ pub fn by_right<'a, T>(refused: impl Iterator<Item = (Right<'a>, T)>) -> Vec<(Ri
 }
 
 /// What to do instead of granting `nodes/proxy`.
-pub fn no_master_key() -> Phrase {
-    phrase!(
-        "Do not grant `nodes/proxy`: it allows running commands in every pod on a node. For metrics, query the kubelet directly \
-        (port 10250) and grant `get` on `nodes/metrics` and `nodes/stats`.",
-        "不要授予 `nodes/proxy`：拥有它就能在节点的每个 Pod 中执行命令。要读取指标，请直接访问 kubelet（端口 10250），\
-        并授予 `nodes/metrics` 和 `nodes/stats` 的 `get` 权限。",
-    )
+pub fn no_master_key() -> Wording {
+    say!(why)
 }

@@ -2,50 +2,44 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::causal_links::rollout;
 use crate::diagnose::families::webhook::called_service;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::rule::Link;
-use crate::model::cluster::{Cluster, Other};
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_refused_pods as texts;
 use crate::model::event::Event;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::services::{selector, selects_workload};
 use crate::model::query::workload::workload_of;
-use crate::phrase;
 
 /// The links from rejected pods to the workload, its rollout and the Services that lack them.
 pub const LACKING_PODS: &[Link] = &[
-    Link { effect: "deploy-rollout-stuck", because: rollout },
-    Link { effect: "workload-unavailable", because: same_workload },
-    Link { effect: "svc-selector-no-pods", because: selects },
-    Link { effect: "svc-no-endpoints", because: selects },
+    Link::new("deploy-rollout-stuck", rollout).tied(Tie::Namespace),
+    Link::new("workload-unavailable", same_workload),
+    Link::new("svc-selector-no-pods", selects),
+    Link::new("svc-no-endpoints", selects),
 ];
 
 /// The effect is only about the workload whose pods are rejected.
-fn same_workload(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn same_workload(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let rejected = workload(&cause.subject);
-    effect.objects().all(|id| *id == rejected).then(|| phrase!("its pods cannot be created", "它的 Pod 无法创建"))
+    effect.objects().all(|id| *id == rejected).then(|| say!(pods_cannot_created))
 }
 
 /// The Service selects the workload, by its labels or else by its name.
-fn selects(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn selects(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let (workload, service) = (&cause.subject, &effect.subject);
     let by_labels = || selects_workload(&selector(cluster.others.get(service)?)?.0, cluster.others.get(workload)?);
     let is_selected = workload.namespace == service.namespace && by_labels().unwrap_or(workload.name == service.name);
-    is_selected.then(|| phrase!("the pods that this Service selects cannot be created", "该 Service 选择的 Pod 无法创建"))
+    is_selected.then(|| say!(pods_service_selects))
 }
 
 /// A webhook rejects the pods that the rollout waits for.
-pub fn rejected_by_webhook(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn rejected_by_webhook(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let named = |message: &str| FailedCall::read(message).and_then(|call| called_service(&call)).is_some_and(|id| id == cause.subject);
     let rejections = refused(cluster, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
     let is_cause =
         rejections.map(|it| it.event).any(|event| named(&event.message) || cause.evidence.iter().any(|line| line.span == event.span));
-    is_cause.then(|| phrase!("this webhook rejects the rollout's pods", "该 Webhook 拒绝了发布要创建的 Pod"))
+    is_cause.then(|| say!(webhook_rejects_rollout))
 }
 
 /// A workload whose pods are rejected.

@@ -2,7 +2,8 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::wiring::described;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_selection as texts;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::spec::{Node, Selector};
 
@@ -11,17 +12,17 @@ pub(crate) struct Mismatch {
     /// The selector as `kubectl -l` takes it.
     pub wanted: String,
     /// Completes "it selects `wanted`, but …".
-    pub but: Phrase,
+    pub but: Wording,
     pub target: Option<ObjectRef>,
     pub confidence: Confidence,
-    pub proof: Proof,
+    pub proof: Proof<Wording>,
 }
 
 /// `None` unless the selector is broken.
 pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Mismatch> {
     let selector = Selector::new(&link.field);
     let is_listed = holder.form != Form::Manifest && cluster.scope.covering(&link.wanted.kind, holder.namespace()).is_some();
-    let note = || phrase!("its selector", "它的选择算符");
+    let note = || say!(note_selector);
     let own_line = selector.pairs.first().map_or(link.field.span, |it| it.span);
     let (but, target, proof) = match link.broken()? {
         Break::NearMiss(id) => {
@@ -32,26 +33,24 @@ pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
             let shown = if relevant.is_empty() { labels.iter().take(3).collect() } else { relevant };
             let other_line = shown.iter().find(|it| differing.iter().any(|pair| pair.key == it.key)).or(shown.first()).map(|it| it.span);
             let other_line = other_line.or(cluster.graph.spec(id).map(|it| it.span))?;
-            let proof = Proof::new(differing.first().map_or(own_line, |it| it.span), note())
-                .and(other_line, phrase!("the labels that it should match", "它本应匹配的标签"));
+            let proof = Proof::new(differing.first().map_or(own_line, |it| it.span), note()).and(other_line, say!(note_labels_should));
             let proof = edits(holder, &differing, &labels).into_iter().fold(proof, |proof, edit| proof.with_edit(Some(edit)));
             (has_labels(id, &shown), Some(id), proof)
         }
         Break::OtherNamespace(id) => {
             let line =
                 cluster.graph.spec(id).map_or_else(|| cluster.pods.get(id)?.sightings.first().copied(), |it| Some(namespace_line(it)))?;
-            let but = phrase!(
-                "only looks in namespace {own}, while {target} is in {other}",
-                "只在命名空间 {own} 中查找，而 {target} 位于 {other}",
+            let but = say!(
+                only_looks_namespace,
                 own = holder.namespace().unwrap_or("default"),
                 target = described(id),
                 other = id.namespace.as_deref().unwrap_or("default")
             );
-            (but, Some(id), Proof::new(own_line, note()).and(line, phrase!("the other namespace", "另一个命名空间")))
+            (but, Some(id), Proof::new(own_line, note()).and(line, say!(note_other_namespace)))
         }
         Break::Missing(_) => {
             let kind = link.wanted.kind.name();
-            let but = phrase!("no {kind} in its namespace has these labels", "其命名空间中没有带这些标签的 {kind}", kind = kind);
+            let but = say!(no_namespace_labels, kind);
             (but, None, Proof::new(own_line, note()))
         }
         Break::NoKey(_) | Break::NoPort => return None,
@@ -87,15 +86,15 @@ fn label<'a>(labels: &[Label<'a>], key: &str) -> Option<&'a str> {
     labels.iter().find(|it| it.key == key).map(|it| it.value)
 }
 
-fn has_labels(id: &ObjectRef, labels: &[&Label<'_>]) -> Phrase {
+fn has_labels(id: &ObjectRef, labels: &[&Label<'_>]) -> Wording {
     let target = described(id);
     let labels = labels.iter().map(|it| format!("{}={}", it.key, it.value)).collect::<Vec<_>>().join(",");
     match (matches!(id.kind, Kind::Pod | Kind::Service), labels.is_empty()) {
-        (true, true) => phrase!("{target} has no labels", "{target} 没有标签", target = target),
-        (true, false) => phrase!("{target} has {labels}", "{target} 的标签是 {labels}", target = target, labels = labels),
-        (false, true) => phrase!("the pods of {target} have no labels", "{target} 的 Pod 没有标签", target = target),
+        (true, true) => say!(no_labels, target),
+        (true, false) => say!(target_labels, target, labels),
+        (false, true) => say!(pods_no_labels, target),
         (false, false) => {
-            phrase!("the pods of {target} have {labels}", "{target} 的 Pod 标签是 {labels}", target = target, labels = labels)
+            say!(pods, target, labels)
         }
     }
 }

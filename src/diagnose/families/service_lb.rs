@@ -1,12 +1,8 @@
 //! `ServiceLB`, the load balancer of k3s. It runs a pod on each node for every Service of type `LoadBalancer`, and that pod uses the ports
 //! of the Service as host ports. Source: docs.k3s.io, "Networking Services".
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::finding::Finding;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::object_ref::ObjectRef;
-use crate::phrase;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_service_lb as texts;
 
 /// The Service that a pod belongs to: `svclb-web-4c1d9e72-g5h8n`, in old releases `svclb-web-g5h8n`.
 pub(crate) fn service_of(pod: &ObjectRef) -> Option<&str> {
@@ -43,7 +39,7 @@ fn ports(service: &Other) -> Vec<(&str, &str)> {
 }
 
 /// The waiting pods are those of the Service's load balancer.
-pub(crate) fn link_own_pods(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub(crate) fn link_own_pods(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let is_own = effect.objects().all(|id| service_of(id) == Some(cause.subject.name.as_str()));
-    is_own.then(|| phrase!("k3s runs these pods as the load balancer of the Service", "k3s 用这些 Pod 作为该 Service 的负载均衡器"))
+    is_own.then(|| say!(k3s_runs_pods))
 }

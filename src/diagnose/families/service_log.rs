@@ -1,21 +1,15 @@
 //! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::families::causal_links::kubeadm_waits;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::rule::Link;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_service_log as texts;
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::unit::{Activity, Unit};
-use crate::phrase;
 
 /// What a service does for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,43 +130,43 @@ pub(crate) fn pods_hit(cluster: &Cluster, unit: &Unit) -> Vec<ObjectRef> {
 
 /// What follows from a failing node service.
 pub const OF_SERVICE: &[Link] = &[
-    Link { effect: "node-not-ready", because: same_node },
-    Link { effect: "node-unknown-lost-heartbeat", because: same_node },
-    Link { effect: "kubeadm-failed", because: kubeadm_waits },
+    Link::new("node-not-ready", same_node),
+    Link::new("node-unknown-lost-heartbeat", same_node),
+    Link::new("kubeadm-failed", kubeadm_waits),
 ];
 
 /// What follows from a unit that is down.
 pub(crate) const OF_UNIT: &[Link] = &[
-    Link { effect: "node-not-ready", because: carries_node },
-    Link { effect: "node-unknown-lost-heartbeat", because: carries_node },
-    Link { effect: "node-stopped-posting", because: carries_node },
-    Link { effect: "node-runtime-down", because: runs_containers },
-    Link { effect: "node-runtime-stopped", because: runs_containers },
-    Link { effect: "kubelet-runtime-socket", because: runs_containers },
-    Link { effect: "docker-not-running", because: runs_containers },
-    Link { effect: "pod-sandbox-failed", because: runs_containers },
-    Link { effect: "node-service-ends", because: is_needed_by },
-    Link { effect: "sched-no-event", because: schedules },
-    Link { effect: "scheduler-down-symptoms", because: schedules },
-    Link { effect: "apiserver-down", because: serves_api },
-    Link { effect: "kubelet-api-unreachable", because: serves_api },
-    Link { effect: "kubeadm-failed", because: kubeadm_waits },
+    Link::new("node-not-ready", carries_node),
+    Link::new("node-unknown-lost-heartbeat", carries_node),
+    Link::new("node-stopped-posting", carries_node),
+    Link::new("node-runtime-down", runs_containers),
+    Link::new("node-runtime-stopped", runs_containers),
+    Link::new("kubelet-runtime-socket", runs_containers),
+    Link::new("docker-not-running", runs_containers),
+    Link::new("pod-sandbox-failed", runs_containers),
+    Link::new("node-service-ends", is_needed_by),
+    Link::new("sched-no-event", schedules),
+    Link::new("scheduler-down-symptoms", schedules),
+    Link::new("apiserver-down", serves_api),
+    Link::new("kubelet-api-unreachable", serves_api),
+    Link::new("kubeadm-failed", kubeadm_waits),
 ];
 
 /// The effect is about the node whose kubelet wrote the log.
-fn same_node(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    (effect.subject == cause.subject).then(|| phrase!("this is that node's kubelet", "这是该节点的 kubelet"))
+fn same_node(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    (effect.subject == cause.subject).then(|| say!(node_kubelet))
 }
 
 /// The duty of the service that a finding is about.
-fn duty_in(cluster: &Cluster, finding: &Finding) -> Option<Duty> {
+fn duty_in(cluster: &Cluster, finding: &Candidate) -> Option<Duty> {
     let is_quoted = |line: Span| finding.evidence.iter().any(|it| it.span == line);
     let unit = cluster.provenance.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
     duty(unit.or_else(|| cluster.logs.iter().find(|it| is_quoted(it.last_span))?.program.as_deref())?)
 }
 
 /// Whether the effect is on the cause's node. A service on an unknown host is on the only node that is not ready.
-fn is_there(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+fn is_there(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     let mut down = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
     let only = down.next().filter(|_| down.next().is_none() && cause.subject.kind == Kind::Cluster);
     let node = only.map_or(&cause.subject, |node| &node.id);
@@ -180,29 +174,27 @@ fn is_there(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
     effect.subject == *node || effect.subject.kind == Kind::Cluster || effect.objects().all(runs_there)
 }
 
-fn carries_node(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn carries_node(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let carries = matches!(duty_in(cluster, cause)?, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
-    (carries && is_there(cluster, cause, effect))
-        .then(|| phrase!("the node is Ready only while this service is running", "该服务运行时，节点才能就绪"))
+    (carries && is_there(cluster, cause, effect)).then(|| say!(node_ready_only))
 }
 
-fn runs_containers(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn runs_containers(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let is_runtime = duty_in(cluster, cause)? == Duty::Runtime;
-    (is_runtime && is_there(cluster, cause, effect)).then(|| phrase!("this is that node's container runtime", "这是该节点的容器运行时"))
+    (is_runtime && is_there(cluster, cause, effect)).then(|| say!(node_container_runtime))
 }
 
-fn is_needed_by(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn is_needed_by(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let pair = (duty_in(cluster, cause)?, duty_in(cluster, effect)?);
     let is_needed = matches!(pair, (Duty::Runtime, Duty::Kubelet) | (Duty::Etcd, Duty::ApiServer));
-    (is_needed && is_there(cluster, cause, effect)).then(|| phrase!("it cannot start without this service", "没有该服务，它无法启动"))
+    (is_needed && is_there(cluster, cause, effect)).then(|| say!(cannot_start_without))
 }
 
-fn schedules(cluster: &Cluster, cause: &Finding, _: &Finding) -> Option<Phrase> {
-    (duty_in(cluster, cause)? == Duty::Scheduler)
-        .then(|| phrase!("only the scheduler assigns pods to nodes", "只有调度器会把 Pod 分配到节点"))
+fn schedules(cluster: &Cluster, cause: &Candidate, _: &Candidate) -> Option<Wording> {
+    (duty_in(cluster, cause)? == Duty::Scheduler).then(|| say!(only_scheduler_assigns))
 }
 
-fn serves_api(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn serves_api(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let serves = match duty_in(cluster, cause)? {
         Duty::ApiServer | Duty::Etcd => true,
         // These run the API server, or its static pod, on a control-plane node.
@@ -211,21 +203,21 @@ fn serves_api(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Ph
         }
         _ => false,
     };
-    serves.then(|| phrase!("the API server depends on this service", "API 服务器依赖该服务"))
+    serves.then(|| say!(api_server_depends))
 }
 
 /// The effect is about the pod with this log, or about its workload.
-pub fn same_pod(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn same_pod(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let workload = |id: &ObjectRef| cluster.pods.get(id).map(crate::model::query::workload::workload_of);
     let own = workload(&cause.subject)?;
-    (workload(&effect.subject)? == own).then(|| phrase!("its log shows the reason", "它的日志说明了原因"))
+    (workload(&effect.subject)? == own).then(|| say!(log_shows_reason))
 }
 
 /// `kubelet on node-a`, or only the service if its node is unknown.
-pub(crate) fn service_on(service: &str, node: &ObjectRef) -> Phrase {
+pub(crate) fn service_on(service: &str, node: &ObjectRef) -> Wording {
     match node.kind {
-        Kind::Node => phrase!("{service} on {node}", "{node} 上的 {service}", service = service, node = node.name),
-        _ => Phrase::untranslated(service),
+        Kind::Node => say!(service_node, service, node = node.name),
+        _ => Wording::value(service),
     }
 }
 

@@ -2,27 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::rule::Link;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_storage_links as texts;
 use crate::model::event::Event;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::storage::{claims_of, driver_name_parts, event_driver, storage_class, storage_field};
 use crate::model::query::workload::workload_name;
-use crate::phrase;
 
 /// The links from a claim without a volume to the pods that wait for it.
 pub(crate) const WAITING_PODS: &[Link] =
-    &[Link { effect: "pvc-unbound", because: same_claim }, Link { effect: "sched-no-event", because: same_claim }];
+    &[Link::new("pvc-unbound", same_claim).tied(Tie::Claim), Link::new("sched-no-event", same_claim).tied(Tie::Claim)];
 
 /// Pods wait because their claim has no volume.
-pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn same_claim(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let pods = effect.also.iter().chain([&effect.subject]).filter_map(|id| cluster.pods.get(id));
     // A table does not show the volumes of a pod. Then the scheduler's reason or the name of the claim connects them.
-    let fits = |pod: &Pod| effect.rule == "pvc-unbound" || cause.subject.name.contains(workload_name(pod));
+    let fits = |pod: &Pod| effect.id == "pvc-unbound" || cause.subject.name.contains(workload_name(pod));
     let uses = |pod: &Pod| {
         let claims = claims_of(cluster, pod);
         let is_unknown = claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty();
@@ -33,7 +27,7 @@ pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Optio
 }
 
 /// The pods are the provisioner of the claim.
-pub fn link_provisioner(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn link_provisioner(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let by_event = cluster.events_about(&effect.subject).find_map(event_driver);
     let class = || storage_class(cluster.others.get(&effect.subject)?);
     let by_class = || {
@@ -48,12 +42,11 @@ pub fn link_provisioner(cluster: &Cluster, cause: &Finding, effect: &Finding) ->
         (pod.id.name.contains("provisioner") || pod.id.name.contains("controller")) && words.iter().any(named)
     };
     let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
-    pods.any(its)
-        .then(|| phrase!("these pods belong to {driver}, which provisions the volume", "这些 Pod 属于制备该卷的 {driver}", driver = driver))
+    pods.any(its).then(|| say!(pods_belong_provisions, driver))
 }
 
 /// The pods are the driver's plugin on the node of the waiting pod.
-pub fn link_node_plugin(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn link_node_plugin(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let about = |it: &&Event| it.object.as_ref() == Some(&effect.subject);
     let driver = |it: &'_ Event| it.message.split_once("driver name ").and_then(|(_, rest)| rest.split(' ').next()).map(str::to_owned);
     let own = || cluster.pods.get(&effect.subject).into_iter().flat_map(|pod| &pod.events);
@@ -65,12 +58,12 @@ pub fn link_node_plugin(cluster: &Cluster, cause: &Finding, effect: &Finding) ->
         named && pod.id.name != effect.subject.name && pod.node.as_ref().is_some_and(|it| it.value == node.value)
     };
     let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
-    pods.any(its).then(|| phrase!("this is the {driver} plugin on that node", "这是 {driver} 在该节点上的插件", driver = driver))
+    pods.any(its).then(|| say!(plugin_node, driver))
 }
 
 /// The reason that [`same_claim`] gives.
-pub(crate) fn uses_claim() -> Phrase {
-    phrase!("the pod uses this unbound PVC", "该 Pod 使用的正是这个尚未绑定卷的 PVC")
+pub(crate) fn uses_claim() -> Wording {
+    say!(pod_uses_unbound)
 }
 
 /// The answers of [`same_claim`] for many effects, with each pod read once. The two must be changed together.
@@ -86,7 +79,7 @@ pub(crate) struct ClaimUsers<'a> {
 
 impl<'a> ClaimUsers<'a> {
     /// Each effect comes with the number that `of` returns for it.
-    pub(crate) fn new(cluster: &'a Cluster, effects: impl Iterator<Item = (usize, &'a Finding)>) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster, effects: impl Iterator<Item = (usize, &'a Candidate)>) -> Self {
         let mut users = Self::default();
         for (at, effect) in effects {
             users.subjects.entry(&effect.subject).or_default().push(at);
@@ -94,7 +87,7 @@ impl<'a> ClaimUsers<'a> {
                 let namespace = pod.id.namespace.as_deref();
                 let claims = claims_of(cluster, pod);
                 if claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty() {
-                    let part = if effect.rule == "pvc-unbound" { "" } else { workload_name(pod) };
+                    let part = if effect.id == "pvc-unbound" { "" } else { workload_name(pod) };
                     users.parts.entry((namespace, part)).or_default().insert(at);
                     users.part_lengths.insert(part.len());
                 }

@@ -2,10 +2,9 @@
 
 use crate::base::span::Seen;
 use crate::diagnose::facts::releases::minor;
-use crate::diagnose::finding::Proof;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_version_skew as texts;
 use crate::model::node::Node;
-use crate::phrase;
 
 /// Version and minor number of the API server; `None` if it was only inferred from the kubelets.
 pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
@@ -15,12 +14,12 @@ pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
 }
 
 /// The nodes whose kubelet's minor version satisfies `is_so`, and a proof that starts with the first of them.
-pub fn kubelets<'a>(cluster: &'a Cluster, server: &Seen<String>, is_so: &dyn Fn(u32) -> bool) -> Option<(Vec<&'a Node>, Proof)> {
+pub fn kubelets<'a>(cluster: &'a Cluster, server: &Seen<String>, is_so: &dyn Fn(u32) -> bool) -> Option<(Vec<&'a Node>, Proof<Wording>)> {
     let so = |node: &&Node| node.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(is_so);
     let nodes: Vec<&Node> = cluster.nodes.values().filter(so).collect();
-    let mut proof = Proof::new(server.span, phrase!("the API server is {version}", "API 服务器为 {version}", version = server.value));
+    let mut proof = Proof::new(server.span, say!(note_api_server, version = server.value));
     for version in nodes.iter().take(4).filter_map(|node| node.version.as_ref()) {
-        proof = proof.and(version.span, phrase!("a kubelet at {version}", "kubelet 为 {version}", version = version.value));
+        proof = proof.and(version.span, say!(note_kubelet, version = version.value));
     }
     let lead = nodes.iter().find_map(|node| node.version.as_ref())?.span;
     Some((nodes, proof.led_by(lead)))

@@ -2,18 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::catalogue::mention::mention;
 use crate::catalogue::said::Said;
-use crate::diagnose::finding::Finding;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_volume_mounts as texts;
 use crate::model::event::Event;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
-use crate::phrase;
 
 /// Pods of one workload that wait for a volume.
 pub struct Trouble<'a> {
@@ -128,7 +123,7 @@ pub fn volume(event: &Event) -> &str {
 }
 
 /// The node that is not ready has the volume: its old pod is still there.
-pub fn held_there(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub fn held_there(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let on = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.node.as_ref()).is_some_and(|node| node.value == cause.subject.name);
-    effect.also.iter().any(on).then(|| phrase!("the pod that uses the volume is on that node", "占用该卷的 Pod 在该节点上"))
+    effect.also.iter().any(on).then(|| say!(pod_uses_volume))
 }

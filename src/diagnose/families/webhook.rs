@@ -2,19 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
-use crate::diagnose::command::command;
 use crate::diagnose::families::log_findings::is_past;
-use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::model::cluster::{Cluster, Other};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_webhook as texts;
 use crate::model::query::replicas::{selects, shown_selector};
 use crate::model::query::workload::workload_of;
-use crate::phrase;
 
 /// An older event no longer counts.
 const PAST_SECS: i64 = 3600;
@@ -120,44 +114,32 @@ fn policy_of<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a str> {
 }
 
 /// The finding for one failing webhook.
-pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase, fix: Phrase) -> Option<Finding> {
+pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Wording, why: &Wording, fix: Wording) -> Option<Candidate> {
     let (first, rest) = it.spans.split_first()?;
-    let mut evidence = Proof::new(*first, phrase!("failed call", "失败的调用"));
+    let mut evidence = Proof::new(*first, say!(note_failed_call));
     for span in rest {
-        evidence = evidence.and(*span, phrase!("another failed call", "再次失败"));
+        evidence = evidence.and(*span, say!(note_another_failed));
     }
-    let policy = if it.ignored {
-        phrase!(
-            "The webhook's failurePolicy is Ignore, so requests still go through, but unchecked and possibly delayed.",
-            "该 Webhook 的 failurePolicy 是 Ignore：请求仍会通过，但未经检查，而且可能变慢。"
-        )
-    } else {
-        phrase!(
-            "Unless the webhook's failurePolicy is Ignore, every request that matches its rules is rejected until it recovers. This can \
-            include new pods.",
-            "除非其 failurePolicy 为 Ignore，否则在它恢复响应之前，匹配其规则的请求都会被拒绝，可能包括新建的 Pod。",
-        )
-    };
+    let policy = if it.ignored { say!(why_webhook_failurepolicy) } else { say!(why_unless_webhook) };
     let mut next = Vec::new();
     if let Some(service) = &it.service {
         let namespace = service.namespace.as_deref().unwrap_or_default();
-        next.push(command!("kubectl get pods,endpointslices -n {namespace} -o wide", namespace).step(phrase!(
-            "whether {service} has ready pods",
-            "{service} 是否有就绪的 Pod",
-            service = service.name
-        )));
+        next.push(
+            command!("kubectl get pods,endpointslices -n {namespace} -o wide", namespace)
+                .suggest(say!(shows_ready_pods, service = service.name)),
+        );
     }
     next.push(
         command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
-            .step(phrase!("its rules, namespaceSelector, failurePolicy and timeout", "它的规则、namespaceSelector、failurePolicy 与超时")),
+            .suggest(say!(shows_rules_namespaceselector)),
     );
     let configuration = configuration(cluster, it.name).cloned();
     let subject = it.service.clone().or_else(|| configuration.clone()).unwrap_or_else(ObjectRef::cluster);
     Some(
-        Finding::with_severity(if it.ignored { Severity::Warning } else { Severity::Critical }, title)
+        Candidate::with_severity(if it.ignored { Severity::Warning } else { Severity::Critical }, title)
             .about(&subject)
             .also(configuration.into_iter().filter(|it| *it != subject).collect())
-            .why(Phrase { en: format!("{} {}", why.en, policy.en), zh: format!("{}{}", why.zh, policy.zh) })
+            .why(why.then(&policy))
             .fix(fix)
             .steps(next)
             .proof(evidence),
@@ -178,21 +160,15 @@ pub fn is_pod_behind(cluster: &Cluster, pod: &Pod, service: &ObjectRef) -> bool 
 }
 
 /// The cause is about the Service that the API server calls, or about a workload behind it that has no ready pod.
-pub(crate) fn link_service(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+pub(crate) fn link_service(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let service = Some(&effect.subject).filter(|id| id.kind == Kind::Service)?;
     let is_down = |id: &ObjectRef| cluster.others.get(id).and_then(Other::replicas).is_some_and(|replicas| replicas.ready == 0);
     let is_behind = |id: &ObjectRef| id.namespace == service.namespace && id.name.split('-').next() == service.name.split('-').next();
-    cause.objects().any(|id| id == service || is_behind(id) && is_down(id)).then(|| {
-        phrase!(
-            "the API server calls the webhook through Service {service}",
-            "API 服务器通过 Service {service} 调用该 Webhook",
-            service = service.name
-        )
-    })
+    cause.objects().any(|id| id == service || is_behind(id) && is_down(id)).then(|| say!(api_server_calls, service = service.name))
 }
 
 /// Whether a pod of a finding belongs to a Service.
-pub fn any_pod_behind(cluster: &Cluster, pods: &Finding, service: &ObjectRef) -> bool {
+pub fn any_pod_behind(cluster: &Cluster, pods: &Candidate, service: &ObjectRef) -> bool {
     let mut shown = pods.objects().filter_map(|id| cluster.pods.get(id));
     shown.any(|pod| is_pod_behind(cluster, pod, service))
 }

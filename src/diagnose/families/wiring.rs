@@ -1,26 +1,27 @@
 //! What the rules about declared objects share: wording, commands, and the symptoms that a fault in a spec explains.
 
 use crate::diagnose::candidate::workload_key;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::families_wiring as texts;
 use crate::model::spec::Node;
 
 /// The links of a fault that keeps pods from being created, starting or becoming ready.
 pub(crate) const STOPS_PODS: &[Link] = &[
-    Link { effect: "config-error", because: SAME_WORKLOAD },
-    Link { effect: "mount-missing-secret-cm", because: SAME_WORKLOAD },
-    Link { effect: "volume-mount-failed", because: SAME_WORKLOAD },
-    Link { effect: "pod-held-up", because: SAME_WORKLOAD },
-    Link { effect: "rs-failedcreate", because: SAME_WORKLOAD },
-    Link { effect: "deploy-rollout-stuck", because: SAME_WORKLOAD },
-    Link { effect: "workload-unavailable", because: SAME_WORKLOAD },
-    Link { effect: "crashloop", because: SAME_WORKLOAD },
-    Link { effect: "running-not-ready", because: SAME_WORKLOAD },
+    Link::new("config-error", SAME_WORKLOAD),
+    Link::new("mount-missing-secret-cm", SAME_WORKLOAD),
+    Link::new("volume-mount-failed", SAME_WORKLOAD),
+    Link::new("pod-held-up", SAME_WORKLOAD),
+    Link::new("rs-failedcreate", SAME_WORKLOAD),
+    Link::new("deploy-rollout-stuck", SAME_WORKLOAD),
+    Link::new("workload-unavailable", SAME_WORKLOAD),
+    Link::new("crashloop", SAME_WORKLOAD),
+    Link::new("running-not-ready", SAME_WORKLOAD),
 ];
 
 /// The effect is about a workload of the cause.
 pub(crate) const SAME_WORKLOAD: Because = |cluster, cause, effect| {
     let is_same = |id: &ObjectRef| cause.objects().any(|own| workload_key(cluster, own) == workload_key(cluster, id));
-    effect.objects().any(is_same).then(|| phrase!("its spec contains this error", "它的规约存在这个问题"))
+    effect.objects().any(is_same).then(|| say!(spec_contains_error))
 };
 
 /// `Deployment web`.
@@ -53,18 +54,18 @@ pub(crate) fn can_be_described(id: &ObjectRef) -> bool {
 }
 
 /// `kubectl describe` for an object.
-pub(crate) fn describe(id: &ObjectRef, purpose: Phrase) -> Step {
-    Command::describe(&id.kind.name().to_ascii_lowercase(), id).step(purpose)
+pub(crate) fn describe(id: &ObjectRef, purpose: Wording) -> Suggestion {
+    Command::describe(&id.kind.name().to_ascii_lowercase(), id).suggest(purpose)
 }
 
 /// `kubectl get` for all objects of the kind and in the namespace of `id`.
-pub(crate) fn list(id: &ObjectRef, purpose: Phrase) -> Step {
-    command!("kubectl get {kind}{of}", kind = id.kind.plural().to_ascii_lowercase(), of = namespace_flag(id)).step(purpose)
+pub(crate) fn list(id: &ObjectRef, purpose: Wording) -> Suggestion {
+    command!("kubectl get {kind}{of}", kind = id.kind.plural().to_ascii_lowercase(), of = namespace_flag(id)).suggest(purpose)
 }
 
 /// Lets the API server check the user's file.
-pub(crate) fn dry_run() -> Step {
-    command!("kubectl apply --dry-run=server -f FILE").step(phrase!("whether the API server accepts the file", "API 服务器是否接受该文件"))
+pub(crate) fn dry_run() -> Suggestion {
+    command!("kubectl apply --dry-run=server -f FILE").suggest(say!(shows))
 }
 
 /// Whether a port number appears in or below a field, so that a program may listen there without declaring it.

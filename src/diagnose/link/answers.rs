@@ -1,13 +1,11 @@
 //! Links a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::command::Command;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Confidence, Place};
+use crate::diagnose::finding::Place;
 use crate::diagnose::link::Edge;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::Messages;
+use crate::diagnose::texts::link_answers as texts;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
-use crate::phrase;
 
 pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     let questions = questions(candidates);
@@ -16,7 +14,7 @@ pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Ed
     for (cause, candidate) in candidates.iter().enumerate().filter(|(_, it)| is_cause(it)) {
         let Some(origin) = candidate.reading.as_ref().and_then(|it| messages.get(it.message)?.origin) else { continue };
         // A journal names its host in every line.
-        let of_line = node_of_host(messages.cluster, Some(candidate.finding.subject.name.as_str()));
+        let of_line = node_of_host(messages.cluster, Some(candidate.subject.name.as_str()));
         let host = node_of_host(messages.cluster, origin.host.as_deref()).or(of_line);
         let typed = Command::parse(&origin.command);
         let is_answered = |it: &&Question<'_>| it.command.was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
@@ -25,15 +23,7 @@ pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Ed
         if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {
             continue;
         }
-        edges.extend(answered.iter().map(|it| Edge {
-            cause,
-            effect: it.candidate,
-            because: phrase!(
-                "the suggested check on {node} revealed this fault",
-                "在 {node} 上执行建议的检查，发现了此故障",
-                node = it.node
-            ),
-        }));
+        edges.extend(answered.iter().map(|it| Edge { cause, effect: it.candidate, because: say!(because, node = it.node) }));
     }
     edges
 }
@@ -42,15 +32,15 @@ pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Ed
 struct Question<'a> {
     candidate: usize,
     node: &'a str,
-    command: Command,
+    command: &'a Command,
 }
 
 fn questions(candidates: &[Candidate]) -> Vec<Question<'_>> {
-    let is_open = |it: &Candidate| it.is_alarm() && (it.depth <= Depth::Failure || it.finding.confidence < Confidence::Certain);
+    let is_open = |it: &Candidate| it.is_alarm() && (it.depth <= Depth::Failure || it.confidence < Confidence::Certain);
     let open = candidates.iter().enumerate().filter(|(_, it)| is_open(it));
-    let steps = open.flat_map(|(at, it)| it.finding.next.iter().map(move |step| (at, step)));
+    let steps = open.flat_map(|(at, it)| it.next.iter().map(move |step| (at, step)));
     let questions = steps.filter_map(|(candidate, step)| match &step.place {
-        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: Command::parse(&step.command) }),
+        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: &step.command }),
         _ => None,
     });
     questions.collect()

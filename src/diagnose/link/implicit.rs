@@ -2,22 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Seen;
 use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Speaker, Tag};
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::storage_links::same_claim;
-use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::link::Edge;
 use crate::diagnose::merge::index::Index;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::Messages;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
+use crate::diagnose::texts::link_implicit as texts;
 use crate::model::query::pods::pod_status;
-use crate::phrase;
 
 pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
     let cluster = messages.cluster;
@@ -27,10 +21,10 @@ pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candid
     let mut edges = Vec::new();
     for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
         let on_line = cause.messages.iter().flat_map(|message| index.quoting(*message));
-        let on_workload = cause.finding.objects().flat_map(|id| index.about(cluster, id));
+        let on_workload = cause.objects().flat_map(|id| index.about(cluster, id));
         let shares_workload: BTreeSet<usize> = on_workload.copied().collect();
         let mut near: BTreeSet<usize> = on_line.chain(&open).chain(&shares_workload).copied().collect();
-        if cause.chain().is_some() && (cause.finding.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
+        if cause.chain().is_some() && (cause.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
             near.extend(0..candidates.len());
         }
         for (effect_at, effect) in near.into_iter().filter(|at| *at != cause_at).filter_map(|at| Some((at, candidates.get(at)?))) {
@@ -41,50 +35,48 @@ pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candid
     edges
 }
 
-fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Phrase> {
+fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Wording> {
     let cluster = messages.cluster;
     if cause.has_tag(Tag::WaitsForClaim) || effect.has_tag(Tag::WaitsForClaim) {
-        let is_near = cause.finding.subject.namespace == effect.finding.subject.namespace || effect.finding.subject.kind == Kind::Cluster;
-        let of_claim = cause.finding.objects().any(|id| id.kind == Kind::PersistentVolumeClaim);
-        return (effect.has_tag(Tag::WaitsForClaim) && of_claim && is_near)
-            .then(|| phrase!("the pod is waiting for an unbound PVC", "Pod 在等待尚未绑定卷的 PVC"));
+        let is_near = cause.subject.namespace == effect.subject.namespace || effect.subject.kind == Kind::Cluster;
+        let of_claim = cause.objects().any(|id| id.kind == Kind::PersistentVolumeClaim);
+        return (effect.has_tag(Tag::WaitsForClaim) && of_claim && is_near).then(|| say!(pod_waiting_unbound));
     }
     // An entry declares no effects, so a message about a claim gets the link that the rules about claims have.
-    let is_about_claim = cause.rule.is_none() && cause.finding.subject.kind == Kind::PersistentVolumeClaim;
-    if is_about_claim && effect.finding.rule == "pvc-unbound" {
-        return same_claim(cluster, &cause.finding, &effect.finding);
+    let is_about_claim = cause.rule.is_none() && cause.subject.kind == Kind::PersistentVolumeClaim;
+    if is_about_claim && effect.id == "pvc-unbound" {
+        return same_claim(cluster, cause, effect);
     }
     if is_same_node_outage(messages, cause, effect) {
-        return Some(phrase!("pods on a NotReady node also get this event", "节点变为 NotReady 时，其上的 Pod 也会收到该事件"));
+        return Some(say!(pods_notready_node));
     }
-    if is_state_in_log(messages, effect) && peers_are_down(cluster, &cause.finding, &effect.finding) {
-        return Some(phrase!("the workload's other members are not running", "同一工作负载的其他成员没有运行"));
+    if is_state_in_log(messages, effect) && peers_are_down(cluster, cause, effect) {
+        return Some(say!(workload_other_members));
     }
     // A rule that only compares objects declares its effects itself.
     if cause.reading.is_none() && cause.depth != Depth::Failure {
         return None;
     }
     if effect.reading.is_none() && cause.messages.iter().any(|at| effect.messages.contains(at)) {
-        return Some(phrase!("the same line gives the reason", "同一行说明了原因"));
+        return Some(say!(same_line_gives));
     }
-    if cause.has_tag(Tag::BlocksSandboxes) && lacks_sandbox(cluster, &cause.finding, effect) {
-        return Some(phrase!("pod networking is down there", "那里的 Pod 都无法获得网络"));
+    if cause.has_tag(Tag::BlocksSandboxes) && lacks_sandbox(cluster, cause, effect) {
+        return Some(say!(pod_networking_down));
     }
-    if taints_every_node(cluster, &cause.finding, &effect.finding) {
-        return Some(phrase!("every node has this taint", "所有节点都带有该污点"));
+    if taints_every_node(cluster, cause, effect) {
+        return Some(say!(every_node_taint));
     }
     let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure || logs_why_probe_fails(messages, cause, effect);
     let explains = match effect.depth {
         Depth::Outcome if is_unnamed_outcome(effect) && !shares_workload => {
-            cause.finding.severity == Severity::Critical && cause.finding.subject.kind == Kind::Node
+            cause.severity == Severity::Critical && cause.subject.kind == Kind::Node
         }
         Depth::Outcome => shares_workload && !cause.is_vague(),
         // A warning explains a critical state only if its program logged it as an error.
-        Depth::State => shares_workload && (cause.finding.severity >= effect.finding.severity || is_logged_error(messages, cause)),
-        _ => shares_workload && !cause.is_vague() && cause.finding.severity >= effect.finding.severity,
+        Depth::State => shares_workload && (cause.severity >= effect.severity || is_logged_error(messages, cause)),
+        _ => shares_workload && !cause.is_vague() && cause.severity >= effect.severity,
     };
-    (is_deeper && explains && !is_wider_note(cluster, cause, effect))
-        .then(|| phrase!("its own messages report the reason", "它自己的消息说明了原因"))
+    (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then(|| say!(own_messages_report))
 }
 
 /// A probe sees only a status or a refused connection from outside, so an error in the container's own log is the deeper reason.
@@ -101,25 +93,25 @@ fn logs_why_probe_fails(messages: &Messages<'_>, cause: &Candidate, effect: &Can
 fn is_same_node_outage(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate) -> bool {
     let is_event_of = |it: &Candidate, kind: &Kind| {
         let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at));
-        it.rule.is_none() && it.finding.subject.kind == *kind && quoted.any(|message| message.statement.reason == Some("NodeNotReady"))
+        it.rule.is_none() && it.subject.kind == *kind && quoted.any(|message| message.statement.reason == Some("NodeNotReady"))
     };
     let is_elsewhere = |id: &ObjectRef| {
         let node = messages.cluster.pods.get(id).and_then(|pod| pod.node.as_ref());
-        node.is_some_and(|node| cause.finding.objects().all(|own| own.name != node.value))
+        node.is_some_and(|node| cause.objects().all(|own| own.name != node.value))
     };
-    is_event_of(cause, &Kind::Node) && is_event_of(effect, &Kind::Pod) && !effect.finding.objects().any(is_elsewhere)
+    is_event_of(cause, &Kind::Node) && is_event_of(effect, &Kind::Pod) && !effect.objects().any(is_elsewhere)
 }
 
 /// Whether the effect is a note that is also about workloads which the cause does not affect.
 fn is_wider_note(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     !effect.is_alarm()
-        && !effect.finding.also.is_empty()
+        && !effect.also.is_empty()
         && effect.workloads(cluster).any(|workload| cause.workloads(cluster).all(|own| own != workload))
 }
 
 /// An installer's failure names no object, and a fault of the node explains it.
 fn is_unnamed_outcome(it: &Candidate) -> bool {
-    it.depth == Depth::Outcome && it.finding.subject.kind == Kind::Cluster
+    it.depth == Depth::Outcome && it.subject.kind == Kind::Cluster
 }
 
 fn is_state_in_log(messages: &Messages<'_>, it: &Candidate) -> bool {
@@ -132,7 +124,7 @@ fn is_logged_error(messages: &Messages<'_>, it: &Candidate) -> bool {
 }
 
 /// Whether the cause is about other members of the effect's `StatefulSet`, which do not run: `db-1` and `db-2` for `db-0`.
-fn peers_are_down(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+fn peers_are_down(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     fn set_of(id: &ObjectRef) -> Option<(Option<&str>, &str)> {
         let (set, ordinal) = id.name.rsplit_once('-')?;
         ordinal.parse::<u16>().is_ok().then_some((id.namespace.as_deref(), set))
@@ -143,7 +135,7 @@ fn peers_are_down(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool 
 }
 
 /// Whether the effect is about pods without an address on the cause's node, or about the network of that node.
-fn lacks_sandbox(cluster: &Cluster, cause: &Finding, effect: &Candidate) -> bool {
+fn lacks_sandbox(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     // The message may name just the first pod.
     let node_of = |id: &ObjectRef| match id.kind {
         Kind::Node => Some(id.name.clone()),
@@ -151,11 +143,11 @@ fn lacks_sandbox(cluster: &Cluster, cause: &Finding, effect: &Candidate) -> bool
     };
     let is_there = |id: &ObjectRef| node_of(id).is_some() && cause.objects().any(|own| node_of(own) == node_of(id));
     let lacks_network = |id: &ObjectRef| cluster.pods.get(id).map_or(effect.has_tag(Tag::NoPodNetwork), |pod| pod.ip.is_none());
-    effect.finding.objects().all(|id| is_there(id) && lacks_network(id))
+    effect.objects().all(|id| is_there(id) && lacks_network(id))
 }
 
 /// Whether every listed node has the taint that the cause quotes, and the effect's pods wait for a node.
-fn taints_every_node(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+fn taints_every_node(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     let is_quoted = |taint: &Seen<String>| cause.evidence.iter().any(|proof| proof.span == taint.span);
     cause.subject.kind == Kind::Node
         && effect.objects().any(|id| cluster.pods.get(id).is_some_and(|pod| pod_status(pod) == "Pending"))

@@ -2,12 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::diagnose::candidate::Candidate;
 use crate::diagnose::link::Edge;
-use crate::model::cluster::Cluster;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::link_node_groups as texts;
 use crate::model::node_group;
-use crate::phrase;
 
 /// Fewer nodes can fail by coincidence, unless they are all nodes.
 const MIN_NODES: usize = 3;
@@ -30,7 +28,7 @@ pub(crate) enum Shared {
 impl NodeGroup {
     pub(super) fn edges(&self) -> impl Iterator<Item = Edge> + '_ {
         let cause = self.members.first().copied().unwrap_or_default();
-        let because = || phrase!("this node has the same fault", "该节点有同样的故障");
+        let because = || say!(because);
         self.members.iter().skip(1).map(move |effect| Edge { cause, effect: *effect, because: because() })
     }
 }
@@ -39,11 +37,11 @@ impl NodeGroup {
 pub(super) fn groups(cluster: &Cluster, candidates: &[Candidate], roots: &[usize]) -> Vec<NodeGroup> {
     let mut by_id: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (at, candidate) in roots.iter().filter_map(|at| Some((*at, candidates.get(*at)?))) {
-        if candidate.is_alarm() && candidate.finding.subject.kind == Kind::Node && candidate.rule.is_some() {
-            by_id.entry(&candidate.finding.rule).or_default().push(at);
+        if candidate.is_alarm() && candidate.subject.kind == Kind::Node && candidate.rule.is_some() {
+            by_id.entry(candidate.id).or_default().push(at);
         }
     }
-    let label = |at: &usize, by: &str| node_group::value(cluster.nodes.get(&candidates.get(*at)?.finding.subject.name)?, by);
+    let label = |at: &usize, by: &str| node_group::value(cluster.nodes.get(&candidates.get(*at)?.subject.name)?, by);
     let group = |members: Vec<usize>| {
         let common = |by| label(members.first()?, by).filter(|first| members.iter().all(|at| label(at, by).as_ref() == Some(first)));
         let shared = match members.len() {

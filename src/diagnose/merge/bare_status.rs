@@ -27,9 +27,9 @@ pub(super) fn yield_to_causes(
     let better = |candidate: &Candidate| {
         let rule = explained_by(*candidate.messages.first()?)?;
         let is_redundant = candidate.messages.iter().all(|at| is_bare_status(messages, *at) && explained_by(*at).is_some());
-        is_redundant.then(|| rule.finding.rule.clone())
+        is_redundant.then_some(rule.id)
     };
-    let verdicts: Vec<Option<String>> = of_entries.iter().map(better).collect();
+    let verdicts: Vec<Option<&str>> = of_entries.iter().map(better).collect();
     let mut kept = Vec::new();
     for (candidate, verdict) in of_entries.into_iter().zip(verdicts) {
         if let Some(id) = verdict {

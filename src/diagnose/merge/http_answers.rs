@@ -26,9 +26,9 @@ pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candi
         let Some(body) = rest_of_answer(messages, message).find_map(|it| causes.get(&it)) else { continue };
         let Some(status) = candidates.get(at).cloned() else { continue };
         let Some(body) = candidates.get_mut(*body) else { continue };
-        trace.note(&status, Decision::MergedInto(body.finding.rule.clone()));
+        trace.note(&status, Decision::MergedInto(body.id));
         absorb(body, &status, &mut Objects::new());
-        body.finding.severity = body.finding.severity.max(status.finding.severity);
+        body.severity = body.severity.max(status.severity);
         merged.insert(at);
     }
     candidates.into_iter().enumerate().filter(|(at, _)| !merged.contains(at)).map(|(_, it)| it).collect()

@@ -11,7 +11,7 @@ use crate::model::object_ref::ObjectRef;
 pub(crate) struct Index {
     messages: BTreeMap<usize, Vec<usize>>,
     workloads: BTreeMap<WorkloadKey, Vec<usize>>,
-    ids: BTreeMap<String, Vec<usize>>,
+    ids: BTreeMap<&'static str, Vec<usize>>,
 }
 
 impl Index {
@@ -21,7 +21,7 @@ impl Index {
             let add = |list: &mut Vec<usize>| list.extend(Some(at).filter(|at| list.last() != Some(at)));
             candidate.messages.iter().for_each(|message| add(index.messages.entry(*message).or_default()));
             candidate.workloads(cluster).for_each(|workload| add(index.workloads.entry(workload).or_default()));
-            add(index.ids.entry(candidate.finding.rule.clone()).or_default());
+            add(index.ids.entry(candidate.id).or_default());
         }
         index
     }

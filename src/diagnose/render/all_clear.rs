@@ -13,6 +13,7 @@ use crate::diagnose::finding::Finding;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::render::Reasoned;
+use crate::diagnose::wording::Worded;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
@@ -82,7 +83,7 @@ pub(super) fn not_understood(cluster: &Cluster) -> Option<Gap> {
             n = objects.len(),
             kinds = list_names(kinds.into_iter())
         ),
-        step: describe(first, phrase!("status and recent events", "状态和最近的事件")),
+        step: describe(first, phrase!("status and recent events", "状态和最近的事件").wording()).step(),
     })
 }
 

@@ -10,45 +10,56 @@ use crate::catalogue::entry::{EntryText, fill_slots};
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Reading, workload_key};
 use crate::diagnose::entry_fix::{fix, hazards};
-use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::entry_title;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::hazard::Hazard;
 use crate::diagnose::read::innermost_error::outermost;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::render::advice::Advice;
+use crate::diagnose::render::words::{join_sentences, with_reason};
 use crate::diagnose::render::{mentioned, title};
+use crate::diagnose::wording::Wording;
 use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 use crate::phrase;
 
-/// The candidate's finding, with the text from its catalogue match.
-pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &Reading, message: &Message<'_>) -> Finding {
+/// The candidate's finding, with the text from its catalogue match, and the marks on its dangerous advice.
+pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &Reading, message: &Message<'_>) -> (Finding, Vec<Hazard>) {
     let (cluster, chain) = (messages.cluster, &reading.chain);
-    let mut finding = candidate.finding.clone();
-    let subject = &candidate.finding.subject;
+    let mut finding = candidate.finding();
+    let subject = &candidate.subject;
     // The wrapper's own advice is better than a generic one if it was written for this cause.
     let advisor = if chain.outer.entry.covers(chain.cause().entry) { &chain.outer } else { chain.cause() };
-    let value = |name: &str| {
+    let wording = |name: &str| {
         let of_subject = || match name {
-            "name" => Some(subject.name.clone()).filter(|_| subject.kind != Kind::Cluster),
-            "namespace" => subject.namespace.clone(),
+            "name" => Some(Wording::name(&subject.name)).filter(|_| subject.kind != Kind::Cluster),
+            "namespace" => subject.namespace.clone().map(Wording::Value),
             _ => None,
         };
-        title::slot(messages, message, chain, advisor, name).or_else(|| chain.outer.slot(name)).or_else(of_subject)
+        entry_title::slot(messages, message, chain, advisor, name)
+            .or_else(|| chain.outer.slot(name))
+            .map(Wording::Value)
+            .or_else(of_subject)
     };
-    let core = title::without_subject(messages, message, chain);
+    let value = |name: &str| match wording(name)? {
+        Wording::Value(value) => Some(value),
+        _ => None,
+    };
+    let why = Wording::of_entry(advisor.entry, |text| text.why, &wording);
+    let core = entry_title::without_subject(messages, message, chain).phrase();
     if reading.is_only_reason {
-        finding.title = title::with_reason(finding.title, &core);
+        finding.title = with_reason(finding.title, &core);
         // A rule that supersedes an entry has read more than the line.
         if !chain.cause().entry.rule.split_whitespace().any(|id| id == finding.rule) {
-            (finding.why, finding.fix) = (advisor.entry.phrase(|text| text.why, &value), fix(advisor, &value));
-            finding.evidence.hazards = hazards(advisor, &value);
+            (finding.why, finding.fix) = (why.phrase(), fix(advisor, &wording).phrase());
+            return (finding, hazards(advisor, &wording));
         }
-        return finding;
+        return (finding, candidate.hazards.clone());
     }
     finding.title = title::with_subject(core, &who(messages, candidate, message, chain), chain);
-    finding.why = advisor.entry.phrase(|text| text.why, &value);
-    finding.fix = fix(advisor, &value);
-    finding.evidence.hazards = hazards(advisor, &value);
+    finding.why = why.phrase();
+    finding.fix = fix(advisor, &wording).phrase();
+    let mut hazards = hazards(advisor, &wording);
     finding.next = Advice { cluster, message, subject, value: &value }.steps(chain);
     if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic())
         && !has_matched(&chain.outer, action)
@@ -57,7 +68,7 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
             join_sentences(&finding.why, &phrase!("The error starts with “{action}”.", "报错的开头是：“{action}”。", action = action));
     }
     if let Some(secs) = reading.overdue_secs {
-        finding.evidence.hazards.clear();
+        hazards.clear();
         finding.title = phrase!("{title} (for {n} ‹minute|minutes›)", "{title}，已持续 {n} 分钟", title = finding.title, n = secs / 60);
         finding.why = phrase!(
             "This message is normal for a short time, but it has been repeating for {age}, so a dependency is stuck.",
@@ -82,7 +93,7 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
         finding.why = join_sentences(&finding.why, &sentence);
         finding.evidence = finding.evidence.and(span, phrase!("has this name", "该名称属于它"));
     }
-    finding
+    (finding, hazards)
 }
 
 /// Whether these words are part of one of the entry's own patterns.
@@ -93,7 +104,7 @@ fn has_matched(meaning: &Meaning, words: &str) -> bool {
 
 /// The name for the beginning of a title; empty if unknown. For a generic entry, it includes the program that wrote the message.
 fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Phrase {
-    let finding = &candidate.finding;
+    let finding = candidate;
     let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
     let program = match message.speaker {
         Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.program.as_str()).filter(|it| !it.is_empty()),

@@ -6,7 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::rank::{is_not_ready, pods_down};
@@ -90,7 +90,7 @@ pub(crate) fn statements_by_incident(cluster: &Cluster, diagnosis: &Diagnosis) -
 fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], affected: &mut Vec<ObjectRef>) -> Vec<Statement> {
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
-    let down = pods_down(cluster, members);
+    let down = pods_down(cluster, members.iter().filter(|it| it.severity >= Severity::Warning).flat_map(|it| it.objects()));
     let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
     let id_of = |service: &&Serving<'_>| {
         let name = service.name.rsplit('/').next()?;

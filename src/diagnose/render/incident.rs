@@ -7,12 +7,16 @@ use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::rank::Rank;
 use crate::diagnose::render::{Reasoned, impact};
+use crate::diagnose::rule::Story;
 use crate::phrase;
 
 pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {
     let cluster = reasoned.messages.cluster;
     let root = findings.get(cascade.root)?;
-    let story_of = |at: usize| Some((reasoned.candidates.get(at)?.rule?.story)(cluster, findings.get(at)?));
+    let story_of = |at: usize| {
+        let candidate = reasoned.candidates.get(at)?;
+        Some(Story::from((candidate.rule?.story)(cluster, candidate)))
+    };
     let mut story = story_of(cascade.root).unwrap_or_default();
     // A message has no story of its own. What works despite its first effect still works.
     let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
@@ -32,10 +36,10 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
     // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.
     let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));
-    let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.finding.confidence < Confidence::Certain);
+    let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.confidence < Confidence::Certain);
     Some(Incident {
         root: cascade.root,
-        effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.clone() }).collect(),
+        effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
         severity: rank.severity,
         confidence: if is_unproved { root.confidence.min(Confidence::Likely) } else { root.confidence },
         headline: root.title.clone(),

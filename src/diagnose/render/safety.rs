@@ -5,10 +5,10 @@ use crate::base::kind::Kind;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::families::node_trouble::is_silent;
-use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::hazard::{Hazard, LastResort, Needs};
 use crate::diagnose::read::{Message, Messages, Record};
+use crate::diagnose::render::words::join_sentences;
 use crate::model::cluster::Cluster;
 use crate::model::component::Certainty;
 use crate::model::health::Health;
@@ -21,21 +21,21 @@ use crate::phrase;
 const INSTALL_SIGNS: [&str; 3] = ["wait-control-plane", "couldn't initialize a Kubernetes cluster", "phase kubelet-start"];
 
 /// Completes the fix with the dangerous advice that the text proves safe, or with the reason why it is withheld.
-pub(super) fn settle(messages: &Messages<'_>, candidate: &Candidate, finding: &mut Finding) {
-    if finding.evidence.hazards.is_empty() {
+pub(super) fn settle(messages: &Messages<'_>, candidate: &Candidate, hazards: Vec<Hazard>, finding: &mut Finding) {
+    if hazards.is_empty() {
         return;
     }
     let quoted = candidate.messages.iter().filter_map(|at| messages.get(*at)).collect();
-    let case = Case { cluster: messages.cluster, finding: &candidate.finding, quoted };
+    let case = Case { cluster: messages.cluster, candidate, quoted };
     let mut last_resorts = Vec::new();
-    for hazard in std::mem::take(&mut finding.evidence.hazards) {
+    for hazard in hazards {
         match hazard {
             Hazard::LastResort(it) => last_resorts.push(it),
             Hazard::Grant(account) => finding.fix = limit_grant(&finding.fix, account.or_else(|| case.account()).as_deref()),
         }
     }
     if let Some(proved) = last_resorts.iter().find(|it| case.meets(it) && case.is_on(it.distribution)) {
-        finding.fix = join_sentences(&finding.fix, &proved.advice);
+        finding.fix = join_sentences(&finding.fix, &proved.advice.phrase());
     } else if let Some((reason, step)) = last_resorts.last().map(|it| case.missing_proof(it)) {
         finding.fix = join_sentences(&finding.fix, &reason);
         if finding.next.iter().all(|it| it.command != step.command) {
@@ -65,10 +65,10 @@ fn limit_grant(fix: &Phrase, account: Option<&str>) -> Phrase {
     }
 }
 
-/// A finding with the messages that it quotes.
+/// A candidate with the messages that it quotes.
 struct Case<'a> {
     cluster: &'a Cluster,
-    finding: &'a Finding,
+    candidate: &'a Candidate,
     quoted: Vec<&'a Message<'a>>,
 }
 
@@ -79,7 +79,7 @@ impl Case<'_> {
             let (_, rest) = it.statement.text.split_once("system:serviceaccount:")?.1.split_once(':')?;
             rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').next()
         });
-        let in_spec = || self.cluster.graph.spec(&self.finding.subject)?.pod_spec()?.text_at("serviceAccountName");
+        let in_spec = || self.cluster.graph.spec(&self.candidate.subject)?.pod_spec()?.text_at("serviceAccountName");
         in_message.or_else(in_spec).map(str::to_owned)
     }
 
@@ -87,7 +87,7 @@ impl Case<'_> {
         match advice.needs {
             Needs::Down => self.is_down(advice.component),
             Needs::FailedInstall => self.has_failed_install(advice.component),
-            Needs::NodeLost => self.finding.objects().filter_map(|id| self.node_of(id)).any(|node| is_silent(self.cluster, node)),
+            Needs::NodeLost => self.candidate.objects().filter_map(|id| self.node_of(id)).any(|node| is_silent(self.cluster, node)),
             Needs::Refusal => true,
         }
     }
@@ -104,7 +104,7 @@ impl Case<'_> {
             Health::Gone if self.cluster.pods.get(id).is_none() => Health::Harmed,
             health => health,
         };
-        let states: Vec<Health> = self.finding.objects().filter(runs_it).map(state).collect();
+        let states: Vec<Health> = self.candidate.objects().filter(runs_it).map(state).collect();
         if states.iter().any(|it| *it != Health::Unknown) {
             return states.contains(&Health::Harmed);
         }
@@ -174,13 +174,13 @@ impl Case<'_> {
     }
 
     fn node_step(&self) -> Step {
-        let node = self.finding.objects().filter_map(|id| self.node_of(id)).min_by_key(|it| it.is_ready() == Some(true));
+        let node = self.candidate.objects().filter_map(|id| self.node_of(id)).min_by_key(|it| it.is_ready() == Some(true));
         let describe = node.map_or_else(|| command!("kubectl describe nodes"), |it| Command::describe("node", &it.id));
         describe.step(phrase!("whether the node still reports", "该节点是否仍在上报状态"))
     }
 
     fn state_step(&self) -> Step {
-        let (subject, purpose) = (&self.finding.subject, phrase!("whether the component is down", "该组件是否已停止工作"));
+        let (subject, purpose) = (&self.candidate.subject, phrase!("whether the component is down", "该组件是否已停止工作"));
         let service = self.quoted.iter().find_map(|it| match it.record {
             Record::Log(fact) if fact.is_of_node_service() => fact.program.as_deref(),
             _ => None,

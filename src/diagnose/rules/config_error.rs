@@ -3,19 +3,23 @@
 use crate::base::span::Seen;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::termination::{share_object, shorten_message};
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::texts::rules_config_error as texts;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, groups};
 
-pub(super) const DEPTH: Depth = Depth::Failure;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A container cannot be created from its configuration.", "无法按配置创建容器。"),
+    summary: texts::summary,
     needs: "kubectl get pods",
+    depth: Depth::Failure,
+    site: &[Site::Kubelet, Site::Config],
     check: |cluster| groups(cluster, waiting).iter().map(finding).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!("its new pods cannot start", "它的新 Pod 无法启动"))],
+    explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
+        cause, effect
+    )
+    .then(|| say!(new_pods_cannot)))],
     ..Rule::DEFAULT
 };
 
@@ -37,57 +41,29 @@ fn error_of(event: &Event) -> Option<&str> {
     (event.reason == "Failed" && !matches!(error, "CreateContainerConfigError" | "CreateContainerError")).then_some(error)
 }
 
-fn finding(group: &Group<'_>) -> Finding {
+fn finding(group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let state = pod_reason(pod);
-    let mut evidence = group.proof_of_status(phrase!("STATUS is {state}", "STATUS 为 {state}", state = state));
+    let mut evidence = group.quote_status(say!(note_status, state));
     let error = group.pods().find_map(current_error);
     if let Some(error) = &error {
-        evidence = evidence.and(error.span, phrase!("the kubelet's error", "kubelet 报告的原因"));
+        evidence = evidence.and(error.span, say!(note_kubelet_error));
     }
-    let tells = if state == "CreateContainerError" {
-        phrase!("the runtime's error", "容器运行时报告的原因")
-    } else {
-        phrase!("the name of the missing object or key", "缺失对象的名称")
-    };
+    let tells = if state == "CreateContainerError" { say!(runtime_error) } else { say!(name_missing_object) };
     let (why, fix) = match &error {
-        Some(error) => (
-            phrase!("The container cannot be created: `{said}`.", "无法创建容器：`{said}`。", said = shorten_message(&error.value)),
-            phrase!("Fix the error in the message. The kubelet retries automatically.", "修复消息中的错误；kubelet 会自行重试。"),
-        ),
+        Some(error) => (say!(why_container_cannot_said, said = shorten_message(&error.value)), say!(fix_fix_error_message)),
         // Source: kubelet, `startContainer`: what is missing in the configuration is a CreateContainerConfigError.
-        None if state == "CreateContainerError" => (
-            phrase!(
-                "The container runtime cannot create the container. Usually an old container still holds its name, or its \
-                command or a mounted path does not exist.",
-                "容器运行时无法创建容器。通常是旧容器仍占用该名称，或者启动命令、挂载路径不存在。"
-            ),
-            phrase!("Fix the error in the event. The kubelet retries automatically.", "修复事件中的错误；kubelet 会自行重试。"),
-        ),
-        None => (
-            phrase!(
-                "The container cannot be created from the pod spec, usually because a referenced ConfigMap, Secret or key does \
-                not exist.",
-                "无法按 Pod 的配置创建容器：通常是引用的 ConfigMap、Secret 或其中的键不存在。"
-            ),
-            phrase!(
-                "Create the object or key named in the event, or correct the reference in the workload.",
-                "创建事件中提到的对象或键，或修正工作负载中的引用。"
-            ),
-        ),
+        None if state == "CreateContainerError" => (say!(why_container_runtime), say!(fix_fix_error_event)),
+        None => (say!(why_container_cannot_pod), say!(fix_create_object)),
     };
-    Finding::critical(group.title(
-        Phrase { en: format!("{name} cannot start: {state}"), zh: format!("{name} 无法启动：{state}") },
-        |n, workload| Phrase {
-            en: format!("{n} pods of {workload} cannot be started: {state}"),
-            zh: format!("{workload} 的 {n} 个 Pod 无法启动：{state}"),
-        },
-    ))
+    Candidate::critical(
+        group.one_or_several(say!(title_cannot_start, name, state), |n, workload| say!(title_pods_cannot, n, workload, state)),
+    )
     .about(&pod.id)
     .also(group.also())
     .why(why)
     .fix(fix)
-    .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name).step(tells))
+    .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name).suggest(tells))
     .proof(evidence)
 }

@@ -1,24 +1,24 @@
 //! A control-plane container keeps exiting, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
 
 use crate::diagnose::families::log_findings;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_controlplane_container_exits as texts;
 use crate::model::log_fact::LogFact;
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A control-plane container is crash-looping.", "控制平面的某个容器反复退出。"),
+    summary: texts::summary,
     needs: "crictl ps -a; journalctl -u kubelet",
+    depth: Depth::State,
     check,
     explains: &[
-        Link { effect: "apiserver-down", because: GONE },
-        Link { effect: "kubelet-api-unreachable", because: GONE },
-        Link { effect: "kubeadm-failed", because: crate::diagnose::families::causal_links::kubeadm_waits },
+        Link::new("apiserver-down", GONE),
+        Link::new("kubelet-api-unreachable", GONE),
+        Link::new("kubeadm-failed", crate::diagnose::families::causal_links::kubeadm_waits),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut facts = log_findings::current_facts(cluster, "controlplane-container-exits");
     // Without etcd the API server cannot start, and without that the others cannot either.
     facts.sort_by_key(|it| {
@@ -37,30 +37,21 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     log_findings::finding(
         cluster,
         &facts,
-        Finding::critical(phrase!("{name} is crash-looping on this host", "本机上的 {name} 反复退出", name = name))
+        Candidate::critical(say!(title, name))
             .why(match name {
-                "etcd" => phrase!(
-                    "Without etcd, the API server cannot start and the other components exit too. Fix etcd first.",
-                    "没有 etcd，API 服务器无法启动，其他组件也会随之退出：请先修复 etcd。"
-                ),
-                "kube-apiserver" => phrase!(
-                    "The controller manager and scheduler exit without the API server. There is no sign that etcd is crashing.",
-                    "没有 API 服务器，控制器管理器和调度器也会退出。没有迹象表明 etcd 在崩溃。"
-                ),
-                _ => phrase!("There is no sign that etcd or the API server is crashing.", "没有迹象表明 etcd 或 API 服务器在崩溃。"),
+                "etcd" => say!(why_without_etcd),
+                "kube-apiserver" => say!(why_controller_manager),
+                _ => say!(why_no_sign),
             })
-            .fix(phrase!(
-                "Read the end of the container's log and fix the error. The kubelet restarts the container automatically.",
-                "查看该容器日志的末尾并修复其中的错误；kubelet 会自动重启容器。"
-            ))
-            .run(command!("{tool} logs --tail 30 {id}", tool, id).step_on(host, phrase!("why the container exited", "它为何退出"))),
+            .fix(say!(fix))
+            .run(command!("{tool} logs --tail 30 {id}", tool, id).suggest_on(host, say!(shows))),
     )
 }
 
 const GONE: Because = |cluster, _, _| {
     let server = |it: &&str| ["etcd", "kube-apiserver"].contains(it);
     let down = log_findings::current_facts(cluster, "controlplane-container-exits").into_iter().map(part).any(|it| server(&it));
-    down.then(|| phrase!("the API server depends on this container", "API 服务器依赖该容器"))
+    down.then(|| say!(api_server_depends))
 };
 
 /// The program that exits; the kubelet names it as `container=etcd`.

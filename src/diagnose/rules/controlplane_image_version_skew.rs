@@ -2,20 +2,15 @@
 
 use crate::base::span::Span;
 use crate::diagnose::facts::releases::minor;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_controlplane_image_version_skew as texts;
 use crate::model::component::Role;
 use crate::model::query::pods::pods_of;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary, needs: "kubectl describe pod -n kube-system", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-pub(super) const RULE: Rule = Rule {
-    summary: text!("Control-plane components are running incompatible versions.", "控制平面组件的版本不匹配。"),
-    needs: "kubectl describe pod -n kube-system",
-    check,
-    ..Rule::DEFAULT
-};
-
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let servers: Vec<Running<'_>> = pods_of(cluster, Role::ApiServer).filter_map(running).collect();
     let (Some(oldest), Some(newest)) = (servers.iter().min_by_key(|it| it.minor), servers.iter().max_by_key(|it| it.minor)) else {
         return Vec::new();
@@ -54,34 +49,18 @@ fn running(pod: &Pod) -> Option<Running<'_>> {
     Some(Running { pod, minor: minor(version)?, version, span: image.span })
 }
 
-fn finding(old: &Running<'_>, new: &Running<'_>) -> Finding {
-    Finding::warning(phrase!(
-        "Unsupported version skew: {behind} runs {was}, but {ahead} runs {is}",
-        "版本偏差不受支持：{behind} 为 {was}，而 {ahead} 为 {is}",
-        behind = old.pod.id.name,
-        was = old.version,
-        ahead = new.pod.id.name,
-        is = new.version
-    ))
-    .about(&old.pod.id)
-    .also(vec![new.pod.id.clone()])
-    .why(phrase!(
-        "API servers may differ by one minor version. The controller manager and scheduler may be one minor version older than \
-        the API servers, but never newer. Beyond that, one component may use fields and APIs that another does not support. \
-        The usual cause is an unfinished upgrade.",
-        "API 服务器之间最多相差一个次要版本；控制器管理器和调度器可以比 API 服务器旧一个次要版本，但不能比它新。否则一方可能使用另一方不\
-         支持的字段和 API。通常是升级没有完成。",
-    ))
-    .fix(phrase!(
-        "Finish the upgrade node by node, one minor version at a time, starting with the API servers.",
-        "逐个节点完成升级，每次一个次要版本，先升级 API 服务器。"
-    ))
-    .run(
-        command!(
-            "kubectl get pods -n kube-system -l tier=control-plane -o \
+fn finding(old: &Running<'_>, new: &Running<'_>) -> Candidate {
+    Candidate::warning(say!(title, behind = old.pod.id.name, was = old.version, ahead = new.pod.id.name, is = new.version))
+        .about(&old.pod.id)
+        .also(vec![new.pod.id.clone()])
+        .why(say!(why))
+        .fix(say!(fix))
+        .run(
+            command!(
+                "kubectl get pods -n kube-system -l tier=control-plane -o \
         custom-columns='POD:.metadata.name,IMAGE:.spec.containers[0].image'"
+            )
+            .suggest(say!(shows)),
         )
-        .step(phrase!("same here", "各组件的版本")),
-    )
-    .proof(Proof::new(old.span, phrase!("the older version", "较旧的")).and(new.span, phrase!("the newer version", "较新的")))
+        .proof(Proof::new(old.span, say!(note_older_version)).and(new.span, say!(note_newer_version)))
 }

@@ -5,15 +5,16 @@ use std::collections::BTreeMap;
 use crate::base::span::Span;
 use crate::base::time::{age, parse_age};
 use crate::diagnose::families::jobs::scheduled_run;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_cron_runs_pile_up as texts;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::workload::Outcome;
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A CronJob's runs are not finishing.", "CronJob 启动的任务一直不结束。"),
+    summary: texts::summary,
     needs: "kubectl get cronjobs,jobs",
+    depth: Depth::State,
+    site: &[Site::Controllers],
     check: |cluster| runs(cluster).iter().filter_map(|(id, runs)| finding(cluster, id, runs)).collect(),
     ..Rule::DEFAULT
 };
@@ -101,7 +102,7 @@ fn blocked_secs(cron: &Other) -> Option<i64> {
     (since >= MIN_BLOCKED_SECS && since > interval * 3).then_some(since)
 }
 
-fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Finding> {
+fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Candidate> {
     let cron = cluster.others.get(id);
     let oldest = runs.active.values().next();
     let (count, line) = cron.and_then(active).or_else(|| Some((runs.active.len() as u64, oldest?.1)))?;
@@ -112,51 +113,15 @@ fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Finding
     }
     let (name, of) = (id.name.as_str(), namespace_flag(id));
     let (title, why) = match blocked.filter(|_| count < MIN_RUNS) {
-        Some(secs) => (
-            phrase!(
-                "CronJob {name} has not started a run for {time}: the last one is still active",
-                "CronJob {name} 已有 {time} 没有启动任务：上一次运行仍未结束",
-                name = name,
-                time = age(secs)
-            ),
-            phrase!(
-                "With `concurrencyPolicy: Forbid`, a run that does not finish blocks all later ones.",
-                "设置 `concurrencyPolicy: Forbid` 后，一次不结束的运行会阻塞之后的所有运行。"
-            ),
-        ),
-        None => (
-            phrase!(
-                "CronJob {name} has {count} active runs piling up",
-                "CronJob {name} 有 {count} 次运行同时处于活动状态：它们一直不结束",
-                name = name,
-                count = count
-            ),
-            phrase!(
-                "Each run starts before the previous ones have finished. Either the process hangs, a sidecar keeps the pod \
-                running, or the pod cannot start.",
-                "每次运行都在之前的运行结束前启动，因此不断堆积。可能是程序卡住、边车容器使 Pod 一直运行，或 Pod 无法启动。"
-            ),
-        ),
+        Some(secs) => (say!(cronjob_not_started, name, time = age(secs)), say!(why_concurrencypolicy_forbid)),
+        None => (say!(cronjob_active_runs, name, count), say!(why_each_run)),
     };
-    let mut evidence = Proof::new(line, phrase!("still active", "仍在运行"));
-    let mut next = vec![command!("kubectl get jobs,pods{of}", of).step(phrase!("the state of each run's pod", "每次运行的 Pod 的状态"))];
+    let mut evidence = Proof::new(line, say!(note_still_active));
+    let mut next = vec![command!("kubectl get jobs,pods{of}", of).suggest(say!(shows))];
     if let Some((job, span)) = oldest {
-        evidence = evidence.and(*span, phrase!("the oldest active run", "最早的一次未结束的运行"));
-        let log = phrase!("where the oldest run is stuck", "最早的那次运行卡在哪里");
-        next.insert(0, command!("kubectl logs{of} job/{job} --all-containers --tail=50", of, job).step(log));
+        evidence = evidence.and(*span, say!(note_oldest_active));
+        let log = say!(where_oldest_run);
+        next.insert(0, command!("kubectl logs{of} job/{job} --all-containers --tail=50", of, job).suggest(log));
     }
-    Some(
-        Finding::warning(title)
-            .likely()
-            .about(id)
-            .also(runs.pods.clone())
-            .why(why)
-            .fix(phrase!(
-                "Find out why the oldest run is not finishing, then delete the stuck Jobs. Set `activeDeadlineSeconds` in the \
-                Job template to terminate runs that hang.",
-                "查明最早的那次运行为何不结束，然后删除卡住的 Job。在 Job 模板中设置 `activeDeadlineSeconds`，以终止卡住的运行。"
-            ))
-            .steps(next)
-            .proof(evidence),
-    )
+    Some(Candidate::warning(title).likely().about(id).also(runs.pods.clone()).why(why).fix(say!(fix)).steps(next).proof(evidence))
 }

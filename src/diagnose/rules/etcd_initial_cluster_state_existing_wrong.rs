@@ -1,20 +1,22 @@
 //! An etcd member cannot join: it starts as one of another cluster, or as a new one.
 
 use crate::diagnose::families::log_findings;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_etcd_initial_cluster_state_existing_wrong as texts;
 use crate::model::health::Health;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An etcd member cannot join the cluster.", "某个 etcd 成员无法加入集群。"),
+    summary: texts::summary,
     needs: "kubectl logs -n kube-system etcd-…",
+    depth: Depth::Cause,
+    site: &[Site::Etcd],
+    tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link { effect: "etcd-crashloop", because: SAME }],
+    explains: &[Link::new("etcd-crashloop", SAME)],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut facts = log_findings::current_facts(cluster, "etcd-initial-cluster-state-existing-wrong");
     facts.extend(log_findings::current_facts(cluster, "etcd-member-removed"));
     // A member that is ready has joined. It logs the same words about a peer that has not.
@@ -26,57 +28,18 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     log_findings::finding(
         cluster,
         &facts,
-        Finding::critical(if removed {
-            phrase!(
-                "{who} was removed from the etcd cluster but is still trying to start",
-                "{who} 已被移出 etcd 集群，却仍在启动",
-                who = who
-            )
-        } else {
-            phrase!("{who} cannot join the etcd cluster", "{who} 无法加入其他 etcd 成员", who = who)
-        })
-        .why(phrase!(
-            "The log shows \"{said}\". The member's data directory or --initial-cluster flags do not match the cluster, \
-            usually because it was replaced, restored, or added without being registered.",
-            "日志：“{said}”。它的数据目录或 --initial-cluster 参数与集群不符，通常是因为成员曾被替换、从备份恢复，或添加时没有登记。",
-            said = log_findings::excerpt(&first.message),
-        ))
-        .fix(phrase!(
-            "Compare the member's flags with `etcdctl member list` on a healthy member, and check that the others have quorum.",
-            "把该成员的参数与健康成员上 `etcdctl member list` 的输出对比，并确认其余成员满足法定人数。",
-        ))
-        // Source: etcd.io, "Runtime reconfiguration"; kubeadm, phases/reset/removeetcdmember.go.
-        .last_resort(
-            LastResort::if_down(
-                "etcd",
-                phrase!(
-                    "If they do, run `kubeadm reset` on the node, which erases this member's data, and rejoin it as a control-plane node.",
-                    "如果满足，在该节点上执行 `kubeadm reset`（会清除该成员的数据），再作为控制平面节点重新加入。",
-                ),
-            )
-            .on("kubeadm"),
-        )
-        .last_resort(LastResort::if_down(
-            "etcd",
-            phrase!(
-                "If they do, replace the member as your distribution documents: it must be registered with `etcdctl member add`, and \
-                start without its old data and with `--initial-cluster-state=existing`.",
-                "如果满足，按所用发行版的文档替换该成员：它需要用 `etcdctl member add` 登记，不带旧数据，并以 \
-                `--initial-cluster-state=existing` 启动。",
+        Candidate::critical(if removed { say!(title_removed_etcd, who) } else { say!(title_cannot_join, who) })
+            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .fix(say!(fix))
+            // Source: etcd.io, "Runtime reconfiguration"; kubeadm, phases/reset/removeetcdmember.go.
+            .last_resort(LastResort::if_down("etcd", say!(last_resort_run_kubeadm)).on("kubeadm"))
+            .last_resort(LastResort::if_down("etcd", say!(last_resort_replace_member)))
+            .run(command!("kubectl get pods -n kube-system -l component=etcd -o wide").suggest(say!(shows_healthy_member)))
+            .run(
+                command!("grep -- '--initial-cluster' /etc/kubernetes/manifests/etcd.yaml; ls /var/lib/etcd/member")
+                    .suggest_on(node, say!(shows_member_flags)),
             ),
-        ))
-        .run(
-            command!("kubectl get pods -n kube-system -l component=etcd -o wide")
-                .step(phrase!("a healthy member to run etcdctl on", "可执行 etcdctl 的健康成员")),
-        )
-        .run(
-            command!("grep -- '--initial-cluster' /etc/kubernetes/manifests/etcd.yaml; ls /var/lib/etcd/member")
-                .step_on(node, phrase!("the member's flags, and any leftover data", "它的启动参数，以及是否有旧数据")),
-        ),
     )
 }
 
-const SAME: Because = |cluster, cause, effect| {
-    log_findings::is_about_pod(cluster, cause, &effect.subject)
-        .then(|| phrase!("the log shows that the member does not belong to the cluster", "日志显示该成员不属于该集群"))
-};
+const SAME: Because = |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_shows_member));

@@ -1,49 +1,34 @@
 //! A control-plane node has no etcd pod, while the others have one.
 
 use crate::base::span::Span;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_etcd_member_missing as texts;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
 use crate::model::query::pods::{list_names, pod_line};
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "One control-plane node has no etcd pod, unlike the others.",
-        "某个控制平面节点上没有 etcd Pod，而其他控制平面节点上都有。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get pods -n kube-system",
+    depth: Depth::Cause,
+    site: &[Site::Etcd],
+    tags: &[Tag::BlocksApi],
     check,
     explains: &[
-        Link {
-            effect: "apiserver-etcd-local-missing",
-            because: |_, cause, effect| {
-                (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-"))
-                    .then(|| phrase!("each API server talks only to the etcd on its own node", "每个 API 服务器只连接本节点上的 etcd"))
-            },
-        },
-        Link {
-            effect: "apiserver-crashloop",
-            because: |_, cause, effect| {
-                (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-"))
-                    .then(|| phrase!("an API server without its etcd cannot start", "没有 etcd，API 服务器就无法启动"))
-            },
-        },
-        Link {
-            effect: "etcd-quorum-at-risk",
-            because: |_, _, _| Some(phrase!("a missing member counts against the quorum", "缺失的成员仍计入法定人数的总数")),
-        },
-        Link {
-            effect: "etcd-quorum-lost",
-            because: |_, _, _| Some(phrase!("a missing member counts against the quorum", "缺失的成员仍计入法定人数的总数")),
-        },
+        Link::new("apiserver-etcd-local-missing", |_, cause, effect| {
+            (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-")).then(|| say!(because_each_api))
+        }),
+        Link::new("apiserver-crashloop", |_, cause, effect| {
+            (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-")).then(|| say!(because_api_server))
+        }),
+        Link::new("etcd-quorum-at-risk", |_, _, _| Some(say!(because_missing_member))),
+        Link::new("etcd-quorum-lost", |_, _, _| Some(say!(because_missing_member))),
     ],
     story,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     if cluster.topology.etcd != EtcdLayout::Stacked {
         return Vec::new();
     }
@@ -57,20 +42,12 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     cluster.topology.control_plane.iter().filter_map(of_member).collect()
 }
 
-fn story(cluster: &Cluster, root: &Finding) -> Story {
+fn story(cluster: &Cluster, root: &Candidate) -> Story {
     let node = node_of(&root.subject.name, "etcd-").unwrap_or_default();
-    let manifest_removed =
-        phrase!("The etcd manifest was removed. If so, `ls` does not list it.", "etcd 的清单文件被移走：此时 `ls` 看不到它。");
+    let manifest_removed = say!(why_etcd_manifest);
     // The kubelet never evicts static pods. Source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go.
-    let disk_full = phrase!(
-        "The disk is full, so the kubelet cannot start the pod. If so, `df -h` shows 100%.",
-        "磁盘已满，kubelet 无法启动该 Pod：此时 `df -h` 显示 100%。",
-    );
-    let member_removed = phrase!(
-        "The member was removed deliberately. If so, `etcdctl member list` does not include {node}.",
-        "该成员是被有意移除的：此时 `etcdctl member list` 中没有 {node}。",
-        node = node,
-    );
+    let disk_full = say!(why_disk_full);
+    let member_removed = say!(why_member_removed, node,);
     let has_lost_manifest = missing_manifest(cluster, node).is_some();
     // Removing a member on purpose also removes its manifest, but does not leave a failing API server behind.
     let alternatives = [
@@ -103,30 +80,14 @@ fn missing_manifest(cluster: &Cluster, node: &str) -> Option<Span> {
 }
 
 /// The finding once the listing has shown the cause. Nothing is left to check, so it has no commands.
-fn without_manifest(cluster: &Cluster, node: &str, listing: Span, open: Finding) -> Finding {
-    let note = phrase!("the manifests on {node} do not include etcd.yaml", "{node} 上的清单文件：其中没有 etcd.yaml", node = node);
+fn without_manifest(cluster: &Cluster, node: &str, listing: Span, open: Candidate) -> Candidate {
+    let note = say!(note_manifests_not, node);
     let path = manifests_directory(cluster);
-    Finding {
+    Candidate {
         confidence: Confidence::Certain,
-        title: phrase!(
-            "etcd is missing on {node}: its manifest etcd.yaml is gone",
-            "{node} 上缺少 etcd：清单文件 etcd.yaml 不存在",
-            node = node
-        ),
-        why: phrase!(
-            "The kubelet runs etcd as a static pod only while `{path}/etcd.yaml` exists. The directory contains the API \
-            server's manifest, but not etcd's.",
-            "只有 `{path}/etcd.yaml` 存在时，kubelet 才会以静态 Pod 运行 etcd。该目录中有 API 服务器的清单文件，却没有这一份。",
-            path = path,
-        ),
-        fix: phrase!(
-            "Restore etcd.yaml to {path} on {node}, either from a backup or from another control-plane node with the node name \
-            and addresses changed. The kubelet then starts etcd.",
-            "在 {node} 的 {path} 中恢复 etcd.yaml：从备份恢复，或从其他控制平面节点复制并替换节点名和地址，kubelet 随后会启动 \
-            etcd。",
-            path = path,
-            node = node,
-        ),
+        title: say!(title_etcd_missing_manifest, node),
+        why: say!(why_kubelet_runs, path,),
+        fix: say!(fix_restore_etcd, path, node,),
         next: Vec::new(),
         evidence: open.evidence.clone().and(listing, note).led_by(listing),
         ..open
@@ -145,7 +106,7 @@ fn node_of<'a>(pod: &'a str, prefix: &str) -> Option<&'a str> {
     pod.strip_prefix(prefix)
 }
 
-fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
+fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
     let Presence::Absent { expected, list } = &member.etcd else { return None };
     let node = member.node.as_str();
     let total = cluster.topology.control_plane.len();
@@ -154,24 +115,15 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
     let failing = api_server.filter(|pod| pod.is_ready() == Some(false));
     let is_listed = cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some_and(|it| it.command_seen);
     let (sibling, others) = siblings.split_first()?;
-    let note = phrase!("an existing member; {node} has none", "已有的成员；{node} 上没有", node = node);
-    let mut evidence = others
-        .iter()
-        .fold(Proof::new(pod_line(sibling), note), |proof, pod| proof.and(pod_line(pod), phrase!("an existing member", "已有的成员")));
-    evidence = evidence.and(
-        *list,
-        phrase!(
-            "the full kube-system list: {n} etcd ‹pod|pods› for {total} control-plane nodes",
-            "kube-system 的完整列表：{total} 个控制平面节点只有 {n} 个 etcd Pod",
-            n = siblings.len(),
-            total = total
-        ),
-    );
+    let note = say!(note_existing_member_none, node);
+    let mut evidence =
+        others.iter().fold(Proof::new(pod_line(sibling), note), |proof, pod| proof.and(pod_line(pod), say!(note_existing_member)));
+    evidence = evidence.and(*list, say!(note_full_kube, n = siblings.len(), total));
     if let Some(seen) = cluster.nodes.get(node).and_then(|it| it.roles_seen) {
-        evidence = evidence.and(seen, phrase!("{node} is a control-plane node", "{node} 是控制平面节点", node = node));
+        evidence = evidence.and(seen, say!(note_control_plane, node));
     }
     if let Some(pod) = failing {
-        evidence = evidence.and(pod_line(pod), phrase!("the API server on the same node is failing", "同一节点上的 API 服务器也在失败"));
+        evidence = evidence.and(pod_line(pod), say!(note_api_server));
     }
     // With a healthy API server, the node may have no member on purpose.
     let (severity, confidence) = match (failing.is_some(), is_listed) {
@@ -180,39 +132,25 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
         (false, _) => (Severity::Warning, Confidence::Possible),
     };
     Some(
-        Finding::with_severity(severity, phrase!("etcd is missing on {node}", "{node} 上缺少 etcd", node = node))
+        Candidate::with_severity(severity, say!(title_etcd_missing, node))
             .confidence(confidence)
             .about(expected)
             .also(vec![crate::model::object_ref::ObjectRef::node(node)])
-            .why(phrase!(
-                "{total} control-plane nodes should have {total} etcd members, but the list shows {n} ({which}). The list is \
-                unfiltered, so `{pod}` should appear in it.",
-                "{total} 个控制平面节点应有 {total} 个 etcd 成员，但列表中只有 {n} 个（{which}）。该列表没有经过过滤，如\
-                果 `{pod}` 存在，就会列出来。",
-                total = total,
+            .why(say!(
+                why_control_plane,
+                total,
                 n = siblings.len(),
                 which = list_names(siblings.iter().map(|pod| pod.id.name.as_str())),
                 pod = expected.name,
             ))
-            .fix(phrase!(
-                "Check the disk, the manifest and the kubelet log on {node} to find out why etcd is not running. Restore the \
-                manifest if it is missing.",
-                "在 {node} 上查明 kubelet 为什么没有运行 etcd：检查磁盘、清单文件和 kubelet 日志。如果清单文件丢失，将其恢复。",
-                node = node,
-            ))
-            .last_resort(LastResort::if_down(
-                "etcd",
-                phrase!(
-                    "If the data directory is gone, or etcd no longer lists the member, remove the member and rejoin the node instead.",
-                    "如果该成员的数据目录已丢失，或 etcd 的成员列表中已没有它，则应移除该成员并让节点重新加入。"
-                ),
-            ))
+            .fix(say!(fix_check_disk, node,))
+            .last_resort(LastResort::if_down("etcd", say!(last_resort)))
             .steps(steps(cluster, node))
             .proof(evidence),
     )
 }
 
-fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
+fn steps(cluster: &Cluster, node: &str) -> Vec<Suggestion> {
     // The paths of RKE2, and those of kubeadm.
     let (ca, pair) = if is_rke2(cluster) {
         ("/var/lib/rancher/rke2/server/tls/etcd/server-ca", "/var/lib/rancher/rke2/server/tls/etcd/server-client")
@@ -221,12 +159,9 @@ fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
     };
     let manifests = manifests_directory(cluster);
     let mut steps = vec![
-        command!("ls -l {manifests}; df -h", manifests)
-            .step_on(node, phrase!("whether the manifest exists and the disk is full", "清单文件在吗？磁盘满了吗？")),
-        command!("crictl ps -a --name etcd")
-            .step_on(node, phrase!("whether the kubelet tried to start etcd", "kubelet 是否尝试启动过 etcd？")),
-        command!("journalctl -u kubelet --since '1 hour ago' | grep -i etcd")
-            .step_on(node, phrase!("kubelet log lines about etcd", "kubelet 对此的记录")),
+        command!("ls -l {manifests}; df -h", manifests).suggest_on(node, say!(shows_manifest_exists)),
+        command!("crictl ps -a --name etcd").suggest_on(node, say!(shows_kubelet_tried)),
+        command!("journalctl -u kubelet --since '1 hour ago' | grep -i etcd").suggest_on(node, say!(shows_kubelet_log)),
     ];
     if let Some(pod) = cluster.topology.control_plane.iter().find_map(|it| it.etcd.pod()) {
         let command = command!(
@@ -235,13 +170,13 @@ fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
             ca,
             pair
         );
-        steps.push(command.step(phrase!("whether etcd still lists {node} as a member", "etcd 是否仍把 {node} 算作成员？", node = node)));
+        steps.push(command.suggest(say!(shows_etcd_still, node)));
     }
     steps
 }
 
 /// Why kubectl still works: the remaining API servers, each with its own member.
-fn still_works(cluster: &Cluster) -> Vec<crate::base::i18n::Phrase> {
+fn still_works(cluster: &Cluster) -> Vec<Wording> {
     let ready = cluster
         .topology
         .control_plane
@@ -254,25 +189,10 @@ fn still_works(cluster: &Cluster) -> Vec<crate::base::i18n::Phrase> {
         return Vec::new();
     }
     let mut res = vec![if let Some(endpoint) = cluster.endpoints.first() {
-        phrase!(
-            "kubectl still works: {ready} of {total} API servers are responding behind {host}, each with a healthy local etcd.",
-            "kubectl 仍然可用：{host} 背后的 {total} 个 API 服务器中有 {ready} 个能够应答，各自节点上的 etcd 都正\
-            常。",
-            ready = ready,
-            total = total,
-            host = endpoint.value.host,
-        )
+        say!(why_kubectl_still_responding, ready, total, host = endpoint.value.host,)
     } else {
-        phrase!(
-            "kubectl still works: {ready} of {total} API servers are ready.",
-            "kubectl 仍然可用：{total} 个 API 服务器中有 {ready} 个就绪。",
-            ready = ready,
-            total = total,
-        )
+        say!(why_kubectl_still_ready, ready, total,)
     }];
-    res.push(phrase!(
-        "Running pods are unaffected: they do not depend on this API server.",
-        "已在运行的 Pod 不受影响：它们不依赖这个 API 服务器。"
-    ));
+    res.push(say!(why_running_pods));
     res
 }

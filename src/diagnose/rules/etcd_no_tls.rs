@@ -1,21 +1,22 @@
 //! etcd serves its clients without TLS, or without requiring a certificate.
 
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_etcd_no_tls as texts;
 use crate::model::component::Role;
 use crate::model::query::pods::pods_of;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("etcd can be read without a certificate.", "无需证书即可读取 etcd。"),
+    summary: texts::summary,
     needs: "kubectl describe pod etcd-…",
     posture: true,
+    depth: Depth::Cause,
+    site: &[Site::Etcd],
     check,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut res = Vec::new();
     for pod in pods_of(cluster, Role::Etcd) {
         let Some(urls) = pod.flag("listen-client-urls") else { continue };
@@ -28,23 +29,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             continue;
         }
         res.push(
-            Finding::warning(if unasked {
-                phrase!("{name} accepts clients without a certificate", "{name} 接受没有证书的客户端", name = pod.id.name)
+            Candidate::warning(if unasked {
+                say!(title_accepts_clients, name = pod.id.name)
             } else {
-                phrase!("{name} serves clients over plain HTTP", "{name} 以明文 HTTP 提供服务", name = pod.id.name)
+                say!(title_serves_clients, name = pod.id.name)
             })
             .about(&pod.id)
-            .why(phrase!(
-                "Anyone who can reach port 2379 can read and write all cluster data, including Secrets, bypassing the API server.",
-                "任何能访问 2379 端口的人，都可以绕过 API 服务器，读写包括 Secret 在内的一切数据。",
-            ))
-            .fix(phrase!(
-                "Serve only HTTPS, set `--client-cert-auth=true` and `--trusted-ca-file`, and open port 2379 only to the \
-                control-plane nodes.",
-                "只提供 HTTPS，设置 `--client-cert-auth=true` 与 `--trusted-ca-file`，并只对控制平面节点开放 2379 端口。"
-            ))
+            .why(say!(why))
+            .fix(say!(fix))
             .run(describe(pod))
-            .proof(Proof::new(urls.span, phrase!("the client listen address", "它为客户端监听的地址"))),
+            .proof(Proof::new(urls.span, say!(note))),
         );
     }
     res

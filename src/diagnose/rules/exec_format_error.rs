@@ -2,21 +2,19 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::log_findings::is_from_pod;
-use crate::diagnose::families::termination::{join_sentences, share_object};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::families::termination::share_object;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_exec_format_error as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "A container's binary cannot run on its node (exec format error).",
-        "程序无法在该节点的 CPU 上运行（exec format error）。"
-    ),
+    summary: texts::summary,
     needs: "kubectl logs … --previous; kubectl describe pod …",
+    depth: Depth::Cause,
+    site: &[Site::Pod],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods!["crashloop" because CPU, "deploy-rollout-stuck" because CPU],
+    explains: crate::diagnose::families::causal_links::of_pods![Link::new("crashloop", CPU), Link::new("deploy-rollout-stuck", CPU)],
     ..Rule::DEFAULT
 };
 
@@ -32,14 +30,14 @@ fn error_line(cluster: &Cluster, pod: &Pod) -> Option<Span> {
     in_state.or_else(in_event).or_else(in_log)
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let pods = cluster.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && error_line(cluster, pod).is_some()).collect();
     groups_by(pods, any_status).iter().filter_map(|group| finding(cluster, group)).collect()
 }
 
-const CPU: Because = |_, cause, effect| share_object(cause, effect).then(|| phrase!("its binary cannot be executed", "它的程序无法启动"));
+const CPU: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(binary_cannot_executed));
 
-fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
+fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let node = pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value));
@@ -49,44 +47,25 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             .cloned()
             .or_else(|| it.fields.get("status.nodeInfo.architecture").map(|field| field.value.clone()))
     });
-    let mut why = phrase!(
-        "The image was built for a different architecture (for example, built on an arm64 laptop and run on amd64 nodes), or \
-        its entrypoint is a script without a `#!` line.",
-        "镜像是为其他架构构建的（例如在 arm64 笔记本上构建、节点是 amd64），或入口脚本缺少 `#!` 行。"
-    );
+    let mut why = say!(why_image_built);
     if let Some(arch) = arch {
-        why = join_sentences(&phrase!("The node's architecture is {arch}.", "它的节点是 {arch}。", arch = arch), &why);
+        why = Wording::then(&say!(why_node_architecture, arch), &why);
     }
     Some(
-        Finding::critical(group.title(
-            phrase!("{name} cannot run on its node: exec format error", "{name} 无法在所在节点上运行：exec format error", name = name),
-            |n, workload| {
-                phrase!(
-                    "{n} pods of {workload} cannot run on their nodes: exec format error",
-                    "{workload} 的 {n} 个 Pod 无法在所在节点上运行：exec format error",
-                    n = n,
-                    workload = workload
+        Candidate::critical(group.one_or_several(say!(title_cannot_run, name), |n, workload| say!(title_pods_cannot, n, workload)))
+            .about(&pod.id)
+            .also(group.also())
+            .why(why)
+            .fix(say!(fix))
+            .run(command!("kubectl get nodes -L kubernetes.io/arch").suggest(say!(shows_architecture_each)))
+            .run(
+                command!(
+                    "kubectl get pod{of} {name} -o jsonpath='{{.spec.nodeName}} {{.spec.containers[*].image}}'",
+                    of = namespace_flag(&pod.id),
+                    name
                 )
-            },
-        ))
-        .about(&pod.id)
-        .also(group.also())
-        .why(why)
-        .fix(phrase!(
-            "Build the image for the nodes' architecture, build a multi-arch image (`docker buildx build --platform \
-            linux/amd64,linux/arm64`), or select nodes by `kubernetes.io/arch`.",
-            "为节点的架构构建镜像，或构建多平台镜像（`docker buildx build --platform linux/amd64,linux/arm64`），或\
-            按 `kubernetes.io/arch` 选择节点。"
-        ))
-        .run(command!("kubectl get nodes -L kubernetes.io/arch").step(phrase!("the architecture of each node", "各节点的架构")))
-        .run(
-            command!(
-                "kubectl get pod{of} {name} -o jsonpath='{{.spec.nodeName}} {{.spec.containers[*].image}}'",
-                of = namespace_flag(&pod.id),
-                name
+                .suggest(say!(shows_pod_node)),
             )
-            .step(phrase!("the pod's node and image", "Pod 的节点与镜像")),
-        )
-        .proof(Proof::new(error_line(cluster, pod)?, phrase!("the error", "报错原文")).and(pod_line(pod), phrase!("the pod", "该 Pod"))),
+            .proof(Proof::new(error_line(cluster, pod)?, say!(note_error)).and(pod_line(pod), say!(note_pod))),
     )
 }

@@ -5,17 +5,15 @@ use std::collections::BTreeMap;
 
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_gateway_reference_not_granted as texts;
 use crate::model::spec::{Node, is_placeholder};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "A route or Gateway references an object in another namespace without a ReferenceGrant.",
-        "路由或 Gateway 使用了其他命名空间的对象，但没有 ReferenceGrant。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get gateways,httproutes,referencegrants -A -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::Entry],
     check,
     ..Rule::DEFAULT
 };
@@ -44,7 +42,7 @@ struct Crossing<'a> {
     name: &'a str,
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut grants = Grants::new();
     for grant in cluster.graph.of_kind("ReferenceGrant") {
         grants.entry(grant.namespace().filter(|it| !is_placeholder(it))).or_default().push(grant);
@@ -87,46 +85,27 @@ impl<'a> Crossing<'a> {
     }
 }
 
-fn finding(cluster: &Cluster, grants: &Grants<'_>, it: &Crossing<'_>) -> Option<Finding> {
+fn finding(cluster: &Cluster, grants: &Grants<'_>, it: &Crossing<'_>) -> Option<Candidate> {
     let beside: Vec<&Spec> = [Some(it.to), None].iter().filter_map(|key| grants.get(key)).flatten().copied().collect();
     if beside.iter().any(|grant| it.may_be_allowed_by(grant)) {
         return None;
     }
     let nearest = beside.first().copied().or(cluster.graph.of_kind("ReferenceGrant").first());
     let (target, to) = (truncate(&format!("{} {}", it.kind, it.name), 80), truncate(it.to, 80));
-    let mut proof = Proof::new(it.field.span, phrase!("the cross-namespace reference", "对其他命名空间的引用"));
+    let mut proof = Proof::new(it.field.span, say!(note_cross_namespace));
     if let Some(grant) = nearest {
-        proof = proof.and(grant.span, phrase!("a ReferenceGrant that does not cover this reference", "未涵盖该引用的 ReferenceGrant"));
+        proof = proof.and(grant.span, say!(note_referencegrant_not));
     }
-    let title = phrase!(
-        "{holder} references {target} in namespace {to}, but no pasted ReferenceGrant allows it",
-        "{holder} 使用了命名空间 {to} 中的 {target}，但粘贴的内容中没有允许该引用的 ReferenceGrant",
-        holder = described(&it.holder.id),
-        target = target,
-        to = to
-    );
+    let title = say!(title, holder = described(&it.holder.id), target, to);
     Some(
-        Finding::with_severity(if nearest.is_some() { Severity::Warning } else { Severity::Info }, title)
+        Candidate::with_severity(if nearest.is_some() { Severity::Warning } else { Severity::Info }, title)
             .likely()
             .about(&it.holder.id)
             .also(nearest.map(|grant| grant.id.clone()).into_iter().collect())
-            .why(phrase!(
-                "A cross-namespace reference requires a ReferenceGrant in the target's namespace. Without one, the controller \
-                reports RefNotPermitted, and requests that depend on the target fail.",
-                "跨命名空间的引用需要目标所在命名空间中有 ReferenceGrant。否则控制器会报告 RefNotPermitted，依赖该目标的请求都会失败。"
-            ))
-            .fix(phrase!(
-                "Create a ReferenceGrant in {to} with `from` set to group {group}, kind {kind} and namespace {from}, and with \
-                `to` covering {target}.",
-                "在 {to} 中创建 ReferenceGrant：`from` 的 group 为 {group}、kind 为 {kind}、namespace 为 {from}，`to` 涵盖 {target}。",
-                to = to,
-                group = GROUP,
-                kind = it.holder.kind(),
-                from = it.from,
-                target = target
-            ))
-            .run(describe(&it.holder.id, phrase!("the ResolvedRefs condition and its reason", "ResolvedRefs 状况及其原因")))
-            .run(command!("kubectl get referencegrants -A -o yaml").step(phrase!("the existing ReferenceGrants", "存在哪些授权")))
+            .why(say!(why))
+            .fix(say!(fix, to, group = GROUP, kind = it.holder.kind(), from = it.from, target))
+            .run(describe(&it.holder.id, say!(shows_resolvedrefs_condition)))
+            .run(command!("kubectl get referencegrants -A -o yaml").suggest(say!(shows_existing_referencegrants)))
             .proof(proof),
     )
 }

@@ -4,16 +4,17 @@
 use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_gateway_route_not_attached as texts;
 use crate::model::graph::closest;
 use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector, is_placeholder};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A route is not accepted by any listener on its Gateway.", "Gateway 没有任何监听器接受该路由。"),
+    summary: texts::summary,
     needs: "kubectl get gateways,httproutes -A -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::Entry],
     check,
     ..Rule::DEFAULT
 };
@@ -34,8 +35,8 @@ struct Attachment<'a> {
 
 /// Why some listeners refuse a route.
 struct Refusal {
-    title: Phrase,
-    fix: Phrase,
+    title: Wording,
+    fix: Wording,
     /// The reason that controllers write into the status of the route.
     reason: &'static str,
     requested: Span,
@@ -44,7 +45,7 @@ struct Refusal {
     edit: Option<Edit>,
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let routes = ROUTES.into_iter().flat_map(|kind| cluster.graph.of_kind(kind));
     let routes = routes.filter(|it| it.group() == GROUP && it.is_complete() && !is_unchosen(cluster, it));
     routes
@@ -65,7 +66,7 @@ impl<'a> Attachment<'a> {
     }
 
     /// Narrows the listeners down in the order in which controllers do, and reports the test that leaves none.
-    fn finding(&self) -> Option<Finding> {
+    fn finding(&self) -> Option<Candidate> {
         let mut listeners = self.gateway.root.select("spec.listeners.*");
         for test in [Self::by_name, Self::by_port, Self::by_kind, Self::by_namespace, Self::by_host] {
             let first = *listeners.first()?;
@@ -78,21 +79,17 @@ impl<'a> Attachment<'a> {
         None
     }
 
-    fn report(&self, refusal: Refusal, listener: &Node) -> Finding {
+    fn report(&self, refusal: Refusal, listener: &Node) -> Candidate {
         let offered = listener.at(refusal.offered).or(listener.get("protocol")).unwrap_or(listener);
-        Finding::warning(refusal.title)
+        Candidate::warning(refusal.title)
             .about(&self.route.id)
             .also(vec![self.gateway.id.clone()])
-            .why(phrase!(
-                "The controller rejects the route with reason {reason}, so the route receives no traffic from this Gateway.",
-                "控制器会以 {reason} 为由拒绝该路由，因此它收不到来自这个 Gateway 的流量。",
-                reason = refusal.reason
-            ))
+            .why(say!(why, reason = refusal.reason))
             .fix(refusal.fix)
-            .run(describe(&self.route.id, phrase!("the Accepted condition and its reason", "Accepted 状况及其原因")))
+            .run(describe(&self.route.id, say!(shows)))
             .proof(
-                Proof::new(refusal.requested, phrase!("what the route specifies", "路由的要求"))
-                    .and(offered.span, phrase!("what the listener accepts", "监听器接受的内容"))
+                Proof::new(refusal.requested, say!(note_route_specifies))
+                    .and(offered.span, say!(note_listener_accepts))
                     .with_edit(refusal.edit),
             )
     }
@@ -120,18 +117,14 @@ impl<'a> Attachment<'a> {
         let (wanted, names) = (requested.text()?, values(listeners, "name"));
         let meant = closest(wanted, names.iter().copied()).or(names.first().copied().filter(|_| names.len() == 1));
         (!names.contains(&wanted)).then(|| Refusal {
-            title: phrase!(
-                "{route} references listener {wanted}, but Gateway {gateway} has only {names}",
-                "{route} 指定了监听器 {wanted}，但 Gateway {gateway} 只有 {names}",
+            title: say!(
+                title_references_listener,
                 route = described(&self.route.id),
                 wanted = truncate(wanted, 80),
                 gateway = self.gateway.name(),
                 names = shown(&names)
             ),
-            fix: phrase!(
-                "Set `sectionName` to the name of a listener, or remove it.",
-                "把 `sectionName` 改为某个监听器的名称，或删除该字段。"
-            ),
+            fix: say!(fix_set_sectionname),
             reason: "NoMatchingParent",
             requested: requested.span,
             offered: "name",
@@ -143,18 +136,14 @@ impl<'a> Attachment<'a> {
         let requested = self.parent.get("port")?;
         let (wanted, ports) = (requested.text()?, values(listeners, "port"));
         (!ports.contains(&wanted)).then(|| Refusal {
-            title: phrase!(
-                "{route} references port {wanted}, but its listener on Gateway {gateway} uses {ports}",
-                "{route} 指定了端口 {wanted}，但它在 Gateway {gateway} 中的监听器使用 {ports}",
+            title: say!(
+                title_references_port,
                 route = described(&self.route.id),
                 wanted = truncate(wanted, 80),
                 gateway = self.gateway.name(),
                 ports = shown(&ports)
             ),
-            fix: phrase!(
-                "Set `port` in `parentRefs` to the port of a listener, or remove it.",
-                "把 `parentRefs` 中的 `port` 改为监听器的端口，或删除该字段。"
-            ),
+            fix: say!(fix_set_port),
             reason: "NoMatchingParent",
             requested: requested.span,
             offered: "port",
@@ -165,18 +154,8 @@ impl<'a> Attachment<'a> {
     fn by_kind(&self, listeners: &[&Node]) -> Option<Refusal> {
         let kinds = distinct(listeners.iter().flat_map(|it| kinds_of(it)));
         (!kinds.contains(&self.route.kind())).then(|| Refusal {
-            title: phrase!(
-                "{route} cannot attach to Gateway {gateway}: the listener accepts only {kinds}",
-                "{route} 无法挂接到 Gateway {gateway}：监听器只接受 {kinds}",
-                route = described(&self.route.id),
-                gateway = self.gateway.name(),
-                kinds = shown(&kinds)
-            ),
-            fix: phrase!(
-                "Attach the route to a listener whose `protocol` and `allowedRoutes.kinds` allow this kind of route, or add \
-                such a listener.",
-                "把路由挂接到 `protocol` 和 `allowedRoutes.kinds` 与其类型相符的监听器，或添加这样的监听器。"
-            ),
+            title: say!(title_cannot_attach, route = described(&self.route.id), gateway = self.gateway.name(), kinds = shown(&kinds)),
+            fix: say!(fix_attach_route),
             reason: "NotAllowedByListeners",
             requested: self.route.root.get("kind").map_or(self.route.span, |it| it.span),
             offered: "allowedRoutes.kinds",
@@ -186,23 +165,11 @@ impl<'a> Attachment<'a> {
 
     fn by_namespace(&self, listeners: &[&Node]) -> Option<Refusal> {
         let namespace = self.route.namespace().filter(|it| !is_placeholder(it))?;
-        let limits: Option<Vec<Phrase>> = listeners.iter().map(|it| self.excludes(it, namespace)).collect();
+        let limits: Option<Vec<Wording>> = listeners.iter().map(|it| self.excludes(it, namespace)).collect();
         let limit = limits?.into_iter().next()?;
         Some(Refusal {
-            title: phrase!(
-                "{route} is in namespace {namespace}, but Gateway {gateway} accepts routes only from {limit}",
-                "{route} 位于命名空间 {namespace}，但 Gateway {gateway} 只接受来自{limit}的路由",
-                route = described(&self.route.id),
-                namespace = namespace,
-                gateway = self.gateway.name(),
-                limit = limit
-            ),
-            fix: phrase!(
-                "Allow this namespace in the listener's `allowedRoutes.namespaces`: use `from: Selector` and label the \
-                namespace, or set `from: All`, which lets every namespace attach routes.",
-                "在监听器的 `allowedRoutes.namespaces` 中允许该命名空间：使用 `from: Selector` 并给命名空间加上标签，或设置 \
-                `from: All`（这会允许所有命名空间挂接路由）。"
-            ),
+            title: say!(title_namespace_but, route = described(&self.route.id), namespace, gateway = self.gateway.name(), limit),
+            fix: say!(fix_allow_namespace),
             reason: "NotAllowedByListeners",
             requested: self.route.root.at("metadata.namespace").map_or(self.route.span, |it| it.span),
             offered: "allowedRoutes.namespaces.from",
@@ -211,11 +178,11 @@ impl<'a> Attachment<'a> {
     }
 
     /// The namespaces that a listener accepts, if the text shows that this one is not among them.
-    fn excludes(&self, listener: &Node, namespace: &str) -> Option<Phrase> {
+    fn excludes(&self, listener: &Node, namespace: &str) -> Option<Wording> {
         match listener.text_at("allowedRoutes.namespaces.from").unwrap_or("Same") {
             "Same" => {
                 let own = self.gateway.namespace().filter(|it| *it != namespace && !is_placeholder(it))?;
-                Some(phrase!("its own namespace {own}", "其自身命名空间（{own}）", own = own))
+                Some(say!(own_namespace, own))
             }
             "Selector" => {
                 let selector = Selector::new(listener.at("allowedRoutes.namespaces.selector")?);
@@ -225,8 +192,7 @@ impl<'a> Attachment<'a> {
                     && selector.expressions.iter().all(|it| it.text_at("key") == Some(NAME_LABEL));
                 let is_known = (pasted.is_some() || is_by_name) && !labels.is_some_and(Node::has_placeholder);
                 let is_selected = selector.matches(&|key| if key == NAME_LABEL { Some(namespace) } else { labels?.get(key)?.text() });
-                (is_known && !is_selected)
-                    .then(|| phrase!("namespaces with {wanted}", "带有 {wanted} 的命名空间", wanted = truncate(&selector.to_string(), 80)))
+                (is_known && !is_selected).then(|| say!(namespaces, wanted = truncate(&selector.to_string(), 80)))
             }
             _ => None,
         }
@@ -239,18 +205,14 @@ impl<'a> Attachment<'a> {
         let served = distinct(listeners.iter().map(|it| it.text_at("hostname").unwrap_or("*")));
         let is_served = wanted.iter().any(|host| served.iter().any(|it| covers(it, host) || covers(host, it)));
         (!is_served).then(|| Refusal {
-            title: phrase!(
-                "{route} is for {wanted}, but its listener on Gateway {gateway} serves only {served}",
-                "{route} 的主机名是 {wanted}，但它在 Gateway {gateway} 中的监听器只服务 {served}",
+            title: say!(
+                title_but_listener,
                 route = described(&self.route.id),
                 wanted = shown(&wanted),
                 gateway = self.gateway.name(),
                 served = shown(&served)
             ),
-            fix: phrase!(
-                "Change the route's `hostnames` to match the listener's `hostname`, or add a listener for this host.",
-                "让路由的 `hostnames` 与监听器的 `hostname` 匹配，或为该主机添加监听器。"
-            ),
+            fix: say!(fix_change_route),
             reason: "NoMatchingListenerHostname",
             requested: requested.span,
             offered: "hostname",

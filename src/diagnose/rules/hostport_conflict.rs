@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::service_lb::service_of;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_hostport_conflict as texts;
 use crate::model::query::pods::list_names;
 use crate::model::query::workload::workload_of;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod cannot be scheduled: its host port is in use.", "Pod 需要的主机端口已被占用，无法调度。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …, kubectl get events",
+    depth: Depth::Cause,
+    site: &[Site::Scheduler, Site::Node],
     check: |cluster| check(cluster, Verdict::Ports, words),
     ..Rule::DEFAULT
 };
@@ -27,23 +28,10 @@ fn ports(pod: &Pod) -> BTreeSet<&str> {
 /// k3s sets the host ports of these pods itself, from the ports of a Service.
 fn of_load_balancer(service: &str) -> Words {
     Words {
-        tail: phrase!("a port of Service {service} is in use on the nodes", "Service {service} 的端口在节点上已被占用", service = service),
-        why: phrase!(
-            "k3s runs this pod as the load balancer for Service {service}. The port is already taken by a pod with a host port \
-            or by another LoadBalancer Service (by default, Traefik takes 80 and 443).",
-            "k3s 用该 Pod 作为 Service {service} 的负载均衡器。另一个 LoadBalancer Service（默认是使用 80 和 443 的 Traefik）或使用主机\
-            端口的 Pod 已占用该端口。",
-            service = service
-        ),
-        fix: phrase!(
-            "Move {service} to a different port, or change it to type ClusterIP and add an Ingress for it.",
-            "给 {service} 换一个端口，或把它改为 ClusterIP 类型并为它添加 Ingress。",
-            service = service
-        ),
-        next: vec![
-            command!("kubectl get svc -A")
-                .step(phrase!("which LoadBalancer Service uses the port", "哪个 LoadBalancer Service 占用了该端口")),
-        ],
+        tail: say!(title_port_service, service),
+        why: say!(why_k3s_runs, service),
+        fix: say!(fix_move_different, service),
+        next: vec![command!("kubectl get svc -A").suggest(say!(shows_loadbalancer_service))],
     }
 }
 
@@ -58,47 +46,23 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let holds = |pod: &&Pod| ports(pod).iter().any(|it| wanted.contains(*it));
     let which = list_names(wanted.iter().copied());
     let why = if placed().any(same) {
-        phrase!(
-            "Only one pod per node can use a host port, and pods of {workload} already use this one. Either there are more \
-            replicas than eligible nodes, or a rollout is starting the new pod before the old one has stopped.",
-            "每个节点的同一主机端口只能由一个 Pod 使用，而 {workload} 的 Pod 已占用它：副本数多于可用节点数，或滚动更\
-            新在旧 Pod 停止之前就启动了新 Pod。",
-            workload = workload
-        )
+        say!(why_only_one_pods, workload)
     } else if let Some(holder) = placed().find(holds) {
-        phrase!(
-            "Only one pod per node can use a host port, and {holder} already uses this one.",
-            "每个节点的同一主机端口只能由一个 Pod 使用，而 {holder} 已占用它。",
-            holder = holder.id.name
-        )
+        say!(why_only_one_uses, holder = holder.id.name)
     } else {
         // Source: kubernetes/kubernetes pkg/apis/core/v1/defaults.go, defaultHostNetworkPorts.
-        phrase!(
-            "Only one pod per node can use a host port (`hostPort`, or any port of a pod with `hostNetwork`), and this one is \
-            taken on every remaining node.",
-            "每个节点的同一主机端口（`hostPort`，或 `hostNetwork` Pod 的任何端口）只能由一个 Pod 使用，而其余节点上都\
-            已被其他 Pod 占用。"
-        )
+        say!(why_only_one_hostport)
     };
     Words {
-        tail: if which.is_empty() {
-            phrase!("its host port is in use", "所需的主机端口已被占用")
-        } else {
-            phrase!("host port {which} is in use", "主机端口 {which} 已被占用", which = which)
-        },
+        tail: if which.is_empty() { say!(title_host_port) } else { say!(title_host_port_which, which) },
         why,
-        fix: phrase!(
-            "Use a Service instead of `hostPort`. If you need a host port, use a DaemonSet, or run no more replicas than nodes \
-            and have the Deployment stop the old pod first (`strategy: Recreate`, or `maxSurge: 0`).",
-            "用 Service 代替 `hostPort`。如果必须使用主机端口，就用 DaemonSet，或让副本数不超过节点数，并让 \
-            Deployment 先停止旧 Pod（`strategy: Recreate` 或 `maxSurge: 0`）。"
-        ),
+        fix: say!(fix_use_service),
         next: vec![
             command!(
                 "kubectl get pods -A -o \
             custom-columns='NODE:.spec.nodeName,NS:.metadata.namespace,POD:.metadata.name,PORTS:.spec.containers[*].ports[*].hostPort'"
             )
-            .step(phrase!("the host ports in use, by pod and node", "各节点上的主机端口由哪些 Pod 占用")),
+            .suggest(say!(shows_host_ports)),
         ],
     }
 }

@@ -4,23 +4,23 @@ use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::catalogue::said::Said;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_hpa_container_without_request as texts;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An HPA depends on a resource request that its pods do not set.", "HPA 需要的 request 没有在 Pod 中设置。"),
+    summary: texts::summary,
     needs: "kubectl get hpa,deploy -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::Controllers],
     check,
-    explains: &[Link { effect: "hpa-unknown-metric", because: SAME_AUTOSCALER }],
+    explains: &[Link::new("hpa-unknown-metric", SAME_AUTOSCALER)],
     ..Rule::DEFAULT
 };
 
-const SAME_AUTOSCALER: Because = |_, cause, effect| {
-    effect.objects().all(|id| *id == cause.subject).then(|| phrase!("utilization is calculated from the request", "计算利用率需要 request"))
-};
+const SAME_AUTOSCALER: Because =
+    |_, cause, effect| effect.objects().all(|id| *id == cause.subject).then(|| say!(utilization_calculated_request));
 
 /// A target that is a percentage of the request.
 struct Target<'a> {
@@ -30,8 +30,8 @@ struct Target<'a> {
     span: Span,
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
-    let found: Vec<Finding> = cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect();
+fn check(cluster: &Cluster) -> Vec<Candidate> {
+    let found: Vec<Candidate> = cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect();
     // The controller's own message names the container, and the catalogue reports it.
     let is_reported = !found.is_empty() && cluster.events.iter().any(|it| Said::RequestMissing.is_in(&it.message));
     if is_reported { Vec::new() } else { found }
@@ -79,7 +79,7 @@ fn may_get_default(cluster: &Cluster, workload: &Spec, resource: &str) -> bool {
 }
 
 /// Source: kubernetes/kubernetes `pkg/controller/podautoscaler/replica_calculator.go`, `calculatePodRequests`.
-fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Candidate> {
     let link = cluster.graph.links_from(&hpa.id).iter().find(|it| it.relation == Relation::Scales)?;
     let workload = cluster.graph.spec(link.targets.first()?).filter(|it| it.is_complete() && may_fail(cluster, hpa))?;
     let pod = workload.pod_spec()?;
@@ -91,32 +91,13 @@ fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Finding> {
     })?;
     let (resource, container) = (truncate(target.resource, 80), truncate(name.text()?, 80));
     Some(
-        Finding::warning(phrase!(
-            "HPA {hpa} scales on {resource} utilization, but container {container} of {workload} has no {resource} request",
-            "HPA {hpa} 按 {resource} 利用率扩缩，但 {workload} 的容器 {container} 没有设置 {resource} request",
-            hpa = hpa.name(),
-            resource = resource,
-            container = container,
-            workload = described(&workload.id)
-        ))
-        .likely()
-        .about(&hpa.id)
-        .also(vec![workload.id.clone()])
-        .why(phrase!(
-            "Utilization is a percentage of the request. Unless a LimitRange supplies one, the metric stays `<unknown>` and the \
-            autoscaler cannot scale on it.",
-            "利用率是相对于 request 的百分比。除非 LimitRange 提供默认值，否则该指标会一直是 `<unknown>`，HPA 无法据此扩缩。"
-        ))
-        .fix(phrase!(
-            "Set `resources.requests.{resource}` in container {container}, or use an `AverageValue` target.",
-            "为容器 {container} 设置 `resources.requests.{resource}`，或改用 `AverageValue` 类型的目标。",
-            resource = resource,
-            container = container
-        ))
-        .run(describe(&hpa.id, phrase!("the message in the ScalingActive condition", "ScalingActive 的消息")))
-        .proof(
-            Proof::new(name.span, phrase!("the container without a request", "没有 request 的容器"))
-                .and(target.span, phrase!("the utilization target", "利用率目标")),
-        ),
+        Candidate::warning(say!(title, hpa = hpa.name(), resource, container, workload = described(&workload.id)))
+            .likely()
+            .about(&hpa.id)
+            .also(vec![workload.id.clone()])
+            .why(say!(why))
+            .fix(say!(fix, resource, container))
+            .run(describe(&hpa.id, say!(shows)))
+            .proof(Proof::new(name.span, say!(note_container_without)).and(target.span, say!(note_utilization_target))),
     )
 }

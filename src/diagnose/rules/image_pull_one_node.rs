@@ -4,26 +4,22 @@ use std::collections::BTreeSet;
 
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_image_pull_one_node as texts;
 use crate::model::query::pods::{list_names, pod_line, pod_reason, pod_status};
 use crate::model::query::workload::replica_set;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("One node cannot pull images that run on other nodes.", "某个节点拉取不到其他节点上正在运行的镜像。"),
+    summary: texts::summary,
     needs: "kubectl get pods -A -o wide; kubectl describe pod …",
+    depth: Depth::Cause,
+    site: &[Site::Runtime, Site::Registry],
     check,
-    explains: &[Link {
-        effect: "image-pull",
-        because: |_, cause, effect| {
-            share_object(cause, effect).then(|| phrase!("the same image runs on other nodes", "同一镜像在其他节点上正常运行"))
-        },
-    }],
+    explains: &[Link::new("image-pull", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let waiting: Vec<&Pod> =
         cluster.noteworthy_pods().filter(|pod| matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull")).collect();
     let nodes: BTreeSet<_> = waiting.iter().filter_map(|pod| node(pod)).collect();
@@ -64,61 +60,33 @@ fn twin<'a>(cluster: &'a Cluster, pod: &Pod, on: &str) -> Option<&'a Pod> {
     })
 }
 
-fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Finding> {
+fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {
     let ((first, twin), rest) = elsewhere.split_first()?;
     let there = node(twin).unwrap_or_default();
-    let mut evidence = Proof::new(pod_line(first), phrase!("waiting for its image on {on}", "在 {on} 上等待镜像", on = on))
-        .and(pod_line(twin), phrase!("running the same image on {there}", "在 {there} 上运行同一镜像", there = there));
+    let mut evidence = Proof::new(pod_line(first), say!(note_waiting_image, on)).and(pod_line(twin), say!(note_running_same, there));
     if let Some(error) = pull_error(first) {
-        evidence = evidence.and(error.span, phrase!("the pull error", "拉取错误"));
+        evidence = evidence.and(error.span, say!(note_pull_error));
     }
     for (pod, _) in rest.iter().take(3) {
-        evidence = evidence.and(pod_line(pod), phrase!("another pod on {on}", "{on} 上的另一个 Pod", on = on));
+        evidence = evidence.and(pod_line(pod), say!(note_another_pod, on));
     }
     let which = image_to_pull(first).unwrap_or_default();
     let mut next = vec![
-        command!("df -h; cat /etc/resolv.conf; ls /etc/containerd/certs.d; systemctl show containerd -p Environment").step_on(
-            on,
-            phrase!(
-                "disk, DNS, registry and proxy settings; compare them with a working node",
-                "磁盘、DNS、镜像仓库配置与代理，与其他节点对比"
-            ),
-        ),
-        command!("kubectl get events -A -o wide --field-selector reason=Failed")
-            .step(phrase!("whether the SOURCE column lists other nodes too", "SOURCE 列是否也有其他节点？")),
+        command!("df -h; cat /etc/resolv.conf; ls /etc/containerd/certs.d; systemctl show containerd -p Environment")
+            .suggest_on(on, say!(shows_disk_dns)),
+        command!("kubectl get events -A -o wide --field-selector reason=Failed").suggest(say!(shows_source_column)),
     ];
     if !which.is_empty() {
-        next.insert(
-            0,
-            registry_check(registry(&which))
-                .step_on(on, phrase!("200 or 401 means the node can reach the registry", "该节点能否访问镜像仓库？200 或 401 表示可以")),
-        );
+        next.insert(0, registry_check(registry(&which)).suggest_on(on, say!(shows_means_node)));
     }
     Some(
-        Finding::critical(phrase!(
-            "Node {on} cannot pull an image that runs on other nodes",
-            "节点 {on} 拉取不到其他节点上正在运行的镜像",
-            on = on
-        ))
-        .confidence(if pull_error(first).is_some() { Confidence::Likely } else { Confidence::Possible })
-        .about(&ObjectRef::node(on))
-        .also(elsewhere.iter().map(|(pod, _)| pod.id.clone()).collect())
-        .why(phrase!(
-            "Only pods on {on} are waiting for their image ({which}), while a pod of similar age runs the same image on \
-            {there}. The name, tag and pull secret are therefore probably correct. Check the node's network path to the \
-            registry, DNS, proxy, trusted certificates, clock and disk.",
-            "只有 {on} 上的 Pod 在等待镜像（{which}），而 {there} 上创建时间相近的 Pod 正在运行同一镜像。因此名称、标签和拉取凭据很可能\
-             没有问题。请检查该节点到镜像仓库的网络、DNS、代理、受信任的证书、时钟或磁盘。",
-            on = on,
-            there = there,
-            which = list_names(elsewhere.iter().map(|(pod, _)| pod.id.name.as_str())),
-        ))
-        .fix(phrase!(
-            "Run `kubectl cordon {on}` so that new pods are scheduled elsewhere, then compare the node with a working one.",
-            "先将该节点标记为不可调度，让 Pod 调度到能拉取镜像的节点：`kubectl cordon {on}`；再与正常节点对比。",
-            on = on
-        ))
-        .steps(next)
-        .proof(evidence),
+        Candidate::critical(say!(title, on))
+            .confidence(if pull_error(first).is_some() { Confidence::Likely } else { Confidence::Possible })
+            .about(&ObjectRef::node(on))
+            .also(elsewhere.iter().map(|(pod, _)| pod.id.clone()).collect())
+            .why(say!(why, on, there, which = list_names(elsewhere.iter().map(|(pod, _)| pod.id.name.as_str())),))
+            .fix(say!(fix, on))
+            .steps(next)
+            .proof(evidence),
     )
 }

@@ -5,22 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::span::Span;
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_image_same_registry_many as texts;
 use crate::model::query::pods::{list_names, pod_reason};
 use crate::model::query::workload::status_line;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("Several images from one registry cannot be pulled for the same reason.", "同一镜像仓库的多个镜像因相同原因拉取失败。"),
+    summary: texts::summary,
     needs: "kubectl get events -A; kubectl describe pod …",
+    depth: Depth::Cause,
+    site: &[Site::Runtime, Site::Registry],
     check,
-    explains: &[Link {
-        effect: "image-pull",
-        because: |_, cause, effect| {
-            share_object(cause, effect).then(|| phrase!("its image comes from that registry", "它的镜像来自该仓库"))
-        },
-    }],
+    explains: &[Link::new("image-pull", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],
     ..Rule::DEFAULT
 };
 
@@ -50,7 +46,7 @@ fn is_own(why: Refusal) -> bool {
     matches!(why, Refusal::NotFound | Refusal::Denied | Refusal::Platform | Refusal::Disk)
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut groups: BTreeMap<(String, Option<Refusal>), Vec<Waiting<'_>>> = BTreeMap::new();
     for (pod, (registry, image, why, span)) in cluster.noteworthy_pods().filter_map(|pod| Some((pod, waiting(pod)?))) {
         groups.entry((registry, why)).or_default().push((pod, image, span));
@@ -82,7 +78,7 @@ fn rolled_out(pods: &[Waiting<'_>]) -> bool {
 }
 
 /// `shows_error` is whether the text contains the pull error.
-fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Finding> {
+fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Candidate> {
     let images: BTreeSet<_> = pods.iter().map(|(_, image, _)| image.as_str()).collect();
     let nodes: BTreeSet<_> = pods.iter().filter_map(|(pod, _, _)| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
     let ((_, _, span), rest) = pods.split_first()?;
@@ -90,58 +86,25 @@ fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Fi
         return None;
     }
     let another = || {
-        if shows_error {
-            phrase!("another image with the same error", "另一个，报错相同")
-        } else {
-            phrase!("another image", "另一个")
-        }
+        if shows_error { say!(another_image_same) } else { say!(another_image) }
     };
-    let evidence =
-        rest.iter().fold(Proof::new(*span, phrase!("one image", "一个镜像")), |proof, (_, _, span)| proof.and(*span, another()));
-    let mut next = vec![command!("kubectl get events -A --field-selector reason=Failed").step(if shows_error {
-        phrase!("whether pulls from other registries also fail", "从其他镜像仓库拉取是否也失败？")
+    let evidence = rest.iter().fold(Proof::new(*span, say!(note)), |proof, (_, _, span)| proof.and(*span, another()));
+    let mut next = vec![command!("kubectl get events -A --field-selector reason=Failed").suggest(if shows_error {
+        say!(shows_pulls_other)
     } else {
-        phrase!("the error for each pull", "每次拉取的错误")
+        say!(shows_error_each)
     })];
     if let Some(node) = nodes.first() {
-        next.insert(
-            usize::from(!shows_error),
-            registry_check(registry)
-                .step_on(node, phrase!("200 or 401 means the node can reach the registry", "该节点能否访问镜像仓库？200 或 401 表示可以")),
-        );
+        next.insert(usize::from(!shows_error), registry_check(registry).suggest_on(node, say!(shows_means_node)));
     }
     let which = list_names(images.iter().copied());
     Some(
-        Finding::critical(phrase!(
-            "{n} images from {registry} cannot be pulled: check the registry, not the pods",
-            "{registry} 的 {n} 个镜像都拉取失败：应检查镜像仓库，而不是各个 Pod",
-            n = images.len(),
-            registry = registry
-        ))
-        .confidence(if shows_error { Confidence::Likely } else { Confidence::Possible })
-        .also(pods.iter().map(|(pod, _, _)| pod.id.clone()).collect())
-        .why(if shows_error {
-            phrase!(
-                "Several workloads get the same error from one registry ({which}), so their image names are probably correct. \
-                The likely cause is the registry, its certificate or credentials, or the network path to it. Running pods are \
-                unaffected until they restart or are rescheduled.",
-                "不同的工作负载从同一镜像仓库得到相同的错误（{which}），镜像名称应该没有问题。原因很可能在镜像仓库本身、其证书或凭据，\
-                 或节点到仓库的网络。运行中的 Pod 在重启或迁移之前不受影响。",
-                which = which,
-            )
-        } else {
-            phrase!(
-                "Several workloads are waiting for images from one registry ({which}). The error is not shown, but they all \
-                depend on that registry and the network path to it.",
-                "不同的工作负载在等待同一镜像仓库的镜像（{which}），文本没有显示错误。共同点是镜像仓库以及到它的网络。",
-                which = which,
-            )
-        })
-        .fix(phrase!(
-            "Restore access to the registry first. Avoid restarts and drains until then.",
-            "先恢复对镜像仓库的访问；在此之前避免重启 Pod 和排空节点。"
-        ))
-        .steps(next)
-        .proof(evidence),
+        Candidate::critical(say!(title, n = images.len(), registry))
+            .confidence(if shows_error { Confidence::Likely } else { Confidence::Possible })
+            .also(pods.iter().map(|(pod, _, _)| pod.id.clone()).collect())
+            .why(if shows_error { say!(why_several_workloads_get, which,) } else { say!(why_several_workloads_waiting, which,) })
+            .fix(say!(fix))
+            .steps(next)
+            .proof(evidence),
     )
 }

@@ -5,22 +5,23 @@ use std::collections::BTreeSet;
 use crate::base::span::Span;
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::wiring::described;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_ingress_backend_missing as texts;
 use crate::model::graph::{Break, Link as Reference, Relation};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An Ingress points to a Service that does not exist.", "Ingress 指向不存在的 Service。"),
+    summary: texts::summary,
     needs: "manifests; kubectl describe ingress …",
+    depth: Depth::Cause,
+    site: &[Site::Entry, Site::Service],
     check,
-    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::families::service_links::link_same_ingress }],
+    explains: &[Link::new("ingress-no-address", crate::diagnose::families::service_links::link_same_ingress)],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let routes = cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes);
-    let mut found: Vec<Finding> = routes.filter_map(|link| of_link(cluster, link)).collect();
+    let mut found: Vec<Candidate> = routes.filter_map(|link| of_link(cluster, link)).collect();
     found.dedup_by(|a, b| a.subject == b.subject);
     let known: BTreeSet<ObjectRef> = found.iter().map(|it| it.subject.clone()).collect();
     for route in cluster.others.values().filter(|it| !known.contains(&it.id)) {
@@ -66,46 +67,24 @@ fn unresolved(route: &Other) -> Option<(&str, Span)> {
     Some((named.or_else(listed)?, seen.span))
 }
 
-fn of_link(cluster: &Cluster, link: &Reference) -> Option<Finding> {
+fn of_link(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
     let route = cluster.graph.spec(&link.from)?;
     // Other rules report a webhook or an APIService without its Service, together with what fails because of it.
     let has_own_rule = route.id.kind.namespaced() == Some(false) && matches!(link.broken(), Some(Break::Missing(_)));
     let it = misnamed(cluster, route, link).filter(|_| !has_own_rule && link.wanted.name != IMPLICIT_BACKEND)?;
-    let title = phrase!(
-        "{route} points to {target}, {but}",
-        "{route} 指向 {target}，{but}",
-        route = described(&route.id),
-        target = described(&link.wanted),
-        but = it.but
-    );
+    let title = say!(title_points, route = described(&route.id), target = described(&link.wanted), but = it.but);
     Some(draft(title, &route.id).confidence(it.confidence).also(it.also).fix(it.fix).proof(it.proof))
 }
 
-fn of_report(route: &Other, (service, span): (&str, Span)) -> Finding {
-    let title = phrase!(
-        "{route} points to Service {service}, which does not exist",
-        "{route} 指向不存在的 Service {service}",
-        route = described(&route.id),
-        service = service
-    );
-    draft(title, &route.id)
-        .fix(phrase!(
-            "Correct the name, or create {service} in the same namespace.",
-            "更正名称，或在同一命名空间创建 {service}。",
-            service = service
-        ))
-        .proof(Proof::new(span, phrase!("the backend Service", "它指向的 Service")))
+fn of_report(route: &Other, (service, span): (&str, Span)) -> Candidate {
+    let title = say!(title_points_service, route = described(&route.id), service);
+    draft(title, &route.id).fix(say!(fix, service)).proof(Proof::new(span, say!(note)))
 }
 
-fn draft(title: Phrase, route: &ObjectRef) -> Draft {
-    Finding::warning(title)
+fn draft(title: Wording, route: &ObjectRef) -> Draft {
+    Candidate::warning(title)
         .about(route)
         // Source: gateway-api `HTTPRouteRule.backendRefs` for 500.
-        .why(phrase!(
-            "These requests have no backend and fail with 503, 500 or 404. The Service must be in the same namespace, unless a \
-            Gateway API ReferenceGrant allows otherwise.",
-            "这些请求没有后端，会得到错误响应：503、500 或 404。Service 必须在同一命名空间中，除非 Gateway API 的 \
-            ReferenceGrant 允许跨命名空间。"
-        ))
-        .run(command!("kubectl get svc{of}", of = namespace_flag(route)).step(phrase!("the existing Services", "现有的 Service")))
+        .why(say!(why))
+        .run(command!("kubectl get svc{of}", of = namespace_flag(route)).suggest(say!(shows)))
 }

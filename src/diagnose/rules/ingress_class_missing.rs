@@ -1,26 +1,27 @@
 //! An Ingress names a class that the cluster does not have, and no controller has given it an address.
 
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_ingress_class_missing as texts;
 use crate::model::query::pods::list_names;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An Ingress references an IngressClass that does not exist.", "Ingress 引用了不存在的 IngressClass。"),
+    summary: texts::summary,
     needs: "kubectl get ingress,ingressclass -A",
+    depth: Depth::Cause,
+    site: &[Site::Entry],
     check,
-    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::families::service_links::link_same_ingress }],
+    explains: &[Link::new("ingress-no-address", crate::diagnose::families::service_links::link_same_ingress)],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     if !cluster.scope.covers_all(&Kind::IngressClass) {
         return Vec::new();
     }
     cluster.others_of(&Kind::Ingress).filter_map(|ingress| finding(cluster, ingress)).collect()
 }
 
-fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
+fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {
     let class =
         ingress.field(&["CLASS", "Ingress Class", "spec.ingressClassName"]).filter(|it| !matches!(it.value.as_str(), "" | "<none>"))?;
     if cluster.others.contains_key(&ObjectRef::cluster_scoped(Kind::IngressClass, class.value.as_str())) {
@@ -34,34 +35,17 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
     let name = ingress.id.name.as_str();
     let have: Vec<&str> = cluster.others_of(&Kind::IngressClass).map(|it| it.id.name.as_str()).collect();
     let why = if have.is_empty() {
-        phrase!(
-            "The cluster has no IngressClass, so an ingress controller is probably not installed.",
-            "集群中没有任何 IngressClass：很可能没有安装 Ingress 控制器。"
-        )
+        say!(why_cluster_no)
     } else {
-        phrase!(
-            "Existing classes: {which}. Probably no controller serves {class}; only a few controllers, such as Contour, work \
-            without an IngressClass.",
-            "现有的 IngressClass：{which}。很可能没有控制器处理 {class}；只有 Contour 等少数控制器不需要 IngressClass。",
-            which = list_names(have.into_iter()),
-            class = class.value
-        )
+        say!(why_existing_classes, which = list_names(have.into_iter()), class = class.value)
     };
     Some(
-        Finding::warning(phrase!(
-            "Ingress {name} references IngressClass {class}, which does not exist",
-            "Ingress {name} 引用的 IngressClass {class} 不存在",
-            name = name,
-            class = class.value
-        ))
-        .likely()
-        .about(&ingress.id)
-        .why(why)
-        .fix(phrase!(
-            "Set `ingressClassName` to an existing class, or install the controller that provides this one.",
-            "把 `ingressClassName` 改为现有的 IngressClass，或安装提供该类的控制器。"
-        ))
-        .run(command!("kubectl get ingressclass").step(phrase!("the classes and their controllers", "IngressClass 及其控制器")))
-        .proof(Proof::new(class.span, phrase!("the referenced class", "它引用的 IngressClass"))),
+        Candidate::warning(say!(title, name, class = class.value))
+            .likely()
+            .about(&ingress.id)
+            .why(why)
+            .fix(say!(fix))
+            .run(command!("kubectl get ingressclass").suggest(say!(shows)))
+            .proof(Proof::new(class.span, say!(note))),
     )
 }

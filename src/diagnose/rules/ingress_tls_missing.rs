@@ -1,14 +1,15 @@
 //! An Ingress names a Secret for TLS that does not exist.
 
 use crate::base::span::Span;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
 use crate::diagnose::shell_quote::quote_value;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::texts::rules_ingress_tls_missing as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An Ingress references a TLS Secret that does not exist.", "Ingress 引用的 TLS Secret 不存在。"),
+    summary: texts::summary,
     needs: "kubectl get ingress,secrets -o yaml; kubectl describe ingress …",
+    depth: Depth::Cause,
+    site: &[Site::Entry, Site::Config],
     check: |cluster| cluster.others_of(&Kind::Ingress).filter_map(|ingress| finding(cluster, ingress)).collect(),
     ..Rule::DEFAULT
 };
@@ -23,7 +24,7 @@ fn secrets(ingress: &Other) -> impl Iterator<Item = (&str, Span)> {
     })
 }
 
-fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
+fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {
     let namespace = ingress.id.namespace.as_deref()?;
     let list = cluster.scope.covering(&Kind::Secret, Some(namespace))?;
     let absent = |name: &str| !name.is_empty() && !cluster.others.contains_key(&ObjectRef::namespaced(Kind::Secret, namespace, name));
@@ -31,52 +32,22 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
     let name = ingress.id.name.as_str();
     let issued = ingress.fields.iter().any(|(path, seen)| path.contains("cert-manager.io/") || seen.value.contains("cert-manager.io/"));
     let of = namespace_flag(&ingress.id);
-    let mut next = vec![command!("kubectl get secrets{of}", of).step(phrase!("the existing Secrets", "现有的 Secret"))];
+    let mut next = vec![command!("kubectl get secrets{of}", of).suggest(say!(shows_existing_secrets))];
     if issued {
-        next.insert(
-            0,
-            command!("kubectl get certificates,certificaterequests,challenges{of}", of)
-                .step(phrase!("where cert-manager is stuck", "cert-manager 卡在哪一步")),
-        );
+        next.insert(0, command!("kubectl get certificates,certificaterequests,challenges{of}", of).suggest(say!(shows_where_cert)));
     }
     Some(
-        Finding::warning(phrase!(
-            "Ingress {name} references TLS Secret {secret}, which does not exist",
-            "Ingress {name} 引用的 TLS Secret {secret} 不存在",
-            name = name,
-            secret = secret
-        ))
-        .about(&ingress.id)
-        .also(vec![ObjectRef::namespaced(Kind::Secret, namespace, secret)])
-        .why(if issued {
-            // Source: kubernetes/ingress-nginx docs/user-guide/tls.md.
-            phrase!(
-                "cert-manager has not created this Secret yet: the certificate is still being issued, or validation is \
-                failing. Meanwhile most controllers serve a default certificate, which triggers browser warnings.",
-                "cert-manager 尚未创建这个 Secret：证书还没有签发，或验证失败。在此之前，多数控制器使用默认证书，浏览器会告警。"
-            )
-        } else {
-            phrase!(
-                "The namespace has no Secret with that name, and an Ingress cannot use Secrets from other namespaces. Most \
-                controllers fall back to a default certificate, which triggers browser warnings.",
-                "其命名空间中没有这个名称的 Secret，而 Ingress 不会读取其他命名空间。多数控制器此时使用默认证书，浏览器会告警。"
-            )
-        })
-        .fix(if issued {
-            phrase!("Check the Certificate and its Challenge for the reason.", "查看 Certificate 及其 Challenge，找出原因。")
-        } else {
-            phrase!(
-                "Correct the name in the Ingress, or create the Secret: `kubectl create secret tls {secret}{of} \
-                --cert=tls.crt --key=tls.key`.",
-                "更正 Ingress 中的名称，或创建该 Secret：`kubectl create secret tls {secret}{of} --cert=tls.crt --key=tls.key`。",
-                secret = quote_value(secret),
-                of = of
-            )
-        })
-        .steps(next)
-        .proof(
-            Proof::new(span, phrase!("the referenced Secret", "它引用的 Secret"))
-                .and(list.span, phrase!("the Secret is not in this list", "列表中没有这个 Secret")),
-        ),
+        Candidate::warning(say!(title, name, secret))
+            .about(&ingress.id)
+            .also(vec![ObjectRef::namespaced(Kind::Secret, namespace, secret)])
+            .why(if issued {
+                // Source: kubernetes/ingress-nginx docs/user-guide/tls.md.
+                say!(why_cert_manager)
+            } else {
+                say!(why_namespace_no)
+            })
+            .fix(if issued { say!(fix_check_certificate) } else { say!(fix_correct_name, secret = quote_value(secret), of) })
+            .steps(next)
+            .proof(Proof::new(span, say!(note_referenced_secret)).and(list.span, say!(note_secret_not))),
     )
 }

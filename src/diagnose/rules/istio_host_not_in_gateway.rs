@@ -5,24 +5,21 @@ mod credential;
 
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::is_unchosen;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_istio_host_not_in_gateway as texts;
 use crate::model::graph::Relation;
 use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, may_be_same_namespace};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "An Istio Gateway does not serve a VirtualService's hosts, or cannot find its certificate.",
-        "Istio Gateway 不服务 VirtualService 的主机，或找不到其证书。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get gateways.networking.istio.io,virtualservices -A -o yaml",
+    depth: Depth::Cause,
     check,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let routes = cluster.graph.of_kind("VirtualService").iter().filter(|it| it.is_complete() && !is_unchosen(cluster, it));
     routes.filter_map(|route| finding(cluster, route)).chain(credential::findings(cluster)).collect()
 }
@@ -32,23 +29,21 @@ fn is_istio(gateway: &Spec) -> bool {
     gateway.group() == "networking.istio.io" && gateway.is_complete()
 }
 
-fn show(gateway: &Spec, purpose: Phrase) -> Step {
+fn show(gateway: &Spec, purpose: Wording) -> Suggestion {
     command!("kubectl get gateways.networking.istio.io{of} {name} -o yaml", of = namespace_flag(&gateway.id), name = gateway.name())
-        .step(purpose)
+        .suggest(purpose)
 }
 
-fn finding(cluster: &Cluster, route: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, route: &Spec) -> Option<Candidate> {
     let hosts = route.root.at("spec.hosts").filter(|it| !it.has_placeholder())?.children();
     let links: Vec<_> = cluster.graph.links_from(&route.id).iter().filter(|it| it.relation == Relation::Attaches).collect();
     let gateways = links.iter().filter_map(|it| cluster.graph.spec(it.targets.first()?));
     let refusing: Vec<&Spec> = gateways.filter(|it| is_istio(it) && refuses(it, route, hosts)).collect();
     let gateway = *refusing.first()?;
     let served = gateway.root.select("spec.servers.*.hosts.*");
-    let proof = Proof::new(hosts.first()?.span, phrase!("the VirtualService's host", "VirtualService 的主机"))
-        .and(served.first()?.span, phrase!("a host that the Gateway serves", "Gateway 服务的主机"));
-    let title = phrase!(
-        "VirtualService {route} is for {hosts}, but Gateway {gateway} serves only {served}",
-        "VirtualService {route} 的主机是 {hosts}，但 Gateway {gateway} 只服务 {served}",
+    let proof = Proof::new(hosts.first()?.span, say!(note_virtualservice_host)).and(served.first()?.span, say!(note_host_gateway));
+    let title = say!(
+        title,
         route = route.name(),
         hosts = truncate(&list_names(hosts.iter().filter_map(Node::text)), 80),
         gateway = gateway.name(),
@@ -57,19 +52,12 @@ fn finding(cluster: &Cluster, route: &Spec) -> Option<Finding> {
     // Another of its Gateways may serve the hosts.
     let severity = if refusing.len() == links.len() { Severity::Warning } else { Severity::Info };
     Some(
-        Finding::with_severity(severity, title)
+        Candidate::with_severity(severity, title)
             .about(&route.id)
             .also(vec![gateway.id.clone()])
-            .why(phrase!(
-                "A VirtualService applies to a Gateway only for hosts that both list, and the `namespace/host` form also \
-                restricts the namespace. The Gateway ignores these routes, so requests get a 404 or fail to connect.",
-                "Gateway 只对双方都列出的主机使用 VirtualService，`namespace/host` 还会限定其命名空间。这个 Gateway 会忽略这些路由，请求会得到 404 或无法连接。"
-            ))
-            .fix(phrase!(
-                "Add the host to one of the Gateway's servers, or correct `hosts` in the VirtualService.",
-                "把该主机添加到 Gateway 的某个 server 中，或更正 VirtualService 的 `hosts`。"
-            ))
-            .run(show(gateway, phrase!("the hosts listed in the Gateway's servers", "各 server 的主机")))
+            .why(say!(why))
+            .fix(say!(fix))
+            .run(show(gateway, say!(hosts_listed_gateway)))
             .proof(proof),
     )
 }

@@ -5,21 +5,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_istio_subset_broken as texts;
 use crate::model::graph::{closest, is_similar};
 use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector, may_be_same_namespace};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A VirtualService uses a subset that is not defined or has no pods.", "VirtualService 使用的子集未定义或没有 Pod。"),
+    summary: texts::summary,
     needs: "kubectl get virtualservices,destinationrules,svc,deploy -o yaml",
+    depth: Depth::Cause,
     check,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut by_host: BTreeMap<&str, Vec<(Option<&str>, &Spec)>> = BTreeMap::new();
     for rule in cluster.graph.of_kind("DestinationRule") {
         // A rule for a wildcard or an unknown host may define the subsets of any host.
@@ -77,45 +77,27 @@ fn names(rule: &Spec) -> Vec<&str> {
     rule.root.select("spec.subsets.*.name").into_iter().filter_map(Node::text).collect()
 }
 
-fn undefined(route: &Spec, field: &Node, name: &str, rule: &Spec) -> Finding {
+fn undefined(route: &Spec, field: &Node, name: &str, rule: &Spec) -> Candidate {
     let defined = names(rule);
     let edit = closest(name, defined.iter().copied()).and_then(|it| Edit::set(route, field, it));
     let place = rule.root.select("spec.subsets.*.name").first().map_or(rule.span, |it| it.span);
     let fix = if defined.is_empty() {
-        phrase!("Add the subset to `subsets` in the DestinationRule.", "在 DestinationRule 的 `subsets` 中添加该子集。")
+        say!(fix_add_subset_subsets)
     } else {
-        phrase!(
-            "Add the subset to the DestinationRule, or use one that it defines: {defined}.",
-            "在 DestinationRule 中添加该子集，或改用已定义的子集：{defined}。",
-            defined = truncate(&list_names(defined.iter().copied()), 80)
-        )
+        say!(fix_add_subset_use, defined = truncate(&list_names(defined.iter().copied()), 80))
     };
-    Finding::warning(phrase!(
-        "VirtualService {route} uses subset {name}, which DestinationRule {rule} does not define",
-        "VirtualService {route} 使用了子集 {name}，但 DestinationRule {rule} 没有定义它",
-        route = route.name(),
-        name = truncate(name, 80),
-        rule = rule.name()
-    ))
-    .likely()
-    .about(&route.id)
-    .also(vec![rule.id.clone()])
-    .why(phrase!(
-        "Envoy has no cluster for an undefined subset. Requests routed to it fail with 503 and response flag NC, and mirrored \
-        requests are dropped.",
-        "Envoy 中没有与未定义子集对应的 cluster。路由到它的请求会得到 503（标志 NC），镜像请求则被丢弃。"
-    ))
-    .fix(fix)
-    .run(describe(&rule.id, phrase!("the defined subsets", "它定义的子集")))
-    .proof(
-        Proof::new(field.span, phrase!("the referenced subset", "所使用的子集"))
-            .and(place, phrase!("the DestinationRule for this host", "该主机的 DestinationRule"))
-            .with_edit(edit),
-    )
+    Candidate::warning(say!(title_virtualservice_uses, route = route.name(), name = truncate(name, 80), rule = rule.name()))
+        .likely()
+        .about(&route.id)
+        .also(vec![rule.id.clone()])
+        .why(say!(why_envoy_no))
+        .fix(fix)
+        .run(describe(&rule.id, say!(shows_defined_subsets)))
+        .proof(Proof::new(field.span, say!(note_referenced_subset)).and(place, say!(note_destinationrule_host)).with_edit(edit))
 }
 
 /// The subset selects none of the Service's workloads, while one of them is in no subset.
-fn without_pods(cluster: &Cluster, rule: &Spec, name: &str, service: &Spec) -> Option<Finding> {
+fn without_pods(cluster: &Cluster, rule: &Spec, name: &str, service: &Spec) -> Option<Candidate> {
     let subset = rule.root.select("spec.subsets.*").into_iter().find(|it| it.text_at("name") == Some(name))?;
     let wanted = subset.get("labels")?;
     let workloads = cluster.graph.selected_workloads(cluster, &service.id);
@@ -136,9 +118,8 @@ fn without_pods(cluster: &Cluster, rule: &Spec, name: &str, service: &Spec) -> O
     let differing = wanted.children().iter().find(|it| labels.get(&it.key).and_then(Node::text) != it.text())?;
     let actual = labels.get(&differing.key);
     Some(
-        Finding::warning(phrase!(
-            "Subset {name} of DestinationRule {rule} selects {wanted}, but the pods of {workload} have {labels}",
-            "DestinationRule {rule} 的子集 {name} 选择 {wanted}，但 {workload} 的 Pod 的标签是 {labels}",
+        Candidate::warning(say!(
+            title_subset_destinationrule,
             name = truncate(name, 80),
             rule = rule.name(),
             wanted = truncate(&wanted.printed_labels(), 80),
@@ -148,20 +129,10 @@ fn without_pods(cluster: &Cluster, rule: &Spec, name: &str, service: &Spec) -> O
         .likely()
         .about(&rule.id)
         .also(vec![workload.id.clone(), service.id.clone()])
-        .why(phrase!(
-            "A VirtualService sends traffic to this subset, which has no endpoints. Those requests fail with 503 \"no healthy \
-            upstream\".",
-            "有 VirtualService 把流量发往该子集。它没有端点，因此这些请求会得到 503（no healthy upstream）。"
-        ))
-        .fix(phrase!("Make the subset's labels match the pod template's labels.", "让子集与 Pod 模板使用相同的标签。"))
-        .run(
-            command!("kubectl get pods{of} --show-labels", of = namespace_flag(&workload.id))
-                .step(phrase!("whether any pod has the subset's labels", "是否有 Pod 带有该子集的标签")),
-        )
-        .proof(
-            Proof::new(differing.span, phrase!("the label that the subset selects", "子集选择的标签"))
-                .and(actual.unwrap_or(labels).span, phrase!("the pod labels", "Pod 的标签")),
-        ),
+        .why(say!(why_virtualservice_sends))
+        .fix(say!(fix_make_subset))
+        .run(command!("kubectl get pods{of} --show-labels", of = namespace_flag(&workload.id)).suggest(say!(shows_any_pod)))
+        .proof(Proof::new(differing.span, say!(note_label_subset)).and(actual.unwrap_or(labels).span, say!(note_pod_labels))),
     )
 }
 

@@ -4,25 +4,26 @@ use crate::catalogue::container_start::{Setback, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
-use crate::diagnose::families::termination::{RECENT_SECS, failing, join_sentences, out_of_memory, share_object};
+use crate::diagnose::families::termination::{RECENT_SECS, failing, out_of_memory, share_object};
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::texts::rules_liveness_failing as texts;
 use crate::model::event::Event;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
-pub(super) const DEPTH: Depth = Depth::Failure;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A container is killed because its liveness or startup probe fails.", "容器因存活探针或启动探针失败而被终止。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …",
+    depth: Depth::Failure,
+    site: &[Site::Pod],
     check,
     explains: &[
-        Link { effect: "crashloop", because: KILLS },
-        Link { effect: "readiness-failing", because: KILLS },
-        Link { effect: "restarts-recent", because: KILLS },
-        Link { effect: "deploy-rollout-stuck", because: KILLS },
+        Link::new("crashloop", KILLS),
+        Link::new("readiness-failing", KILLS),
+        Link::new("restarts-recent", KILLS),
+        Link::new("deploy-rollout-stuck", KILLS),
     ],
     ..Rule::DEFAULT
 };
@@ -64,37 +65,22 @@ fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
     pod.containers.iter().find(|it| often(it) && signal(it) && it.probes.contains_key("Liveness")).filter(|_| !is_excluded)
 }
 
-fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
+fn without_events(group: &Group<'_>, it: &Container) -> Option<Candidate> {
     let pod = group.first;
     let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
-    let evidence = Proof::new(code.span, phrase!("stopped by a signal", "被信号终止"))
-        .and(crate::model::query::pods::pod_line(pod), phrase!("the restart count", "它的重启次数"))
-        .and(probe.span, phrase!("the probe", "探针定义"));
+    let evidence = Proof::new(code.span, say!(note_stopped_signal))
+        .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count))
+        .and(probe.span, say!(note_probe));
     Some(
-        Finding::warning(phrase!(
-            "{name} keeps being killed (exit code {code}), probably by its liveness probe",
-            "{name} 反复被终止（退出码 {code}），多半是存活探针所致",
-            name = name,
-            code = code.value
-        ))
-        .possible()
-        .about(&pod.id)
-        .also(group.also())
-        .why(phrase!(
-            "The container was stopped by a signal, and an out-of-memory kill would normally show as OOMKilled. This matches \
-            how the kubelet stops a container that keeps failing its liveness probe.",
-            "容器是被信号终止的，而内存不足通常会显示为 OOMKilled。这符合 kubelet 在存活探针持续失败时停止容器的方式。"
-        ))
-        .fix(phrase!(
-            "Find the failing probe in the events. If the application is just slow, add a startup probe or raise the timeout.",
-            "从事件中找出失败的探针。如果程序只是较慢，添加启动探针或调大超时。"
-        ))
-        .run(
-            command!("kubectl describe pod{of} {name}", of, name)
-                .step(phrase!("`Unhealthy` and `Killing` events", "`Unhealthy` 和 `Killing` 事件")),
-        )
-        .proof(evidence),
+        Candidate::warning(say!(title_keeps_being, name, code = code.value))
+            .possible()
+            .about(&pod.id)
+            .also(group.also())
+            .why(say!(why_container_stopped))
+            .fix(say!(fix_find_failing))
+            .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_unhealthy_killing)))
+            .proof(evidence),
     )
 }
 
@@ -103,24 +89,17 @@ fn probe(pod: &Pod) -> &'static str {
 }
 
 /// Source of the wording: kubelet, `Container %s failed %s probe, will be restarted`.
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let pods = cluster.noteworthy_pods().filter(|pod| killed(pod).is_some()).collect();
-    let mut found: Vec<Finding> = groups_by(pods, |pod| probe(pod)).iter().filter_map(finding).collect();
+    let mut found: Vec<Candidate> = groups_by(pods, |pod| probe(pod)).iter().filter_map(finding).collect();
     let silent = cluster.noteworthy_pods().filter(|pod| killed(pod).is_none() && by_code(cluster, pod).is_some()).collect();
     found.extend(groups_by(silent, any_status).iter().filter_map(|group| without_events(group, by_code(cluster, group.first)?)));
     found
 }
 
-const KILLS: Because = |_, cause, effect| {
-    share_object(cause, effect).then(|| {
-        phrase!(
-            "the kubelet restarts the container each time the probe reaches its failure threshold",
-            "探针每次达到失败阈值，kubelet 就会重启容器"
-        )
-    })
-};
+const KILLS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(kubelet_restarts_container));
 
-fn finding(group: &Group<'_>) -> Option<Finding> {
+fn finding(group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let (kill, failure) = killed(pod)?;
@@ -131,61 +110,39 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let explanation = explain_probe_answer(&failure.message);
     let specific_fix = probe_fix(&failure.message);
     let time = match budget {
-        Some(budget) => phrase!(
-            "After each start, the container has about {budget} s to pass the probe (delay + period × failures).",
-            "每次启动后，它有大约 {budget} 秒通过探针（延迟 + 周期 × 失败次数）。",
-            budget = budget
-        ),
-        None => phrase!("The application may just be slow.", "程序可能只是较慢。"),
+        Some(budget) => say!(why_after_each, budget),
+        None => say!(why_application_may),
     };
-    let mut evidence = crate::diagnose::finding::Proof::new(failure.span, phrase!("the probe failure", "失败的检查"))
-        .and(kill.span, phrase!("the kubelet kills the container", "kubelet 终止容器"))
-        .and(crate::model::query::pods::pod_line(pod), phrase!("the restart count", "它的重启次数"));
+    let mut evidence = crate::diagnose::finding::Proof::new(failure.span, say!(note_probe_failure))
+        .and(kill.span, say!(note_kubelet_kills))
+        .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count));
     if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(pod))) {
-        evidence = evidence.and(shown.span, phrase!("the probe", "探针定义"));
+        evidence = evidence.and(shown.span, say!(note_probe));
     }
     Some(
-        Finding::with_severity(
+        Candidate::with_severity(
             if broken { Severity::Critical } else { Severity::Warning },
             if kill.span == failure.span {
-                phrase!("{name} keeps failing its liveness probe", "{name} 的存活探针反复失败", name = name)
+                say!(title_keeps_failing, name)
             } else if startup {
-                phrase!(
-                    "{name} is killed by its startup probe before it finishes starting",
-                    "{name} 尚未启动完成就被启动探针终止",
-                    name = name
-                )
+                say!(title_killed_startup, name)
             } else {
-                phrase!("{name} is killed by its liveness probe", "{name} 被存活探针终止", name = name)
+                say!(title_killed_liveness, name)
             },
         )
         .confidence(if kill.reason == "Killing" { Confidence::Certain } else { Confidence::Likely })
         .about(&pod.id)
         .also(group.also())
-        .why(if specific_fix.is_some() { explanation } else { join_sentences(&explanation, &time) })
+        .why(if specific_fix.is_some() { explanation } else { Wording::then(&explanation, &time) })
         .fix(if let Some(specific_fix) = specific_fix {
             specific_fix
         } else if startup {
-            phrase!(
-                "Raise the startup probe's `failureThreshold` if the application needs longer to start. If it never responds, \
-                correct the port or path.",
-                "如果启动需要更久，调大启动探针的 `failureThreshold`；如果始终没有应答，更正端口或路径。"
-            )
+            say!(fix_raise_startup)
         } else {
-            phrase!(
-                "Add a startup probe if the container is killed during startup. If it is killed under load, raise the timeout \
-                and find the bottleneck. A liveness probe should not depend on other services.",
-                "如果在启动阶段被终止，添加启动探针；如果在高负载时被终止，调大超时并找出瓶颈。存活探针不应依赖其他服务。"
-            )
+            say!(fix_add_startup)
         })
-        .run(
-            command!("kubectl describe pod{of} {name}", of, name)
-                .step(phrase!("the probe settings, events and exit code", "探针、事件与退出码")),
-        )
-        .run(
-            command!("kubectl logs{of} {name} --previous --tail=50", of, name)
-                .step(phrase!("the container's log before it was killed", "被终止之前的日志")),
-        )
+        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_probe_settings)))
+        .run(command!("kubectl logs{of} {name} --previous --tail=50", of, name).suggest(say!(shows_container_log)))
         .proof(evidence),
     )
 }

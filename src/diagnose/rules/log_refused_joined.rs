@@ -2,32 +2,29 @@
 
 use crate::diagnose::families::log_findings::{current_facts, is_about, log_note, log_object};
 use crate::diagnose::families::wiring::describe;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_log_refused_joined as texts;
 use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
 use crate::model::query::pods::pod_line;
 use crate::model::query::services::selector;
 use crate::model::query::workload::workload_of;
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An application calls a Service that has no ready pods.", "程序访问的 Service 没有就绪的 Pod。"),
+    summary: texts::summary,
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
+    depth: Depth::State,
     check: |cluster| current_facts(cluster, "connection-refused").into_iter().filter_map(|fact| finding(cluster, fact)).collect(),
     explains: &[
-        Link { effect: "crashloop", because: CALLER },
-        Link { effect: "liveness-failing", because: CALLER },
-        Link { effect: "readiness-failing", because: CALLER },
-        Link { effect: "running-not-ready", because: CALLER },
+        Link::new("crashloop", CALLER),
+        Link::new("liveness-failing", CALLER),
+        Link::new("readiness-failing", CALLER),
+        Link::new("running-not-ready", CALLER),
     ],
     ..Rule::DEFAULT
 };
 
-const CALLER: Because = |_, cause, effect| {
-    is_about(effect, &cause.subject)
-        .then(|| phrase!("its log shows that the Service it calls refuses connections", "日志显示它调用的服务拒绝连接"))
-};
+const CALLER: Because = |_, cause, effect| is_about(effect, &cause.subject).then(|| say!(log_shows_service));
 
 /// The Service or pod that a message names by its address or DNS name. The innermost error is last in the message.
 fn called<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a ObjectRef> {
@@ -38,32 +35,23 @@ fn called<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a ObjectRef> {
 }
 
 /// A program calls a pod directly, and that pod is not ready.
-fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Finding> {
+fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate> {
     let subject = log_object(cluster, fact);
     let pod = cluster.pods.get(id).filter(|pod| pod.is_ready() == Some(false) && pod.id != subject && pod.component.is_none())?;
-    let title = phrase!(
-        "{caller} cannot connect to pod {name}, which is not ready",
-        "{caller} 无法连接 Pod {name}：后者未就绪",
-        caller = cluster.pods.get(&subject)?.id.name,
-        name = id.name
-    );
+    let title = say!(title_cannot_connect_not, caller = cluster.pods.get(&subject)?.id.name, name = id.name);
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .likely()
             .about(&subject)
             .also(vec![id.clone()])
-            .why(phrase!("The address in the caller's log belongs to {name}.", "日志中的地址属于 {name}。", name = id.name))
-            .fix(phrase!(
-                "Fix {name} first; most callers then recover automatically.",
-                "先修复 {name}；之后多数调用方会自行恢复。",
-                name = id.name
-            ))
-            .run(describe(id, phrase!("why it is not ready", "它为什么未就绪")))
-            .proof(Proof::new(fact.last_span, log_note(fact)).and(pod_line(pod), phrase!("the pod it calls", "它调用的 Pod"))),
+            .why(say!(why_address_caller, name = id.name))
+            .fix(say!(fix_fix_first, name = id.name))
+            .run(describe(id, say!(shows_why_not)))
+            .proof(Proof::new(fact.last_span, log_note(fact)).and(pod_line(pod), say!(note_pod_calls))),
     )
 }
 
-fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
+fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
     let target = called(cluster, fact)?;
     let Some(service) = cluster.others.get(target) else { return of_pod(cluster, fact, target) };
     let pairs = selector(service).map(|(pairs, _)| pairs);
@@ -93,43 +81,26 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
     let subject = log_object(cluster, fact);
     let mut evidence = Proof::new(fact.last_span, log_note(fact));
     if let Some(span) = empty.or(service.sightings.first().copied()) {
-        evidence = evidence.and(span, phrase!("the Service it calls", "它调用的 Service"));
+        evidence = evidence.and(span, say!(note_service_calls));
     }
     for pod in pods.iter().take(3) {
-        evidence = evidence.and(pod_line(pod), phrase!("a pod of that Service, not ready", "该 Service 的 Pod，未就绪"));
+        evidence = evidence.and(pod_line(pod), say!(note_pod_service));
     }
     let of = namespace_flag(&service.id);
     let down = cluster.pods.get(&subject).is_some_and(|pod| pod.is_ready() == Some(false));
     Some(
-        Finding::with_severity(
+        Candidate::with_severity(
             if down { Severity::Critical } else { Severity::Warning },
-            phrase!(
-                "{caller} cannot connect to Service {name}, which has no ready pod",
-                "{caller} 无法连接 Service {name}：后者没有就绪的 Pod",
-                caller = subject.name,
-                name = name
-            ),
+            say!(title_cannot_connect_service, caller = subject.name, name),
         )
         .likely()
         .about(&subject)
         .also(std::iter::once(service.id.clone()).chain(pods.iter().map(|pod| pod.id.clone())).filter(|id| *id != subject).collect())
         // Source: kubernetes/kubernetes pkg/proxy/iptables/proxier.go: REJECT.
-        .why(phrase!(
-            "The caller's log shows \"connection refused\" for Service {name}. That is expected when a Service has no ready \
-            pods; the caller itself may be fine.",
-            "日志显示访问 Service {name} 时 \"connection refused\"。Service 没有就绪的 Pod 时就会这样；调用方本身可能没有问题。",
-            name = name
-        ))
-        .fix(phrase!(
-            "Fix the pods behind {name} first; most callers then recover automatically.",
-            "先修复 {name} 的 Pod；之后多数调用方会自行恢复。",
-            name = name
-        ))
-        .run(
-            command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name)
-                .step(phrase!("does the Service have a ready pod now?", "它现在是否有就绪的 Pod？")),
-        )
-        .run(command!("kubectl describe svc{of} {name}", of, name).step(phrase!("the Service's selector", "它的选择算符")))
+        .why(say!(why_caller_log, name))
+        .fix(say!(fix_fix_pods, name))
+        .run(command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name).suggest(say!(shows_service_ready)))
+        .run(command!("kubectl describe svc{of} {name}", of, name).suggest(say!(shows_service_selector)))
         .proof(evidence),
     )
 }

@@ -9,13 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use self::resources::Workload;
 use crate::diagnose::families::refused_pods::{LACKING_PODS, refused};
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_exceeds_quota as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A manifest does not fit the quota or LimitRange of its namespace.", "清单不符合其命名空间的配额或 LimitRange。"),
+    summary: texts::summary,
     needs: "kubectl get quota,limitrange -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::ApiServer],
     check,
     explains: LACKING_PODS,
     ..Rule::DEFAULT
@@ -28,7 +29,7 @@ const MAX_PER_NAMESPACE: usize = 20;
 
 type ByNamespace<'a> = BTreeMap<Option<&'a str>, Vec<&'a Spec>>;
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let (quotas, ranges) = (by_namespace(cluster, "ResourceQuota"), by_namespace(cluster, "LimitRange"));
     let is_refused = cluster.messages.iter().any(|it| REFUSALS.iter().any(|word| it.text.contains(word)));
     if is_refused || quotas.is_empty() && ranges.is_empty() {

@@ -7,13 +7,14 @@ use std::collections::BTreeSet;
 use crate::base::strings::truncate;
 use crate::diagnose::families::refused_pods::{LACKING_PODS, refused};
 use crate::diagnose::families::wiring::{described, dry_run, is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_pod_security as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A manifest violates the Pod Security level of its namespace.", "清单不符合其命名空间的 Pod 安全级别。"),
+    summary: texts::summary,
     needs: "kubectl get namespace … -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::ApiServer],
     check,
     explains: LACKING_PODS,
     ..Rule::DEFAULT
@@ -23,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
 const REFUSAL: &str = "violates PodSecurity";
 const MAX_NAMED: usize = 5;
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     if cluster.graph.of_kind("Namespace").is_empty() || cluster.messages.iter().any(|it| it.text.contains(REFUSAL)) {
         return Vec::new();
     }
@@ -33,7 +34,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     cluster.graph.workloads().filter(is_final).filter(|it| !reported.contains(it.name())).filter_map(|it| finding(cluster, it)).collect()
 }
 
-fn finding(cluster: &Cluster, workload: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, workload: &Spec) -> Option<Candidate> {
     let namespaces = workload.namespace().map_or(cluster.graph.of_kind("Namespace"), |name| cluster.graph.named("Namespace", name));
     let [namespace] = namespaces else { return None };
     let label = namespace.labels()?.get("pod-security.kubernetes.io/enforce")?;
@@ -51,32 +52,22 @@ fn finding(cluster: &Cluster, workload: &Spec) -> Option<Finding> {
     violations.retain(|it| seen.insert(it.change.clone()));
     let first = violations.first()?;
     let named = || violations.iter().take(MAX_NAMED);
-    let join = |all: Phrase, next: Phrase| phrase!("{all}; {next}", "{all}；{next}", all = all, next = next);
+    let join = |all: Wording, next: Wording| say!(all_next, all, next);
     let changes = named().map(|it| it.change.clone()).reduce(join)?;
-    let proof = Proof::new(first.span, first.change.clone()).and(label.span, phrase!("the enforced level", "强制执行的级别"));
+    let proof = Proof::new(first.span, first.change.clone()).and(label.span, say!(note));
     Some(
-        Finding::warning(phrase!(
-            "{workload} violates the Pod Security level {level} of namespace {namespace}: {field}",
-            "{workload} 不符合命名空间 {namespace} 的 Pod 安全级别 {level}：{field}",
+        Candidate::warning(say!(
+            title,
             workload = described(&workload.id),
-            level = level,
+            level,
             namespace = namespace.name(),
             field = truncate(&named().map(|it| it.field.as_str()).take(3).collect::<Vec<_>>().join(", "), 80)
         ))
         .confidence(if workload.namespace().is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&workload.id)
         .also(vec![namespace.id.clone()])
-        .why(phrase!(
-            "The namespace enforces this level, so the API server rejects the pods. A workload is accepted with a warning \
-            but cannot create pods.",
-            "该命名空间强制执行此级别，因此 API 服务器会拒绝这些 Pod。工作负载会被接受并收到警告，但无法创建 Pod。"
-        ))
-        .fix(phrase!(
-            "Change the pod spec: {changes}. If the pod needs these privileges, run it in a namespace with a less \
-            restrictive level.",
-            "修改 Pod：{changes}。如果确实需要这些权限，请改在限制更宽松的命名空间中运行。",
-            changes = changes
-        ))
+        .why(say!(why))
+        .fix(say!(fix, changes))
         .run(dry_run())
         .proof(named().fold(proof, |proof, it| proof.and(it.span, it.change.clone()))),
     )

@@ -20,13 +20,14 @@ use std::collections::BTreeSet;
 use self::fault::Fault;
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A manifest has a value that the API server rejects.", "清单中有 API 服务器会拒绝的值。"),
+    summary: texts::summary,
     needs: "cat FILE.yaml",
+    depth: Depth::Cause,
+    site: &[Site::ApiServer],
     check: |cluster| manifests(cluster).filter(|it| is_checked(it)).flat_map(|it| findings(cluster, it)).collect(),
     ..Rule::DEFAULT
 };
@@ -42,7 +43,7 @@ fn is_checked(spec: &Spec) -> bool {
     spec.group() == scope::GATEWAY_API || !spec.root.text_at("apiVersion").is_some_and(|it| it.contains("beta") || it.contains("alpha"))
 }
 
-fn findings(cluster: &Cluster, spec: &Spec) -> Vec<Finding> {
+fn findings(cluster: &Cluster, spec: &Spec) -> Vec<Candidate> {
     let mut faults = values::faults(spec);
     if spec.is_complete() && cluster.graph.notes.kustomization.is_none() && !workloads::is_patch(spec) {
         faults.extend(OF_WHOLE_OBJECT.iter().flat_map(|check| check(spec)));
@@ -53,17 +54,12 @@ fn findings(cluster: &Cluster, spec: &Spec) -> Vec<Finding> {
     faults.into_iter().take(MAX_PER_OBJECT).map(|it| finding(spec, it)).collect()
 }
 
-fn finding(spec: &Spec, fault: Fault) -> Finding {
-    Finding::warning(phrase!(
-        "The API server rejects {object}: {fault}",
-        "API 服务器会拒绝 {object}：{fault}",
-        object = truncate(&described(&spec.id), 80),
-        fault = fault.title
-    ))
-    .confidence(fault.confidence)
-    .about(&spec.id)
-    .why(phrase!("{reason} The object will not be created or updated.", "{reason}该对象不会被创建或更新。", reason = fault.reason))
-    .fix(fault.fix)
-    .run(dry_run())
-    .proof(fault.proof)
+fn finding(spec: &Spec, fault: Fault) -> Candidate {
+    Candidate::warning(say!(title, object = truncate(&described(&spec.id), 80), fault = fault.title))
+        .confidence(fault.confidence)
+        .about(&spec.id)
+        .why(say!(why, reason = fault.reason))
+        .fix(fault.fix)
+        .run(dry_run())
+        .proof(fault.proof)
 }

@@ -6,23 +6,24 @@ use crate::base::strings::truncate;
 use crate::diagnose::candidate::workload_key;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
+use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::texts::rules_netpol_blocks_call as texts;
 use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_similar};
 use crate::model::query::pods::pod_reason;
 use crate::model::spec::{Node, Selector};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A NetworkPolicy blocks traffic between two workloads.", "NetworkPolicy 阻断了两个工作负载之间的调用。"),
+    summary: texts::summary,
     needs: "the manifests of both workloads, the Service and the NetworkPolicies",
+    depth: Depth::Cause,
+    site: &[Site::Pod, Site::Service],
     check: findings,
     explains: &[
-        Link { effect: "crashloop", because: IS_CALLER },
-        Link { effect: "init-blocking", because: IS_CALLER },
-        Link { effect: "readiness-failing", because: IS_CALLER },
-        Link { effect: "running-not-ready", because: IS_CALLER },
+        Link::new("crashloop", IS_CALLER),
+        Link::new("init-blocking", IS_CALLER),
+        Link::new("readiness-failing", IS_CALLER),
+        Link::new("running-not-ready", IS_CALLER),
     ],
     ..Rule::DEFAULT
 };
@@ -30,7 +31,7 @@ pub(super) const RULE: Rule = Rule {
 const IS_CALLER: Because = |cluster, cause, effect| {
     let caller = cause.also.first().filter(|_| cause.severity > Severity::Info)?;
     let is_same = effect.objects().any(|id| workload_key(cluster, id) == workload_key(cluster, caller));
-    is_same.then(|| phrase!("the policy drops its connections", "该策略丢弃了它的连接"))
+    is_same.then(|| say!(policy_drops_connections))
 };
 
 /// Among more workloads in a namespace than this, no client is evident.
@@ -45,13 +46,13 @@ struct Blocked<'a> {
     block: Block<'a>,
 }
 
-fn findings(cluster: &Cluster) -> Vec<Finding> {
+fn findings(cluster: &Cluster) -> Vec<Candidate> {
     if Policies::all(cluster).next().is_none() {
         return Vec::new();
     }
     let policies = Policies::new(cluster);
     let mut backends = BTreeMap::new();
-    let mut found: Vec<Finding> = Vec::new();
+    let mut found: Vec<Candidate> = Vec::new();
     for link in cluster.graph.links().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
         let Some(service) = link.targets.first().and_then(|id| cluster.graph.spec(id)) else { continue };
         let callees: &Vec<End<'_>> = backends.entry(&service.id).or_insert_with(|| End::all_selected(cluster, &service.id));
@@ -107,81 +108,49 @@ fn is_failing(cluster: &Cluster, pod: &Pod) -> bool {
     has_started && pod.is_well() == Some(false) || worst_line(cluster, &pod.id).is_some()
 }
 
-fn blocked_call(cluster: &Cluster, call: &Blocked<'_>) -> Option<Finding> {
+fn blocked_call(cluster: &Cluster, call: &Blocked<'_>) -> Option<Candidate> {
     let Blocked { link, caller, callee, port, block } = call;
     let (from, to, policy) = (caller.id?, callee.id?, block.policy);
     // A lone deny-all is usually pasted without the policies that open it again.
     let is_doubtful =
         matches!(block.miss, Miss::NoRules) || is_unchosen(cluster, policy) || caller.spec.is_some_and(|it| is_working(cluster, it));
     let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(cluster, it));
-    let title = phrase!(
-        "NetworkPolicy {policy} blocks traffic from {from} to {to} on {port}",
-        "NetworkPolicy {policy} 阻断了 {from} 对 {to}（{port}）的调用",
-        policy = policy.name(),
-        from = from.name,
-        to = to.name,
-        port = port
-    );
+    let title = say!(title_networkpolicy_blocks, policy = policy.name(), from = from.name, to = to.name, port);
     let peer = if block.direction == Direction::Ingress { caller } else { callee };
     let (fix, edit) = fix(call, peer, &from.name, &to.name);
-    let mut proof = Proof::new(nearest_line(block), phrase!("the policy does not allow this traffic", "该策略没有放行这个调用"))
-        .and(link.field.span, phrase!("{from} calls this address", "{from} 调用这个地址", from = from.name));
+    let mut proof = Proof::new(nearest_line(block), say!(note_policy_not)).and(link.field.span, say!(note_calls_address, from = from.name));
     if let Some(label) =
         peer.spec.and_then(Spec::pod_labels).and_then(|it| it.children().first()).filter(|_| matches!(block.miss, Miss::Peer(_)))
     {
-        proof = proof.and(label.span, phrase!("the labels of the pods that are not allowed", "未被放行的 Pod 的标签"));
+        proof = proof.and(label.span, say!(note_labels_pods));
     }
-    let finding = Finding::with_severity(if is_harmful { Severity::Warning } else { Severity::Info }, title)
+    let finding = Candidate::with_severity(if is_harmful { Severity::Warning } else { Severity::Info }, title)
         .likely()
         .about(&policy.id)
         .also(vec![from.clone(), to.clone()])
-        .why(phrase!(
-            "{instead} Connections from {from} to Service {service} will time out, unless a policy that was not pasted allows them.",
-            "{instead}除非有未粘贴的策略放行，否则 {from} 到 Service {service} 的连接会超时。",
-            instead = allows_instead(block),
-            from = from.name,
-            service = link.wanted.name
-        ))
+        .why(say!(why_connections_service, instead = allows_instead(block), from = from.name, service = link.wanted.name))
         .fix(fix)
         .run(list_policies(policy))
         .proof(proof.with_edit(edit));
     Some(finding)
 }
 
-fn fix(call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Phrase, Option<Edit>) {
+fn fix(call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Wording, Option<Edit>) {
     let Blocked { link, port, block, .. } = call;
     if let (Miss::Port(item), Some(number)) = (block.miss, port.number)
         && let Some(field) = item.get("port").filter(|it| it.int().is_some_and(|own| own != number))
         && field.int() == link.port.as_ref().and_then(Node::int)
     {
-        let fix = phrase!(
-            "Allow port {number}: policies match the pods' targetPort, not the Service port.",
-            "放行端口 {number}：策略看到的是 Pod 的 targetPort，而不是 Service 的端口。",
-            number = number
-        );
+        let fix = say!(fix_allow_port, number);
         return (fix, Edit::set(block.policy, field, &number.to_string()).filter(|_| item.get("endPort").is_none()));
     }
     let edit = if let Miss::Peer(item) = block.miss { typo(block.policy, item, peer) } else { None };
     let labels = truncate(&peer.printed_labels(), 80);
-    let labels = if labels.is_empty() { phrase!("no labels", "没有标签") } else { Phrase::untranslated(labels) };
+    let labels = if labels.is_empty() { say!(no_labels) } else { Wording::value(labels) };
     let fix = if block.direction == Direction::Ingress {
-        phrase!(
-            "Allow ingress to {to} from {from} ({labels}) on {port}.",
-            "为 {to} 放行来自 {from}（{labels}）、端口为 {port} 的入站流量。",
-            to = to,
-            from = from,
-            labels = labels,
-            port = port
-        )
+        say!(fix_allow_ingress, to, from, labels, port)
     } else {
-        phrase!(
-            "Allow egress from {from} to {to} ({labels}) on {port}.",
-            "为 {from} 放行发往 {to}（{labels}）、端口为 {port} 的出站流量。",
-            from = from,
-            to = to,
-            labels = labels,
-            port = port
-        )
+        say!(fix_allow_egress, from, to, labels, port)
     };
     (fix, edit)
 }
@@ -196,7 +165,7 @@ fn typo(policy: &Spec, item: &Node, peer: &End<'_>) -> Option<Edit> {
 }
 
 /// An ingress rule for pods that nothing here matches, beside a blocked workload that the policy is named after or whose label is nearly right.
-fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a Spec, beside: &[End<'a>]) -> Option<Finding> {
+fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a Spec, beside: &[End<'a>]) -> Option<Candidate> {
     let matches = |selector: &Selector<'_>, end: &End<'a>| selector.matches(&|key| end.label(key));
     let own = Selector::new(policy.root.at("spec.podSelector")?);
     let server = beside.iter().find(|it| matches(&own, it))?;
@@ -218,37 +187,18 @@ fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a 
     let wanted = truncate(&format!("{}={}", pair.key, pair.text()?), 80);
     let actual = truncate(&format!("{}={}", pair.key, client.label(&pair.key)?), 80);
     let label = spec.pod_labels().and_then(|it| it.get(&pair.key)).map_or(spec.span, |it| it.span);
-    let proof = Proof::new(pair.span, phrase!("no pasted pod matches this peer", "粘贴的 Pod 都不匹配这个对端"))
-        .and(label, phrase!("the label of {from}", "{from} 的标签", from = from.name));
-    let finding = Finding::info(phrase!(
-        "NetworkPolicy {policy} allows ingress from {wanted}, but {from} has {actual}",
-        "NetworkPolicy {policy} 放行来自 {wanted} 的入站流量，但 {from} 的标签是 {actual}",
-        policy = policy.name(),
-        wanted = wanted,
-        from = from.name,
-        actual = actual
-    ))
-    .likely()
-    .about(&policy.id)
-    .also(vec![from.clone(), to.clone()])
-    .why(phrase!(
-        "No pasted pod matches the rule, so the policy blocks connections from {from} to {to}.",
-        "粘贴的 Pod 都不匹配这条规则，因此该策略会阻断 {from} 到 {to} 的连接。",
-        from = from.name,
-        to = to.name
-    ))
-    .fix(phrase!(
-        "Change the rule to {actual}, if {from} is the intended client.",
-        "如果 {from} 就是预期的客户端，把该规则改为 {actual}。",
-        actual = actual,
-        from = from.name
-    ))
-    .run(list_policies(policy))
-    .proof(proof.with_edit(typo(policy, item, client)));
+    let proof = Proof::new(pair.span, say!(note_no_pasted)).and(label, say!(note_label, from = from.name));
+    let finding = Candidate::info(say!(title_networkpolicy_allows, policy = policy.name(), wanted, from = from.name, actual))
+        .likely()
+        .about(&policy.id)
+        .also(vec![from.clone(), to.clone()])
+        .why(say!(why_no_pasted, from = from.name, to = to.name))
+        .fix(say!(fix_change_rule, actual, from = from.name))
+        .run(list_policies(policy))
+        .proof(proof.with_edit(typo(policy, item, client)));
     Some(finding)
 }
 
-fn list_policies(policy: &Spec) -> Step {
-    command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id))
-        .step(phrase!("whether another policy allows the connection", "是否有其他策略放行该连接"))
+fn list_policies(policy: &Spec) -> Suggestion {
+    command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id)).suggest(say!(shows))
 }

@@ -4,28 +4,26 @@ use std::collections::BTreeSet;
 
 use crate::diagnose::families::log_findings::{current_facts, log_object};
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
+use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::texts::rules_netpol_blocks_dns as texts;
 use crate::model::graph::{Block, Direction, End, Miss, Policies, Verdict};
 use crate::model::log_fact::LogFact;
 use crate::model::spec::may_be_same_namespace;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A NetworkPolicy blocks DNS.", "NetworkPolicy 阻断了 DNS。"),
+    summary: texts::summary,
     needs: "kubectl describe networkpolicies; the error of the program",
+    depth: Depth::Cause,
+    site: &[Site::Pod, Site::Dns],
     check: findings,
-    explains: &[Link { effect: "host-unknown", because: UNASKED }, Link { effect: "dns-no-answer", because: UNASKED }],
+    explains: &[Link::new("host-unknown", UNASKED), Link::new("dns-no-answer", UNASKED)],
     ..Rule::DEFAULT
 };
 
-const UNASKED: Because = |_, cause, _| {
-    (cause.severity == Severity::Critical)
-        .then(|| phrase!("the policy drops the DNS queries of these pods", "该策略丢弃了这些 Pod 的 DNS 请求"))
-};
+const UNASKED: Because = |_, cause, _| (cause.severity == Severity::Critical).then(|| say!(policy_drops_dns));
 
-fn findings(cluster: &Cluster) -> Vec<Finding> {
+fn findings(cluster: &Cluster) -> Vec<Candidate> {
     let mut restricting = Policies::all(cluster).filter(|it| Direction::Egress.declared_in(it).is_some()).peekable();
     if restricting.peek().is_none() {
         return Vec::new();
@@ -68,44 +66,24 @@ fn lookup_errors<'a>(cluster: &'a Cluster, policies: &Policies<'a>) -> Vec<&'a L
     unanswered.filter(|it| !is_allowed(it)).collect()
 }
 
-fn finding(block: &Block<'_>, has_error: bool) -> Finding {
+fn finding(block: &Block<'_>, has_error: bool) -> Candidate {
     let policy = block.policy;
     let restricts = Direction::Egress.declared_in(policy).map_or(policy.span, |it| it.span);
-    let mut proof = Proof::new(restricts, phrase!("the policy restricts egress", "它限制 Pod 的出站流量"));
+    let mut proof = Proof::new(restricts, say!(note_policy_restricts));
     if !matches!(block.miss, Miss::NoRules) {
-        proof =
-            proof.and(nearest_line(block), phrase!("allows this, but not DNS on port 53/UDP", "它放行的是这个，而不是 53/UDP 端口的 DNS"));
+        proof = proof.and(nearest_line(block), say!(note_allows_but));
     }
     let name = policy.name();
     let draft = if has_error {
-        Finding::critical(phrase!(
-            "NetworkPolicy {name} blocks DNS, so names do not resolve",
-            "NetworkPolicy {name} 阻断了 DNS，因此无法解析域名",
-            name = name
-        ))
+        Candidate::critical(say!(title_networkpolicy_blocks_names, name))
     } else {
-        Finding::info(phrase!(
-            "NetworkPolicy {name} blocks DNS, unless a policy that was not pasted allows it",
-            "NetworkPolicy {name} 会阻断 DNS，除非有未粘贴的策略放行",
-            name = name
-        ))
+        Candidate::info(say!(title_networkpolicy_blocks_unless, name))
     };
     draft
         .likely()
         .about(&policy.id)
-        .why(phrase!(
-            "Once an Egress policy selects a pod, all outbound traffic is denied unless a policy allows it. No policy here \
-            allows port 53/UDP to cluster DNS. {instead}",
-            "只要有 Egress 策略选中某个 Pod，它就只能发送策略允许的流量，而这里没有策略放行集群 DNS 的 53/UDP 端口。{instead}",
-            instead = allows_instead(block)
-        ))
-        .fix(phrase!(
-            "Add a policy that allows these pods to reach the cluster DNS pods on port 53, UDP and TCP.",
-            "增加一个策略，允许这些 Pod 通过 UDP 和 TCP 的 53 端口访问集群 DNS 的 Pod。"
-        ))
-        .run(
-            command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id))
-                .step(phrase!("does another policy allow DNS?", "是否有其他策略放行 DNS？")),
-        )
+        .why(say!(why, instead = allows_instead(block)))
+        .fix(say!(fix))
+        .run(command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id)).suggest(say!(shows)))
         .proof(proof)
 }

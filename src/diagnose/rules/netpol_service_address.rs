@@ -4,15 +4,16 @@
 use std::collections::BTreeMap;
 
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_netpol_service_address as texts;
 use crate::model::graph::{Direction, Policies};
 use crate::model::spec::Node;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A NetworkPolicy's ipBlock contains a Service's cluster IP.", "NetworkPolicy 的 ipBlock 写的是 Service 的集群 IP。"),
+    summary: texts::summary,
     needs: "kubectl get networkpolicies,services -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::Network],
     check: findings,
     ..Rule::DEFAULT
 };
@@ -25,7 +26,7 @@ const API_ADDRESSES: [&str; 8] =
 /// Each Service with the field that shows its cluster IP.
 type Services<'a> = BTreeMap<&'a str, (&'a Spec, &'a Node)>;
 
-fn findings(cluster: &Cluster) -> Vec<Finding> {
+fn findings(cluster: &Cluster) -> Vec<Candidate> {
     let fields = cluster.graph.of_kind("Service").iter().filter_map(|it| Some((it, it.root.at("spec.clusterIP")?)));
     let services: Services<'_> = fields.filter_map(|(service, field)| Some((field.text()?, (service, field)))).collect();
     let policies = Policies::all(cluster).filter(|it| Direction::Egress.declared_in(it).is_some() && !is_unchosen(cluster, it));
@@ -45,7 +46,7 @@ fn is_for_dns(rule: &Node) -> bool {
     !ports.is_empty() && ports.iter().all(|it| it.text() == Some("53"))
 }
 
-fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<Candidate> {
     let mut rules = Direction::Egress.rules(policy);
     rules.retain(|it| !is_for_dns(it));
     let peers: Vec<&Node> = rules.iter().flat_map(|it| it.select("to.*")).collect();
@@ -60,42 +61,18 @@ fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<
     let service = pasted.map_or_else(|| ObjectRef::namespaced(Kind::Service, "default", "kubernetes"), |(it, _)| it.id.clone());
     let workloads = cluster.graph.selected_workloads(cluster, &policy.id);
     let works = !workloads.is_empty() && workloads.iter().all(|it| is_working(cluster, it));
-    let mut proof = Proof::new(cidr.span, phrase!("the policy allows this address", "该策略放行这个地址"));
+    let mut proof = Proof::new(cidr.span, say!(note_policy_allows));
     if let Some((_, field)) = pasted {
-        proof = proof.and(field.span, phrase!("the cluster IP of the Service", "该 Service 的集群 IP"));
+        proof = proof.and(field.span, say!(note_cluster_ip));
     }
-    let whose = if pasted.is_some() {
-        phrase!("the cluster IP of Service {name}", "Service {name} 的集群 IP", name = service.name)
-    } else {
-        phrase!("usually the cluster IP of Service kubernetes", "通常是 Service kubernetes 的集群 IP")
-    };
-    let title = phrase!(
-        "NetworkPolicy {policy} allows {address}, {whose}, instead of its endpoints",
-        "NetworkPolicy {policy} 放行的是 {address}（{whose}），而不是它的端点",
-        policy = policy.name(),
-        address = address,
-        whose = whose
-    );
-    let fix = if has_pods {
-        phrase!(
-            "Replace the ipBlock with a podSelector for the Service's pods, and allow their targetPort.",
-            "把 ipBlock 换成选中该 Service 的 Pod 的 podSelector，并放行它们的 targetPort。"
-        )
-    } else {
-        phrase!(
-            "Allow the API server's endpoint addresses and port (often 6443) instead.",
-            "改为放行 API 服务器各端点的地址和端口；端口通常是 6443。"
-        )
-    };
-    let finding = Finding::with_severity(if works { Severity::Info } else { Severity::Warning }, title)
+    let whose = if pasted.is_some() { say!(cluster_ip_service, name = service.name) } else { say!(usually_cluster_ip) };
+    let title = say!(title, policy = policy.name(), address, whose);
+    let fix = if has_pods { say!(fix_replace_ipblock) } else { say!(fix_allow_api) };
+    let finding = Candidate::with_severity(if works { Severity::Info } else { Severity::Warning }, title)
         .likely()
         .about(&policy.id)
         .also(pasted.map(|(it, _)| it.id.clone()).into_iter().collect())
-        .why(phrase!(
-            "Most network plugins apply policies after the cluster IP has been translated to an endpoint address, so the \
-            rule never matches and connections time out.",
-            "多数网络插件在集群 IP 被替换为端点地址之后才应用策略。这条规则因此永远不会匹配，连接会超时。"
-        ))
+        .why(say!(why))
         .fix(fix)
         .run(
             command!(
@@ -103,7 +80,7 @@ fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<
                 of = namespace_flag(&service),
                 name = service.name
             )
-            .step(phrase!("the addresses and ports that the policy must allow", "策略需要放行的地址和端口")),
+            .suggest(say!(shows)),
         )
         .proof(proof);
     Some(finding)

@@ -1,14 +1,15 @@
 //! `NetworkPolicies` exist, but the pod network does not enforce them.
 
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_netpol_unenforced_by_cni as texts;
 use crate::model::component::Role;
 use crate::model::query::pods::{list_names, pod_line, pods_of};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("NetworkPolicies exist, but the pod network does not enforce them.", "存在 NetworkPolicy，但网络插件不执行它们。"),
+    summary: texts::summary,
     needs: "kubectl get networkpolicies -A; kubectl get pods -A",
+    depth: Depth::Cause,
+    site: &[Site::Network],
     check: |cluster| finding(cluster).into_iter().collect(),
     ..Rule::DEFAULT
 };
@@ -16,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 /// Words in the names of pods that can enforce policies beside flannel.
 const ENFORCERS: [&str; 9] = ["network-policies", "netpol", "kube-router", "calico", "canal", "antrea", "cilium", "npm", "ovn"];
 
-fn finding(cluster: &Cluster) -> Option<Finding> {
+fn finding(cluster: &Cluster) -> Option<Candidate> {
     if !cluster.scope.covers_all(&Kind::Pod) {
         return None;
     }
@@ -34,31 +35,13 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
         return None;
     }
     Some(
-        Finding::warning(phrase!(
-            "NetworkPolicies have no effect: flannel does not enforce them ({n} found)",
-            "{n} 个 NetworkPolicy 没有生效：flannel 不执行网络策略",
-            n = policies.len()
-        ))
-        .likely()
-        .also(policies.iter().map(|it| it.id.clone()).collect())
-        .why(phrase!(
-            "NetworkPolicies are enforced by the network plugin, not the API server. Flannel does not enforce them, and no \
-            other listed pod does. All pods can reach each other despite {which}.",
-            "NetworkPolicy 由网络插件而不是 API 服务器执行。flannel 本身不执行，列表中也没有其他执行策略的 Pod。尽管有 {which}，所有 \
-             Pod 仍可互相访问。",
-            which = list_names(policies.iter().map(|it| it.id.name.as_str())),
-        ))
-        // Source: flannel-io/flannel chart/kube-flannel/values.yaml.
-        .fix(phrase!(
-            "Add `kube-network-policies` (`netpol.enabled=true` in flannel's chart), or switch to a plugin such as Calico or \
-            Cilium. Test the policies, as they have never been enforced.",
-            "增加 `kube-network-policies`（flannel chart 的 `netpol.enabled=true`），或改用 Calico、Cilium 等网络。然\
-            后测试这些策略：它们从未生效过。"
-        ))
-        .run(command!("kubectl get networkpolicies -A").step(phrase!("the policies that are not enforced", "没有生效的策略")))
-        .proof(
-            Proof::new(pod_line(agent), phrase!("the pod network is flannel", "Pod 网络是 flannel"))
-                .and(place, phrase!("a policy", "一个策略")),
-        ),
+        Candidate::warning(say!(title, n = policies.len()))
+            .likely()
+            .also(policies.iter().map(|it| it.id.clone()).collect())
+            .why(say!(why, which = list_names(policies.iter().map(|it| it.id.name.as_str())),))
+            // Source: flannel-io/flannel chart/kube-flannel/values.yaml.
+            .fix(say!(fix))
+            .run(command!("kubectl get networkpolicies -A").suggest(say!(shows)))
+            .proof(Proof::new(pod_line(agent), say!(note_pod_network)).and(place, say!(note_policy))),
     )
 }

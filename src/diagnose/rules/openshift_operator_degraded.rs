@@ -2,23 +2,20 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_openshift_operator_degraded as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "An OpenShift cluster operator or machine config pool is unavailable or degraded.",
-        "OpenShift 的集群 operator 或机器配置池不可用或已降级。"
-    ),
+    summary: texts::summary,
     needs: "oc get clusteroperators,machineconfigpools",
+    depth: Depth::Cause,
     check,
-    explains: &[Link { effect: "openshift-operator-degraded", because: ROUTE }],
+    explains: &[Link::new("openshift-operator-degraded", ROUTE)],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut found: Vec<Finding> = Vec::new();
+fn check(cluster: &Cluster) -> Vec<Candidate> {
+    let mut found: Vec<Candidate> = Vec::new();
     for it in cluster.others.values().filter(|it| it.id.kind.name().to_ascii_lowercase().starts_with("clusteroperator")) {
         // The table and the object write the kind differently.
         if found.iter().all(|have| have.subject.name != it.id.name) {
@@ -40,11 +37,9 @@ const ROUTE: Because = |cluster, cause, effect| {
     let routes =
         ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
     if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
-        return Some(phrase!("the operator is waiting for this pool", "operator 在等待这个配置池"));
+        return Some(say!(operator_waiting_pool));
     }
-    routes.then(|| {
-        phrase!("it is reached through a route, which the ingress operator serves", "它通过路由访问，而路由由 ingress operator 提供")
-    })
+    routes.then(|| say!(reached_through_route))
 };
 
 /// A column of the table, or the condition of the object.
@@ -62,40 +57,25 @@ fn message(it: &Other) -> Option<&str> {
 }
 
 /// A pool with a node that cannot apply its configuration.
-fn pool(it: &Other) -> Option<Finding> {
+fn pool(it: &Other) -> Option<Candidate> {
     let name = it.id.name.as_str();
     let (_, span) = state(it, "Degraded").filter(|(value, _)| *value == "True")?;
     let node = it.condition("NodeDegraded").map(|it| it.message).filter(|it| !it.is_empty());
     Some(
-        Finding::warning(phrase!("Machine config pool {name} is degraded", "机器配置池 {name} 已降级", name = name))
+        Candidate::warning(say!(title_machine_config, name))
             .about(&it.id)
             .why(match node.map(shorten_message) {
-                Some(reason) => phrase!(
-                    "The pool reports: {said}. Its remaining nodes are not being updated.",
-                    "它报告：{said}。池中其余节点不会更新。",
-                    said = reason.trim_end_matches('.')
-                ),
-                None => phrase!(
-                    "A node in the pool could not apply the configuration, so the remaining nodes are not being updated. The pool's \
-                    conditions show which node and why.",
-                    "池中有节点未能应用配置，其余节点不会更新。配置池的状况（conditions）会写明节点和原因。"
-                ),
+                Some(reason) => say!(why_pool_reports, said = reason.trim_end_matches('.')),
+                None => say!(why_node_pool),
             })
-            .fix(phrase!(
-                "Find the node that cannot apply its configuration and read its `machineconfiguration.openshift.io/reason` \
-                annotation.",
-                "找出无法应用配置的节点：它的注解 `machineconfiguration.openshift.io/reason` 会说明原因。"
-            ))
-            .run(
-                command!("oc describe machineconfigpool {name}", name)
-                    .step(phrase!("the NodeDegraded condition shows which node and why", "NodeDegraded 状况会写明节点和原因")),
-            )
-            .run(command!("oc get nodes").step(phrase!("which node is cordoned or not Ready?", "哪个节点不可调度或未就绪？")))
-            .proof(Proof::new(span, phrase!("DEGRADED is True", "DEGRADED 为 True"))),
+            .fix(say!(fix_find_node))
+            .run(command!("oc describe machineconfigpool {name}", name).suggest(say!(shows_nodedegraded_condition)))
+            .run(command!("oc get nodes").suggest(say!(shows_node_cordoned)))
+            .proof(Proof::new(span, say!(note_degraded_true))),
     )
 }
 
-fn finding(it: &Other) -> Option<Finding> {
+fn finding(it: &Other) -> Option<Candidate> {
     let name = it.id.name.as_str();
     let (available, span) = state(it, "Available")?;
     let is = |kind| state(it, kind).filter(|(value, _)| *value == "True");
@@ -106,46 +86,25 @@ fn finding(it: &Other) -> Option<Finding> {
     let span = degraded.filter(|_| available != "False").map_or(span, |(_, span)| span);
     let degraded = degraded.is_some();
     Some(
-        Finding::with_severity(
+        Candidate::with_severity(
             if available == "False" && !progressing { Severity::Critical } else { Severity::Warning },
             match (available == "False", degraded) {
-                (true, _) => phrase!("Cluster operator {name} is unavailable", "集群 operator {name} 不可用", name = name),
-                _ => phrase!("Cluster operator {name} is degraded", "集群 operator {name} 已降级", name = name),
+                (true, _) => say!(title_cluster_operator_unavailable, name),
+                _ => say!(title_cluster_operator_degraded, name),
             },
         )
         .about(&it.id)
         .why(match message(it).map(shorten_message) {
-            Some(message) => phrase!(
-                "The operator reports: {message}. A degraded operator prevents OpenShift upgrades from completing.",
-                "它报告：{message}。operator 处于降级状态时，OpenShift 的升级无法完成。",
-                message = message.trim_end_matches('.')
-            ),
-            None => phrase!(
-                "The cause is in the operator's conditions. A degraded operator prevents OpenShift upgrades from completing.",
-                "原因见其状况（conditions）。operator 处于降级状态时，OpenShift 的升级无法完成。"
-            ),
+            Some(message) => say!(why_operator_reports, message = message.trim_end_matches('.')),
+            None => say!(why_cause_operator),
         })
-        .fix(if name == "machine-config" {
-            phrase!(
-                "Find the node that cannot apply its configuration and read its `machineconfiguration.openshift.io/reason` \
-                annotation.",
-                "找出无法应用配置的节点：它的注解 `machineconfiguration.openshift.io/reason` 会说明原因。"
-            )
-        } else {
-            phrase!(
-                "Read the operator's conditions, then check the pods in its namespace.",
-                "先查看该 operator 的状况，再检查其命名空间中的 Pod。"
-            )
-        })
-        .run(
-            command!("oc describe clusteroperator {name}", name)
-                .step(phrase!("the operator's conditions and related objects", "它的状况与相关对象")),
-        )
+        .fix(if name == "machine-config" { say!(fix_find_node) } else { say!(fix_read_operator) })
+        .run(command!("oc describe clusteroperator {name}", name).suggest(say!(shows_operator_conditions)))
         .run(if name == "machine-config" {
-            command!("oc get machineconfigpool").step(phrase!("which pool is degraded?", "哪个配置池已降级？"))
+            command!("oc get machineconfigpool").suggest(say!(shows_pool_degraded))
         } else {
-            command!("oc get pods -A -o wide").step(phrase!("the pods in the operator's namespace", "其命名空间中的 Pod"))
+            command!("oc get pods -A -o wide").suggest(say!(shows_pods_operator))
         })
-        .proof(Proof::new(span, phrase!("the operator's own status", "operator 报告的自身状态"))),
+        .proof(Proof::new(span, say!(note_operator_own))),
     )
 }

@@ -2,15 +2,15 @@
 
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_pdb_allows_no_eviction as texts;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A PodDisruptionBudget requires every declared replica.", "PodDisruptionBudget 要求声明的所有副本都可用。"),
+    summary: texts::summary,
     needs: "kubectl get pdb,deploy,sts -o yaml",
+    depth: Depth::Cause,
     check: |cluster| cluster.graph.of_kind("PodDisruptionBudget").iter().filter_map(|budget| finding(cluster, budget)).collect(),
     ..Rule::DEFAULT
 };
@@ -35,7 +35,7 @@ fn pod_count(field: &Node, total: i64) -> Option<i64> {
     }
 }
 
-fn finding(cluster: &Cluster, budget: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, budget: &Spec) -> Option<Candidate> {
     let has_status = cluster.others.get(&budget.id).is_some_and(|it| it.field(&STATUS).is_some());
     if budget.form != Form::Manifest || budget.is_partial || has_status || is_unchosen(cluster, budget) {
         return None;
@@ -50,27 +50,20 @@ fn finding(cluster: &Cluster, budget: &Spec) -> Option<Finding> {
     let first = workloads.first()?;
     let count = first.root.at("spec.replicas").map_or(first.span, |it| it.span);
     Some(
-        Finding::info(phrase!(
-            "PodDisruptionBudget {name} allows no eviction: {key} is {value}, and the replica count of {workloads} is {total}",
-            "PodDisruptionBudget {name} 不允许驱逐：{key} 为 {value}，而 {workloads} 的副本数为 {total}",
+        Candidate::info(say!(
+            title,
             name = budget.name(),
             key = field.key,
             value = truncate(field.text()?, 80),
             workloads = truncate(&workloads.iter().map(|it| described(&it.id)).collect::<Vec<_>>().join(" + "), 80),
-            total = total
+            total
         ))
         .likely()
         .about(&budget.id)
         .also(workloads.iter().map(|it| it.id.clone()).collect())
-        .why(phrase!(
-            "The pods run normally, but none can be evicted, so `kubectl drain` and node upgrades hang on their nodes.",
-            "Pod 可以正常运行，但一个都不能驱逐：`kubectl drain` 和节点升级会在它们所在的节点上一直等待。"
-        ))
-        .fix(phrase!(
-            "Use `maxUnavailable: 1`, or run more replicas than a numeric `minAvailable` requires.",
-            "改用 `maxUnavailable: 1`，或让副本数大于 `minAvailable` 指定的数字。"
-        ))
-        .run(describe(&budget.id, phrase!("the number of allowed disruptions", "允许的干扰数")))
-        .proof(Proof::new(field.span, phrase!("the budget", "预算")).and(count, phrase!("the replicas", "副本数"))),
+        .why(say!(why))
+        .fix(say!(fix))
+        .run(describe(&budget.id, say!(shows)))
+        .proof(Proof::new(field.span, say!(note_budget)).and(count, say!(note_replicas))),
     )
 }

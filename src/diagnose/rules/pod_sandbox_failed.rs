@@ -4,22 +4,25 @@ use std::collections::BTreeMap;
 
 use crate::base::span::Seen;
 use crate::catalogue::{Circumstances, find};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_pod_sandbox_failed as texts;
 use crate::model::event::Event;
 use crate::model::query::pods::{pod_line, pod_reason};
 use crate::model::query::workload::workload_of;
 
-pub(super) const DEPTH: Depth = Depth::Failure;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod's sandbox cannot be created.", "无法创建 Pod 的沙箱。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …, kubectl get events",
+    depth: Depth::Failure,
+    site: &[Site::Runtime],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods![
+        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
+    ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut by_place: BTreeMap<(&str, Option<&str>, String), Failed<'_>> = BTreeMap::new();
     let unlisted = unlisted(cluster);
     for pod in cluster.noteworthy_pods().filter(|pod| waits(pod)).chain(&unlisted) {
@@ -81,63 +84,29 @@ fn cause(event: &Event) -> &'static str {
     meaning.filter(|it| !it.entry.general).map_or("", |it| it.entry.id)
 }
 
-fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
+fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Candidate> {
     let ((first, event), rest) = pods.split_first()?;
-    let mut evidence = Proof::new(event.span, phrase!("the kubelet's message", "kubelet 报告的原因"))
-        .and(pod_line(first), phrase!("the pod still has not started", "此后一直没有启动"));
+    let mut evidence = Proof::new(event.span, say!(note_kubelet_message)).and(pod_line(first), say!(note_pod_still));
     for (pod, _) in rest.iter().take(3) {
-        evidence = evidence.and(pod_line(pod), phrase!("also affected", "同上"));
+        evidence = evidence.and(pod_line(pod), say!(note_also_affected));
     }
     let name = first.id.name.as_str();
     let is_unread = pods.iter().all(|(_, it)| it.reason == "FailedPodSandBoxStatus");
     let (why, fix) = if is_unread {
-        (
-            phrase!(
-                "The container runtime did not return the status of the pod's sandbox, so the kubelet cannot start its containers.",
-                "容器运行时没有返回 Pod 沙箱的状态，因此 kubelet 无法启动其容器。"
-            ),
-            phrase!(
-                "Check that the container runtime on that node is responding, and read the kubelet's log.",
-                "检查该节点上的容器运行时是否有响应，并查看 kubelet 的日志。"
-            ),
-        )
+        (say!(why_container_runtime), say!(fix_check_container))
     } else {
-        (
-            phrase!(
-                "The runtime failed to create the pod's sandbox (its network and pause container), which must exist before any \
-                container can start.",
-                "启动容器之前，运行时要先创建 Pod 的沙箱：网络和一个 pause 容器。失败的是这一步。"
-            ),
-            phrase!(
-                "Read the kubelet's log on that node. The cause is usually the network plugin or the pause image.",
-                "查看该节点上 kubelet 的日志。原因通常是网络插件或 pause 镜像。"
-            ),
-        )
+        (say!(why_runtime_failed), say!(fix_read_kubelet))
     };
-    let caption = if is_unread {
-        phrase!("the runtime's error", "运行时的错误")
-    } else {
-        phrase!("why sandbox creation fails", "沙箱创建失败的原因")
-    };
+    let caption = if is_unread { say!(runtime_error) } else { say!(why_sandbox_creation) };
     Some(
-        Finding::critical(if is_unread && rest.is_empty() {
-            phrase!("{name} cannot start: its sandbox status cannot be read", "{name} 无法启动：无法读取沙箱状态", name = name)
+        Candidate::critical(if is_unread && rest.is_empty() {
+            say!(title_cannot_start_status, name)
         } else if is_unread {
-            phrase!(
-                "{name} and {more} more cannot start: their sandbox status cannot be read",
-                "{name} 及另外 {more} 个 Pod 无法启动：无法读取沙箱状态",
-                name = name,
-                more = rest.len()
-            )
+            say!(title_more_cannot_sandbox, name, more = rest.len())
         } else if rest.is_empty() {
-            phrase!("{name} cannot start: its sandbox cannot be created", "{name} 无法启动：无法创建沙箱", name = name)
+            say!(title_cannot_start_created, name)
         } else {
-            phrase!(
-                "{name} and {more} more cannot start: their sandboxes cannot be created",
-                "{name} 及另外 {more} 个 Pod 无法启动：无法创建沙箱",
-                name = name,
-                more = rest.len()
-            )
+            say!(title_more_cannot_sandboxes, name, more = rest.len())
         })
         .confidence(if !is_explained || first.status.is_none() { Confidence::Likely } else { Confidence::Certain })
         .about(&first.id)
@@ -146,12 +115,9 @@ fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
         .fix(fix)
         .run(
             command!("journalctl -u kubelet -n 100 --no-pager | grep -i sandbox")
-                .step_on(first.node.as_ref().map_or("NODE", |it| it.value.as_str()), caption),
+                .suggest_on(first.node.as_ref().map_or("NODE", |it| it.value.as_str()), caption),
         )
-        .run(
-            command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name)
-                .step(phrase!("whether the error is still occurring", "是否仍在失败")),
-        )
+        .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name).suggest(say!(shows)))
         .proof(evidence),
     )
 }

@@ -5,35 +5,24 @@ use std::collections::BTreeSet;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_pods_fail_on_one_node as texts;
 use crate::model::component::Role;
 use crate::model::query::pods::{on_lost_node, pod_reason};
 use crate::model::query::workload::{replica_set, status_line, workload_name};
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("Pods from several workloads are failing on a single node.", "多个工作负载的 Pod 只在同一个节点上出现故障。"),
+    summary: texts::summary,
     needs: "kubectl get pods -A -o wide",
+    depth: Depth::State,
+    site: &[Site::Node],
     check,
-    explains: &[
-        Link { effect: "running-not-ready", because: THERE },
-        Link { effect: "pod-held-up", because: THERE },
-        Link { effect: "crashloop", because: THERE },
-    ],
-    story: |_, _| Story {
-        alternatives: vec![phrase!(
-            "The pods have another dependency in common, such as a volume or Service that only they use.",
-            "它们还有其他共同点，例如只有它们使用的卷或 Service。"
-        )],
-        ..Story::default()
-    },
+    explains: &[Link::new("running-not-ready", THERE), Link::new("pod-held-up", THERE), Link::new("crashloop", THERE)],
+    story: |_, _| Story { alternatives: vec![say!(alternative)], ..Story::default() },
     ..Rule::DEFAULT
 };
 
-const THERE: Because = |_, cause, effect| {
-    share_object(cause, effect).then(|| phrase!("it is failing along with other pods on that node", "它与该节点上的其他 Pod 同时出现故障"))
-};
+const THERE: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(failing_along_other));
 
 /// Minimum number of failing workloads that points to the node.
 const MIN_WORKLOADS: usize = 3;
@@ -55,7 +44,7 @@ fn fails(cluster: &Cluster, pod: &Pod) -> bool {
     (is_unknown(pod) || not_ready) && !is_explained && !core && !on_lost_node(cluster, pod)
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let failing: Vec<&Pod> = cluster.noteworthy_pods().filter(|pod| fails(cluster, pod)).collect();
     let nodes: BTreeSet<_> = failing.iter().map(|pod| pod.node.as_ref().map(|it| it.value.as_str())).collect();
     nodes.iter().filter_map(|node| finding(cluster, &failing, *node)).collect()
@@ -67,7 +56,7 @@ fn at_once(times: &[i64]) -> Option<bool> {
     (times.len() > 1).then_some(last - first <= TOGETHER_SECS)
 }
 
-fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Finding> {
+fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Candidate> {
     let there = |pod: &&&Pod| pod.node.as_ref().map(|it| it.value.as_str()) == node;
     // If the node is not shown, only a pod in an unknown state points to a node fault.
     let here: Vec<&Pod> = failing.iter().filter(|pod| there(pod) && (node.is_some() || is_unknown(pod))).copied().collect();
@@ -98,42 +87,20 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
         }
     }
     let n = here.len();
-    let evidence = rest.iter().fold(Proof::new(status_line(first), phrase!("unhealthy", "状态异常")), |proof, pod| {
-        proof.and(status_line(pod), phrase!("also affected", "同上"))
-    });
+    let evidence = rest
+        .iter()
+        .fold(Proof::new(status_line(first), say!(note_unhealthy)), |proof, pod| proof.and(status_line(pod), say!(note_also_affected)));
     let draft = match node {
-        Some(node) => Finding::warning(phrase!(
-            "{n} pods are failing on {node} and few elsewhere: the node is the likely cause",
-            "{node} 上有 {n} 个 Pod 出现故障，其他节点几乎没有：问题可能在该节点",
-            n = n,
-            node = node
-        ))
-        .about(&ObjectRef::node(node))
-        .also(here.iter().map(|pod| pod.id.clone()).collect())
-        .run(command!("kubectl describe node {node}", node).step(phrase!("the node's conditions and events", "它的状况与事件")))
-        .run(
-            command!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}", node)
-                .step(phrase!("are the node's network agent and kube-proxy running?", "该节点的网络代理和 kube-proxy 是否正常？")),
-        ),
-        None => Finding::warning(phrase!(
-            "{n} pods are in an unknown state: a node was probably lost or restarted",
-            "{n} 个 Pod 状态未知：可能有一个节点失联或重启过",
-            n = n
-        ))
-        .about(&first.id)
-        .also(rest.iter().map(|pod| pod.id.clone()).collect())
-        .run(command!("kubectl get pods -A -o wide").step(phrase!("are the pods all on one node?", "它们是否都在同一个节点上？")))
-        .run(command!("kubectl get nodes").step(phrase!("is any node NotReady?", "是否有节点未就绪？"))),
+        Some(node) => Candidate::warning(say!(title_pods_failing, n, node))
+            .about(&ObjectRef::node(node))
+            .also(here.iter().map(|pod| pod.id.clone()).collect())
+            .run(command!("kubectl describe node {node}", node).suggest(say!(shows_node_conditions)))
+            .run(command!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}", node).suggest(say!(shows_node_network))),
+        None => Candidate::warning(say!(title_pods_unknown, n))
+            .about(&first.id)
+            .also(rest.iter().map(|pod| pod.id.clone()).collect())
+            .run(command!("kubectl get pods -A -o wide").suggest(say!(shows_pods_all)))
+            .run(command!("kubectl get nodes").suggest(say!(shows_any_node))),
     };
-    Some(
-        draft
-            .likely()
-            .why(phrase!(
-                "The pods belong to {workloads} workloads, so the common cause is most likely their node's network, disk or load.",
-                "它们属于 {workloads} 个工作负载。共同点很可能是所在节点：节点的网络、磁盘或负载。",
-                workloads = workloads
-            ))
-            .fix(phrase!("Check the node before investigating individual pods.", "先检查节点，再逐个排查 Pod。"))
-            .proof(evidence),
-    )
+    Some(draft.likely().why(say!(why, workloads)).fix(say!(fix)).proof(evidence))
 }

@@ -1,27 +1,28 @@
 //! A probe in a manifest calls a port that its container does not declare. Once pods run, their failed probes show it.
 
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, has_hidden_settings, is_unchosen, is_working, mentions_port};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_probe_port_undeclared as texts;
 use crate::model::query::pods::list_names;
 use crate::model::spec::{ContainerPort, Node};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A probe uses a port that its container does not declare.", "探针访问的端口未在容器中声明。"),
+    summary: texts::summary,
     needs: "manifests",
+    depth: Depth::Cause,
+    site: &[Site::Pod],
     check,
     explains: &[
-        Link { effect: "liveness-failing", because: SAME_WORKLOAD },
-        Link { effect: "readiness-failing", because: SAME_WORKLOAD },
-        Link { effect: "probe-misconfigured", because: SAME_WORKLOAD },
-        Link { effect: "running-not-ready", because: SAME_WORKLOAD },
-        Link { effect: "crashloop", because: SAME_WORKLOAD },
+        Link::new("liveness-failing", SAME_WORKLOAD),
+        Link::new("readiness-failing", SAME_WORKLOAD),
+        Link::new("probe-misconfigured", SAME_WORKLOAD),
+        Link::new("running-not-ready", SAME_WORKLOAD),
+        Link::new("crashloop", SAME_WORKLOAD),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let is_open = |it: &&Spec| it.form == Form::Manifest && !it.is_partial && !is_unchosen(cluster, it) && !is_working(cluster, it);
     let first = |workload: &Spec| workload.running_containers().into_iter().find_map(|container| finding(workload, container));
     cluster.graph.workloads().filter(is_open).filter_map(first).collect()
@@ -57,7 +58,7 @@ fn is_wrong(workload: &Spec, container: &Node, port: &Node) -> Option<Confidence
     (!may_answer).then_some(Confidence::Likely)
 }
 
-fn finding(workload: &Spec, container: &Node) -> Option<Finding> {
+fn finding(workload: &Spec, container: &Node) -> Option<Candidate> {
     let wrong: Vec<_> =
         probed(container).into_iter().filter_map(|(probe, port)| Some((probe, port, is_wrong(workload, container, port)?))).collect();
     let &(probe, port, confidence) = wrong.first()?;
@@ -66,43 +67,25 @@ fn finding(workload: &Spec, container: &Node) -> Option<Finding> {
     let shown = |it: &'_ ContainerPort<'_>| it.name.filter(|_| !is_number).unwrap_or(it.number).text().unwrap_or_default().to_owned();
     let declared: Vec<String> = own.iter().map(shown).collect();
     let but = if declared.is_empty() {
-        phrase!("declares no ports", "没有声明端口")
+        say!(declares_no_ports)
     } else {
-        phrase!("declares only {list}", "只声明了 {list}", list = list_names(declared.iter().map(String::as_str)))
+        say!(declares_only, list = list_names(declared.iter().map(String::as_str)))
     };
-    let title = phrase!(
-        "The {probe} of {workload} uses port {port}, but its container {but}",
-        "{workload} 的 {probe} 访问端口 {port}，但其容器{but}",
-        probe = probe,
-        workload = described(&workload.id),
-        port = port.text()?,
-        but = but
-    );
-    let why = if is_number {
-        phrase!(
-            "If nothing listens on that port, the probe fails. A failing readiness probe keeps the pod out of its Services; \
-            a failing liveness or startup probe restarts the container.",
-            "如果该端口没有进程监听，探针就会失败：就绪探针失败会使 Pod 无法加入 Service，存活探针或启动探针失败会使容器重启。"
-        )
-    } else {
-        phrase!(
-            "The kubelet cannot run a probe whose port name the container does not declare.",
-            "容器没有声明该端口名称时，kubelet 无法执行探针。"
-        )
-    };
-    let proof = Proof::new(port.span, phrase!("the probe's port", "探针的端口"))
-        .and(own.first().map_or(workload.span, |it| it.number.span), phrase!("the port that the container declares", "它声明的端口"));
+    let title = say!(title, probe, workload = described(&workload.id), port = port.text()?, but);
+    let why = if is_number { say!(why_nothing_listens) } else { say!(why_kubelet_cannot) };
+    let proof =
+        Proof::new(port.span, say!(note_probe_port)).and(own.first().map_or(workload.span, |it| it.number.span), say!(note_port_container));
     let only = declared.first().filter(|_| declared.len() == 1);
     let proof = wrong.iter().fold(proof, |proof, (_, port, _)| proof.with_edit(only.and_then(|it| Edit::set(workload, port, it))));
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .confidence(confidence)
             .about(&workload.id)
             .why(why)
-            .fix(phrase!("Point the probe at the port that the application listens on.", "把探针指向程序实际监听的端口。"))
+            .fix(say!(fix))
             .run(
                 command!("kubectl get events{of} --field-selector reason=Unhealthy", of = namespace_flag(&workload.id))
-                    .step(phrase!("whether the probe fails", "探针是否失败")),
+                    .suggest(say!(shows)),
             )
             .proof(proof),
     )

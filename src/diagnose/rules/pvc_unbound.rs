@@ -2,20 +2,24 @@
 
 use crate::catalogue::mention::mention;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdict};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_pvc_unbound as texts;
 use crate::model::query::storage::{claims_of, pending_claims};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod is waiting for an unbound claim.", "Pod 在等待尚未绑定卷的 PVC。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …, kubectl get pvc",
+    depth: Depth::Cause,
+    site: &[Site::Scheduler, Site::Storage],
     check: |cluster| pending_by_verdict(cluster, Verdict::Claim).iter().map(|it| finding(cluster, it)).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods![
+        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
+        Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
+    ],
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
+fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Candidate {
     let pod = stuck.pod;
     let claims = claims_of(cluster, pod);
     let quoted = mention(stuck.refusal.words, "persistentvolumeclaim");
@@ -27,23 +31,15 @@ fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
     let name = claim.as_ref().map_or_else(Command::default, |name| command!("{name}", name));
     let scope = namespace_flag(&pod.id);
     let tail = match (&claim, absent) {
-        (Some(claim), true) => phrase!("its claim {claim} (PVC) does not exist", "它的 PVC {claim} 不存在", claim = claim),
-        (Some(claim), false) => phrase!("its claim {claim} (PVC) is unbound", "它的 PVC {claim} 还没有绑定卷", claim = claim),
-        (None, _) => phrase!("its claim (PVC) is unbound", "它的 PVC 还没有绑定卷"),
+        (Some(claim), true) => say!(title, claim),
+        (Some(claim), false) => say!(claim_pvc_unbound_claim, claim),
+        (None, _) => say!(claim_pvc_unbound),
     };
     let words = Words {
         tail,
-        why: phrase!(
-            "A pod is not scheduled until its claims are bound, unless their class uses WaitForFirstConsumer. The nodes are \
-            not the problem.",
-            "PVC 绑定之前不会调度 Pod，除非存储类在等待该 Pod（WaitForFirstConsumer）。节点本身没有问题。"
-        ),
-        fix: if absent {
-            phrase!("Create the claim, or correct its name in the pod.", "创建该 PVC，或更正 Pod 中的名称。")
-        } else {
-            phrase!("Check the claim's events to see why it is Pending.", "查看该 PVC 的事件，了解它为何在等待。")
-        },
-        next: vec![command!("kubectl describe pvc{scope} {name}", scope, name).step(phrase!("why the claim is Pending", "PVC 为何在等待"))],
+        why: say!(why),
+        fix: if absent { say!(fix_create_claim) } else { say!(fix_check_claim) },
+        next: vec![command!("kubectl describe pvc{scope} {name}", scope, name).suggest(say!(shows))],
     };
     let mut finding = crate::diagnose::families::pending::finding(cluster, stuck, words);
     if let Some(name) = claim {

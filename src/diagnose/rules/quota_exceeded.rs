@@ -1,20 +1,21 @@
 //! A `ResourceQuota` refuses pods that a controller wants to create.
 
 use crate::diagnose::families::refused_pods::{Refused, between, refused};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_quota_exceeded as texts;
 use crate::model::quantity::milli;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A ResourceQuota is exhausted, so new pods are rejected.", "配额已用尽，无法创建新的 Pod。"),
+    summary: texts::summary,
     needs: "kubectl get events, kubectl describe rs …",
+    depth: Depth::Cause,
+    site: &[Site::Controllers, Site::ApiServer],
     check: |cluster| refused(cluster, &["exceeded quota"]).iter().filter_map(finding).collect(),
     explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 
-fn finding(refused: &Refused<'_>) -> Option<Finding> {
+fn finding(refused: &Refused<'_>) -> Option<Candidate> {
     let message = refused.event.message.as_str();
     let quota = between(message, "exceeded quota: ", ",")?;
     let name = refused.workload.name.as_str();
@@ -35,59 +36,24 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
         .collect();
     let is_job = message.contains("jobs.batch \"");
     let why = if is_job {
-        phrase!(
-            "One more Job would exceed the quota, so the API server rejects it. Finished Jobs count until they are deleted.",
-            "再创建一个 Job 就会超出配额，因此被 API 服务器拒绝。已结束的 Job 在删除之前仍占用配额。"
-        )
+        say!(why_one_more_job)
     } else if sums.is_empty() {
-        phrase!(
-            "The API server rejects any pod that would exceed the namespace's quota. The controller keeps retrying.",
-            "API 服务器会拒绝使命名空间超出配额的 Pod；控制器会不断重试。"
-        )
+        say!(why_api_server)
     } else {
-        phrase!(
-            "One more pod would exceed the quota ({sums}). The API server rejects the pod at creation, so it never shows up as \
-            Pending. The controller keeps retrying.",
-            "再创建一个 Pod 就会超出配额（{sums}）。API 服务器在 Pod 创建之前就拒绝了，因此看不到 Pending 的 Pod；控\
-            制器会不断重试。",
-            sums = sums.join(", ")
-        )
+        say!(why_one_more_pod, sums = sums.join(", "))
     };
     let (objects, fix, listing) = if is_job {
-        (
-            phrase!("Jobs", "Job"),
-            phrase!(
-                "Delete finished Jobs, lower the CronJob's history limits, or raise the quota.",
-                "删除已结束的 Job，调低 CronJob 的历史记录上限，或提高配额。"
-            ),
-            command!("kubectl get jobs{scope}", scope).step(phrase!("which Jobs count against the quota", "哪些 Job 占用了配额")),
-        )
+        (say!(jobs), say!(fix_delete_finished), command!("kubectl get jobs{scope}", scope).suggest(say!(shows_jobs_count)))
     } else {
-        (
-            phrase!("pods", "Pod"),
-            phrase!(
-                "Lower requests or replicas in the namespace, delete unused workloads, or raise the quota.",
-                "降低该命名空间内的请求量或副本数，清理不需要的工作负载，或提高配额。"
-            ),
-            command!("kubectl get pods{scope}", scope).step(phrase!("which pods count against the quota", "哪些 Pod 占用了配额")),
-        )
+        (say!(pods), say!(fix_lower_requests), command!("kubectl get pods{scope}", scope).suggest(say!(shows_pods_count)))
     };
     Some(
-        Finding::critical(phrase!(
-            "{name} cannot create {objects}: quota {quota} is exceeded",
-            "{name} 无法再创建 {objects}：配额 {quota} 已用尽",
-            name = name,
-            objects = objects,
-            quota = quota
-        ))
-        .about(&refused.workload)
-        .why(why)
-        .fix(fix)
-        .run(
-            command!("kubectl describe quota{scope} {quota}", scope, quota)
-                .step(phrase!("usage and limit for each resource", "每种资源的已用量与上限")),
-        )
-        .run(listing)
-        .proof(Proof::new(refused.event.span, phrase!("the rejection", "拒绝的消息"))),
+        Candidate::critical(say!(title, name, objects, quota))
+            .about(&refused.workload)
+            .why(why)
+            .fix(fix)
+            .run(command!("kubectl describe quota{scope} {quota}", scope, quota).suggest(say!(shows_usage_limit)))
+            .run(listing)
+            .proof(Proof::new(refused.event.span, say!(note))),
     )
 }

@@ -1,21 +1,21 @@
 //! A `ResourceQuota` has less than a tenth left.
 
 use crate::base::span::Span;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_quota_headroom as texts;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
 use crate::model::query::services::{selector, selects_workload};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A ResourceQuota is nearly exhausted.", "配额即将用尽。"),
+    summary: texts::summary,
     needs: "kubectl get quota -A, kubectl describe quota …",
+    depth: Depth::Cause,
     check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(cluster, quota)).collect(),
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link { effect: "call-target-broken", because: NO_SERVICE },
-        Link { effect: "ingress-backend-missing", because: NO_SERVICE },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("call-target-broken", NO_SERVICE),
+        Link::new("ingress-backend-missing", NO_SERVICE),
     ],
     ..Rule::DEFAULT
 };
@@ -24,11 +24,10 @@ pub(super) const RULE: Rule = Rule {
 const NO_SERVICE: Because = |cluster, cause, effect| {
     let is_missing = |it: &Reference| it.wanted.kind == Kind::Service && matches!(it.broken(), Some(Break::Missing(_)));
     let is_refused = |it: &Reference| is_missing(it) && it.wanted.namespace == cause.subject.namespace;
-    (cause.severity > Severity::Info && cluster.graph.links_from(&effect.subject).iter().any(is_refused))
-        .then(|| phrase!("the quota allows no more Services", "配额不允许再创建 Service"))
+    (cause.severity > Severity::Info && cluster.graph.links_from(&effect.subject).iter().any(is_refused)).then(|| say!(quota_allows_no))
 };
 
-fn finding(cluster: &Cluster, quota: &Other) -> Option<Finding> {
+fn finding(cluster: &Cluster, quota: &Other) -> Option<Candidate> {
     let name = quota.id.name.as_str();
     let mut tight: Vec<(String, Span, bool)> = Vec::new();
     let mut judge = |resource: &str, used: &str, hard: &str, span: Span| {
@@ -63,26 +62,12 @@ fn finding(cluster: &Cluster, quota: &Other) -> Option<Finding> {
     let full = tight.iter().any(|(_, _, full)| *full);
     let list = tight.iter().map(|(it, _, _)| it.as_str()).collect::<Vec<_>>().join(", ");
     Some(
-        Finding::info(if full {
-            phrase!("Quota {name} is exhausted: {list}", "配额 {name} 已用尽：{list}", name = name, list = list)
-        } else {
-            phrase!("Quota {name} is nearly exhausted: {list}", "配额 {name} 即将用尽：{list}", name = name, list = list)
-        })
-        .about(&quota.id)
-        .why(phrase!(
-            "Requests that exceed the quota are rejected. A rolling update also needs headroom because it creates new pods before \
-            removing old ones.",
-            "超出配额的请求会被拒绝。滚动更新同样需要余量：它会先创建新 Pod，再移除旧的。"
-        ))
-        .fix(phrase!(
-            "Raise the quota, or lower requests and replicas, before the next update.",
-            "在下次更新之前提高配额，或降低请求量与副本数。"
-        ))
-        .run(
-            command!("kubectl describe quota{of} {name}", of = namespace_flag(&quota.id), name)
-                .step(phrase!("usage and limit for each resource", "每种资源的已用量与上限")),
-        )
-        .proof(Proof::new(*span, phrase!("usage and limit", "已用量与上限"))),
+        Candidate::info(if full { say!(title_quota_exhausted, name, list) } else { say!(title_quota_nearly, name, list) })
+            .about(&quota.id)
+            .why(say!(why_requests_exceed))
+            .fix(say!(fix_raise_quota))
+            .run(command!("kubectl describe quota{of} {name}", of = namespace_flag(&quota.id), name).suggest(say!(shows_usage_limit)))
+            .proof(Proof::new(*span, say!(note_usage_limit))),
     )
 }
 
@@ -102,33 +87,17 @@ fn without_service<'a>(cluster: &'a Cluster, quota: &Other) -> Option<&'a Other>
     workloads.find(|it| !services.iter().any(|service| may_select(service, it)) && has_port(it))
 }
 
-fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> Finding {
+fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> Candidate {
     let (name, of) = (workload.id.name.as_str(), namespace_flag(&quota.id));
-    Finding::warning(phrase!(
-        "{name} has no Service, and quota {quota} allows no more ({usage})",
-        "{name} 没有 Service，而配额 {quota} 已不允许再创建（{usage}）",
-        name = name,
-        quota = quota.id.name,
-        usage = usage
-    ))
-    .likely()
-    .about(&quota.id)
-    .also(vec![workload.id.clone()])
-    .why(phrase!(
-        "The workload's pods declare a port, but no Service selects them. The API server rejects a Service that exceeds the quota, \
-        and the error appears only in the tool that applied it.",
-        "它的 Pod 声明了端口，却没有 Service 选择它们。API 服务器会拒绝超出配额的 Service，而该错误只会显示在执行部署的工具中。"
-    ))
-    .fix(phrase!(
-        "If {name} needs a Service, raise the quota or delete an unused Service, then apply its manifest again.",
-        "如果 {name} 需要 Service，请提高配额或删除不用的 Service，然后重新应用它的清单。",
-        name = name
-    ))
-    .run(command!("kubectl get svc{of}", of).step(phrase!("which Services count against the quota", "哪些 Service 占用了配额")))
-    .proof(
-        Proof::new(span, phrase!("usage and limit", "已用量与上限")).and(
-            workload.sightings.first().copied().unwrap_or_default(),
-            phrase!("the workload without a Service", "没有 Service 的工作负载"),
-        ),
-    )
+    Candidate::warning(say!(title_no_service, name, quota = quota.id.name, usage))
+        .likely()
+        .about(&quota.id)
+        .also(vec![workload.id.clone()])
+        .why(say!(why_workload_pods))
+        .fix(say!(fix_needs_service, name))
+        .run(command!("kubectl get svc{of}", of).suggest(say!(shows_services_count)))
+        .proof(
+            Proof::new(span, say!(note_usage_limit))
+                .and(workload.sightings.first().copied().unwrap_or_default(), say!(note_workload_without)),
+        )
 }

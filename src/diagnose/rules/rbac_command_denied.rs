@@ -9,21 +9,22 @@ use self::request::{Request, Scope};
 use crate::base::strings::truncate;
 use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_rbac_command_denied as texts;
 use crate::model::spec::{Node, may_be_same_namespace};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod runs a kubectl command that its Roles do not allow.", "Pod 运行的 kubectl 命令不在其 Role 允许的范围内。"),
+    summary: texts::summary,
     needs: "kubectl get role,rolebinding -o yaml",
+    depth: Depth::Cause,
+    site: &[Site::Kubectl, Site::ApiServer],
     check,
     explains: &[
-        Link { effect: "crashloop", because: FAILS },
-        Link { effect: "init-blocking", because: FAILS },
-        Link { effect: "job-failed", because: FAILS },
-        Link { effect: "deploy-rollout-stuck", because: FAILS },
-        Link { effect: "workload-unavailable", because: FAILS },
+        Link::new("crashloop", FAILS),
+        Link::new("init-blocking", FAILS),
+        Link::new("job-failed", FAILS),
+        Link::new("deploy-rollout-stuck", FAILS),
+        Link::new("workload-unavailable", FAILS),
     ],
     ..Rule::DEFAULT
 };
@@ -38,7 +39,7 @@ const MAX_BINDINGS: usize = 200;
 /// Each binding with the namespace of its subject, by the name of the service account.
 type Bindings<'a> = BTreeMap<&'a str, Vec<(&'a Spec, Option<&'a str>)>>;
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let Some(bindings) = bindings(cluster).filter(|it| !it.is_empty()) else { return Vec::new() };
     // A log with the refusal is better evidence, and another rule reports it.
     if !current_facts(cluster, "rbac-forbidden-app").is_empty() {
@@ -99,7 +100,7 @@ fn reaches(binding: &Spec, request: &Request, home: Option<&str>) -> bool {
         }
 }
 
-fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Option<Candidate> {
     let (pod, home) = (workload.pod_spec()?, workload.namespace());
     let account = pod.text_at("serviceAccountName").or(pod.text_at("serviceAccount")).unwrap_or("default");
     let commands: Vec<_> = workload.containers().into_iter().flat_map(script::kubectl_commands).collect();
@@ -115,68 +116,37 @@ fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Optio
     let &(binding, role) = elsewhere.or_else(|| grants.iter().find(|(binding, _)| reaches(binding, &request, home))).or(grants.first())?;
     let (verb, resource, account) = (request.verb, request.resource.as_str(), truncate(account, 80));
     let place = match (&request.scope, home) {
-        (Scope::Cluster, _) => phrase!("cluster-wide", "在整个集群中"),
-        (Scope::Namespace(name), _) => phrase!("in namespace {name}", "在命名空间 {name} 中", name = truncate(name, 80)),
-        (Scope::Own, Some(name)) => phrase!("in namespace {name}", "在命名空间 {name} 中", name = name),
-        (Scope::Own, None) => phrase!("in its namespace", "在其命名空间中"),
+        (Scope::Cluster, _) => say!(cluster_wide),
+        (Scope::Namespace(name), _) => say!(namespace_name, name = truncate(name, 80)),
+        (Scope::Own, Some(name)) => say!(namespace_name, name),
+        (Scope::Own, None) => say!(namespace),
     };
     let (role_name, binding_name) = (described(&role.id), described(&binding.id));
     let fix = if reaches(binding, &request, home) {
-        phrase!(
-            "Add a rule to {role} with `apiGroups: [\"{group}\"]`, `resources: [{resource}]` and `verbs: [{verb}]`.",
-            "在 {role} 中添加规则：`apiGroups: [\"{group}\"]`、`resources: [{resource}]`、`verbs: [{verb}]`。",
-            role = role_name,
-            group = request.group,
-            resource = resource,
-            verb = verb
-        )
+        say!(fix_add_rule, role = role_name, group = request.group, resource, verb)
     } else if matches!(request.scope, Scope::Cluster) {
-        phrase!(
-            "Grant the permission with a ClusterRole and a ClusterRoleBinding: {binding} applies only in its own namespace.",
-            "用 ClusterRole 和 ClusterRoleBinding 授予该权限：{binding} 只在它自己的命名空间中生效。",
-            binding = binding_name
-        )
+        say!(fix_grant_permission, binding = binding_name)
     } else {
-        phrase!(
-            "Create a Role and a RoleBinding {place}: {binding} applies only in namespace {namespace}.",
-            "{place}创建 Role 和 RoleBinding：{binding} 只在命名空间 {namespace} 中生效。",
-            place = place,
-            namespace = binding.namespace().unwrap_or_default(),
-            binding = binding_name
-        )
+        say!(fix_create_role, place, namespace = binding.namespace().unwrap_or_default(), binding = binding_name)
     };
-    let title = phrase!(
-        "{workload} runs kubectl, but service account {account} cannot {verb} {resource} {place}",
-        "{workload} 会运行 kubectl，但 ServiceAccount {account} 无权{place} {verb} {resource}",
-        workload = described(&workload.id),
-        account = account,
-        verb = verb,
-        resource = resource,
-        place = place
-    );
+    let title = say!(title, workload = described(&workload.id), account, verb, resource, place);
     Some(
         // A script with a fallback may expect the refusal.
-        Finding::with_severity(if command.has_fallback { Severity::Info } else { Severity::Warning }, title)
+        Candidate::with_severity(if command.has_fallback { Severity::Info } else { Severity::Warning }, title)
             .likely()
             .about(&workload.id)
             .also(vec![role.id.clone(), binding.id.clone()])
-            .why(phrase!(
-                "The command needs permission to {verb} {resource}. It fails with Forbidden unless a binding that you did not paste \
-                grants that permission.",
-                "该命令需要 {verb} {resource} 的权限。除非有未粘贴的绑定授予了该权限，否则它会因 Forbidden 而失败。",
-                verb = verb,
-                resource = resource
-            ))
+            .why(say!(why, verb, resource))
             .fix(fix)
             .grants_to(Some(&account))
             .run(
                 command!("kubectl get rolebindings,clusterrolebindings{of} -o wide", of = namespace_flag(&workload.id))
-                    .step(phrase!("other bindings for the service account", "该 ServiceAccount 的其他绑定")),
+                    .suggest(say!(shows)),
             )
             .proof(
-                Proof::new(command.span, phrase!("the command", "该命令"))
-                    .and(role.root.get("rules").map_or(role.span, |it| it.span), phrase!("what the role allows", "角色允许的操作"))
-                    .and(binding.span, phrase!("the binding", "该绑定")),
+                Proof::new(command.span, say!(note_command))
+                    .and(role.root.get("rules").map_or(role.span, |it| it.span), say!(note_role_allows))
+                    .and(binding.span, say!(note_binding)),
             ),
     )
 }

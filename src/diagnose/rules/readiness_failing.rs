@@ -3,16 +3,16 @@
 use crate::catalogue::probe::{Answer, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
-use crate::diagnose::families::termination::join_sentences;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_readiness_failing as texts;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, groups_by};
 
-pub(super) const DEPTH: Depth = Depth::Failure;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A readiness probe failed.", "就绪探针失败。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …",
+    depth: Depth::Failure,
+    site: &[Site::Pod],
     check: |cluster| groups_by(cluster.noteworthy_pods().filter(is_reportable).collect(), alike).iter().filter_map(finding).collect(),
     ..Rule::DEFAULT
 };
@@ -47,74 +47,46 @@ fn fails(pod: &Pod) -> Option<bool> {
     pod.is_ready().map(|it| !it).or_else(again)
 }
 
-fn finding(group: &Group<'_>) -> Option<Finding> {
+fn finding(group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let event = failed_probe(pod, "Readiness")?;
     let name = pod.id.name.as_str();
     let api_server = pod.flag("etcd-servers").is_some();
     let (severity, title, why) = if fails(pod) == Some(true) {
         let explanation = explain_probe_answer(&event.message);
-        let rest = phrase!("The pod receives no Service traffic until the probe passes.", "探针成功之前，该 Pod 不会从 Service 收到流量。");
+        let rest = say!(why_pod_receives);
         (
             Severity::Warning,
-            group.title(phrase!("{name} is failing its readiness probe", "{name} 的就绪探针失败", name = name), |n, workload| {
-                phrase!(
-                    "{n} pods of {workload} are failing their readiness probe",
-                    "{workload} 的 {n} 个 Pod 就绪探针失败",
-                    n = n,
-                    workload = workload
-                )
-            }),
-            join_sentences(&explanation, &rest),
+            group.one_or_several(say!(title_failing_readiness, name), |n, workload| say!(title_pods_failing, n, workload)),
+            Wording::then(&explanation, &rest),
         )
     } else {
-        let title = group.title(
-            phrase!("{name} failed a readiness probe and recovered", "{name} 的就绪探针失败过，随后恢复", name = name),
-            |n, workload| {
-                phrase!(
-                    "{n} pods of {workload} failed a readiness probe and recovered",
-                    "{workload} 的 {n} 个 Pod 就绪探针失败过，随后恢复",
-                    n = n,
-                    workload = workload
-                )
-            },
-        );
+        let title = group.one_or_several(say!(title_failed_readiness, name), |n, workload| say!(title_pods_failed, n, workload));
         let why = if api_server && answer(&event.message) == Some(Answer::Status(500)) {
             // Source: kubernetes/apiserver pkg/server/healthz/healthz.go.
-            phrase!(
-                "The pod is ready now. However, an API server returns 500 on `/readyz` only when one of its checks fails, usually \
-                the etcd check. Check etcd too, unless the API server had just started.",
-                "它现在已就绪。但 API 服务器的 `/readyz` 只有在某项检查失败时才返回 500，多半是 etcd 检查。除非当时刚刚\
-                启动，否则也要检查 etcd。",
-            )
+            say!(why_pod_ready)
         } else {
-            phrase!("An occasional probe failure is common during startup.", "Pod 启动期间探针偶尔失败一次很常见。")
+            say!(why_occasional_probe)
         };
         (Severity::Info, title, why)
     };
     let next = if api_server {
-        vec![command!("kubectl get --raw '/readyz?verbose'").step(phrase!("which check is failing, if any", "若仍在失败，是哪一项检查"))]
+        vec![command!("kubectl get --raw '/readyz?verbose'").suggest(say!(shows_check_failing))]
     } else {
         let of = namespace_flag(&pod.id);
         vec![
-            command!("kubectl describe pod{of} {name}", of, name).step(phrase!("whether the event repeats", "该事件是否重复出现")),
-            command!("kubectl logs{of} {name} --tail=50", of, name)
-                .step(phrase!("errors logged when the probe runs", "探针执行时日志中的错误")),
+            command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_event_repeats)),
+            command!("kubectl logs{of} {name} --tail=50", of, name).suggest(say!(shows_errors_logged)),
         ]
     };
     let others = group.rest.iter().filter_map(|pod| failed_probe(pod, "Readiness"));
     Some(
-        Finding::with_severity(severity, title)
+        Candidate::with_severity(severity, title)
             .about(&pod.id)
             .also(group.also())
             .why(why)
-            .fix(phrase!(
-                "If the failures continue, find out why the health check fails before changing the probe.",
-                "如果反复出现，先查明检查为何失败，再考虑修改探针。"
-            ))
+            .fix(say!(fix))
             .steps(next)
-            .proof(others.fold(Proof::new(event.span, phrase!("the event", "该事件")), |proof, it| {
-                proof.and(it.span, phrase!("the same", "同上"))
-            })),
+            .proof(others.fold(Proof::new(event.span, say!(note_event)), |proof, it| proof.and(it.span, say!(note_same)))),
     )
 }

@@ -5,24 +5,24 @@ use std::collections::BTreeSet;
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working, list};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_reference_broken as texts;
 use crate::model::graph::{Break, Link as Reference, Relation, closest};
 use crate::model::spec::Node;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An object refers to a name or a key that does not exist.", "对象引用了不存在的名称或键。"),
+    summary: texts::summary,
     needs: "manifests; kubectl get deploy,configmaps,secrets,pvc,serviceaccounts -o yaml",
+    depth: Depth::Cause,
     check,
     explains: STOPS_PODS,
     ..Rule::DEFAULT
 };
 
 /// One finding for each holder and target, however often the reference is repeated.
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let is_own = |it: &&Reference| matches!(it.relation, Relation::Needs | Relation::Uses | Relation::Scales | Relation::Attaches);
-    let mut found: Vec<Finding> = Vec::new();
+    let mut found: Vec<Candidate> = Vec::new();
     let mut seen = BTreeSet::new();
     for link in cluster.graph.links().iter().filter(is_own).filter(|it| it.broken().is_some()) {
         let Some(holder) = cluster.graph.spec(&link.from).filter(|it| !is_working(cluster, it)) else { continue };
@@ -35,7 +35,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             found.push(finding);
         } else if let Some(first) = found.iter_mut().rfind(|it| it.subject == link.from && it.also == finding.also) {
             // The fix is complete only with every line.
-            first.evidence = finding.edits().iter().fold(first.evidence.clone(), |proof, edit| proof.with_edit(Some(edit.clone())));
+            first.evidence =
+                finding.evidence.edits().iter().fold(first.evidence.clone(), |proof, edit| proof.with_edit(Some(edit.clone())));
         }
     }
     found
@@ -56,7 +57,7 @@ fn is_reported(cluster: &Cluster, link: &Reference) -> bool {
     cluster.events.iter().map(|it| &it.message).chain(containers.map(|it| &it.value)).any(|message| message.contains(&quoted))
 }
 
-fn of_name(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Finding> {
+fn of_name(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Candidate> {
     let is_missing = matches!(link.broken(), Some(Break::Missing(_)));
     // Governing Services, classes, scale targets and certificates have rules of their own, which know when the absence does harm.
     let has_own_rule = match link.wanted.kind {
@@ -68,91 +69,61 @@ fn of_name(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Finding
     let it = misnamed(cluster, holder, link).filter(|_| !has_own_rule && !has_run)?;
     let why = match (link.relation, &link.wanted.kind) {
         (Relation::Needs, Kind::ServiceAccount) => {
-            phrase!(
-                "The API server rejects pods whose service account does not exist.",
-                "ServiceAccount 不存在时，API 服务器会拒绝创建 Pod。"
-            )
+            say!(why_api_server_rejects)
         }
         (Relation::Needs, Kind::PersistentVolumeClaim) => {
-            phrase!("The pods stay Pending until the PVC exists.", "在该 PVC 存在之前，它的 Pod 会一直 Pending。")
+            say!(why_pods_stay)
         }
-        (Relation::Needs, _) => phrase!(
-            "The containers cannot start until the object exists. The pods stay in ContainerCreating or CreateContainerConfigError.",
-            "在该对象存在之前容器不会启动：Pod 会停在 ContainerCreating 或 CreateContainerConfigError。"
-        ),
-        (Relation::Scales, _) => phrase!("An autoscaler has no effect without its target.", "找不到目标的自动扩缩器不会扩缩任何对象。"),
+        (Relation::Needs, _) => say!(why_containers_cannot),
+        (Relation::Scales, _) => say!(why_autoscaler_no),
         (Relation::Attaches, _) => {
-            phrase!("A route receives no traffic unless it is attached to a Gateway.", "没有挂接到 Gateway 的路由不会收到流量。")
+            say!(why_route_receives)
         }
-        _ => phrase!("The API server accepts the reference, but it has no effect.", "API 服务器会接受该引用，但它不起作用。"),
+        _ => say!(why_api_server_accepts),
     };
-    let title = phrase!(
-        "{holder} refers to {target}, {but}",
-        "{holder} 引用 {target}，{but}",
-        holder = described(&holder.id),
-        target = described(&link.wanted),
-        but = it.but
-    );
+    let title = say!(title_refers, holder = described(&holder.id), target = described(&link.wanted), but = it.but);
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .confidence(it.confidence)
             .about(&holder.id)
             .also(it.also)
             .why(why)
             .fix(it.fix)
-            .run(list(&link.wanted, phrase!("which names exist", "实际有哪些名称")))
+            .run(list(&link.wanted, say!(names_exist)))
             .proof(it.proof),
     )
 }
 
-fn of_key(cluster: &Cluster, holder: &Spec, link: &Reference, key: &Node) -> Option<Finding> {
+fn of_key(cluster: &Cluster, holder: &Spec, link: &Reference, key: &Node) -> Option<Candidate> {
     let target = cluster.graph.spec(link.targets.first()?)?;
     let (entries, wanted) = (target.data_entries(), key.text()?);
     let keys = || entries.iter().map(|it| it.key.as_str());
     let similar = closest(wanted, keys());
     let meant = entries.iter().find(|it| Some(it.key.as_str()) == similar).or(entries.first().filter(|_| entries.len() == 1));
-    let title = phrase!(
-        "{holder} reads the key {wanted}, but {target} has only {keys}",
-        "{holder} 读取键 {wanted}，但 {target} 只有 {keys}",
+    let title = say!(
+        title_reads_key,
         holder = described(&holder.id),
-        wanted = wanted,
+        wanted,
         target = described(&target.id),
         keys = name_list(similar.into_iter().chain(keys().filter(|it| Some(*it) != similar)))
     );
     // Source: kubelet, `makeMounts`: a subPath that does not exist is created as a directory.
-    let why = if key.key == "subPath" {
-        phrase!(
-            "A subPath must be a key of the mounted object. Otherwise an empty directory is mounted in place of the file, or the mount fails.",
-            "subPath 必须是所挂载对象的键，否则挂载的是空目录而不是文件，或者挂载失败。"
-        )
-    } else {
-        phrase!(
-            "Keys are case-sensitive. The containers cannot start until the key exists.",
-            "键区分大小写。在该键存在之前，容器不会启动。"
-        )
-    };
+    let why = if key.key == "subPath" { say!(why_subpath_must) } else { say!(why_keys_case) };
     let fix = match similar {
-        Some(meant) => phrase!("Change {wanted} to {meant}.", "把 {wanted} 改为 {meant}。", wanted = wanted, meant = meant),
-        None => phrase!(
-            "Use a key that exists, or add {wanted} to {target}.",
-            "改用已有的键，或在 {target} 中添加 {wanted}。",
-            wanted = wanted,
-            target = described(&target.id)
-        ),
+        Some(meant) => say!(fix_change, wanted, meant),
+        None => say!(fix_use_key, wanted, target = described(&target.id)),
     };
     // A wrong key for a file can only mean the existing key, but a variable may really be missing.
     let is_file = !holder.containers().iter().flat_map(|it| it.select("env.*.valueFrom.*.key")).any(|it| it == key);
     let edit = meant.filter(|_| similar.is_some() || is_file).and_then(|it| Edit::set(holder, key, &it.key));
-    let proof = Proof::new(key.span, phrase!("the referenced key", "它读取的键"))
-        .and(meant.or(entries.first())?.span, phrase!("a key that exists", "实际存在的键"))
-        .with_edit(edit);
+    let proof = Proof::new(key.span, say!(note_referenced_key)).and(meant.or(entries.first())?.span, say!(note_key_exists)).with_edit(edit);
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .about(&holder.id)
             .also(vec![target.id.clone()])
             .why(why)
             .fix(fix)
-            .run(describe(&target.id, phrase!("its keys in the cluster", "它在集群中的键")))
+            .run(describe(&target.id, say!(shows)))
             .proof(proof),
     )
 }

@@ -3,20 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, out_of_memory};
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::texts::rules_restarts_recent as texts;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
-pub(super) const DEPTH: Depth = Depth::State;
-
-pub(super) const RULE: Rule = Rule {
-    summary: text!("Pods keep restarting, most recently within the last hour.", "Pod 反复重启，最近一次在一小时内。"),
-    needs: "kubectl get pods",
-    check,
-    ..Rule::DEFAULT
-};
+pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl get pods", depth: Depth::State, check, ..Rule::DEFAULT };
 
 /// Fewer restarts may have had a single transient cause.
 const MIN_RESTARTS: u64 = 5;
@@ -56,7 +50,7 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
     (count > 0 && !own && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let recent = |pod: &Pod| restarts(cluster, pod).filter(|(_, ago)| *ago <= RECENT_SECS);
     let restarted: Vec<(i64, &Pod)> = cluster.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
@@ -68,7 +62,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     };
     let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
     let by_rate = groups_by(cluster.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
-    let mut found: Vec<Finding> = groups_by(cluster.noteworthy_pods().filter(often).collect(), any_status)
+    let mut found: Vec<Candidate> = groups_by(cluster.noteworthy_pods().filter(often).collect(), any_status)
         .iter()
         .filter_map(|group| finding(cluster, group))
         .collect();
@@ -76,25 +70,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         let (pod, days) = (group.first, always(group.first)?);
         let name = pod.id.name.as_str();
         let count = group.pods().filter_map(|pod| pod.restarts.as_ref()).map(|it| it.value.count).max()?;
-        let title = group.title(
-            phrase!(
-                "{name} keeps restarting: {count} ‹time|times› in {days} ‹day|days›",
-                "{name} 反复重启：{days} 天内 {count} 次",
-                name = name,
-                count = count,
-                days = days
-            ),
-            |n, workload| {
-                phrase!(
-                    "{n} pods of {workload} keep restarting: up to {count} ‹time|times› in {days} ‹day|days›",
-                    "{workload} 的 {n} 个 Pod 反复重启：{days} 天内最多 {count} 次",
-                    n = n,
-                    workload = workload,
-                    count = count,
-                    days = days
-                )
-            },
-        );
+        let title = group
+            .one_or_several(say!(title_keeps_restarting, name, count, days), |n, workload| say!(title_pods_keep, n, workload, count, days));
         Some(restart_finding(group, title))
     }));
     if found.is_empty() {
@@ -104,7 +81,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// If the only pod in the text is running again after an error exit, the user is asking about that exit, even if its time is unknown.
-fn asked_about(cluster: &Cluster) -> Option<Finding> {
+fn asked_about(cluster: &Cluster) -> Option<Candidate> {
     let pod = cluster.pods.values().next().filter(|it| cluster.pods.len() == 1 && ended_ago(cluster, it).is_none())?;
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     let runs = |it: &&Container| {
@@ -114,23 +91,16 @@ fn asked_about(cluster: &Cluster) -> Option<Finding> {
     let code = container.exit_code.as_ref().filter(|it| it.value != 0)?;
     let (meaning, name) = (exit_code_meaning(code.value), pod.id.name.as_str());
     let of = namespace_flag(&pod.id);
-    let title = phrase!(
-        "The container is running again after exiting with code {code}",
-        "容器已重新运行，上一次以退出码 {code} 退出",
-        code = code.value
-    );
-    let evidence = Proof::new(code.span, phrase!("the last exit code", "上次运行的结束方式"));
+    let title = say!(title_container_running, code = code.value);
+    let evidence = Proof::new(code.span, say!(note_last_exit));
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .likely()
             .about(&pod.id)
-            .why(meaning.why.phrase())
-            .fix(meaning.fix.phrase())
-            .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("its probes and events", "它的探针与事件")))
-            .run(
-                command!("kubectl logs{of} {name} --previous --tail=50", of, name)
-                    .step(phrase!("the log before the last exit", "上次退出前的日志")),
-            )
+            .why(meaning.why.wording())
+            .fix(meaning.fix.wording())
+            .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_probes_events)))
+            .run(command!("kubectl logs{of} {name} --previous --tail=50", of, name).suggest(say!(shows_log_before)))
             .proof(evidence),
     )
 }
@@ -142,69 +112,30 @@ fn goes_on(cluster: &Cluster, pod: &Pod) -> bool {
     ago <= AFTER_SECS || interval.is_none_or(|interval| interval <= DAY_SECS / 4 && ago <= interval * 2)
 }
 
-fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
+fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
     let name = group.first.id.name.as_str();
     let (count, ago) = group.pods().filter_map(|pod| restarts(cluster, pod)).max_by_key(|(count, ago)| (*count, -ago))?;
     let minutes = ago / 60;
     if !group.pods().any(|pod| goes_on(cluster, pod)) {
-        let title = phrase!(
-            "{name} has restarted {count} times, but has now been up for {minutes} ‹minute|minutes›",
-            "{name} 重启过 {count} 次，此后已持续运行 {minutes} 分钟",
-            name = name,
-            count = count,
-            minutes = minutes
-        );
-        return Some(Finding { severity: Severity::Info, ..restart_finding(group, title) });
+        let title = say!(title_restarted_times, name, count, minutes);
+        return Some(Candidate { severity: Severity::Info, ..restart_finding(group, title) });
     }
-    let title = group.title(
-        phrase!(
-            "{name} is ready but keeps restarting: {count} times, most recently {minutes} ‹minute|minutes› ago",
-            "{name} 在运行，但反复重启：已 {count} 次，最近一次在 {minutes} 分钟前",
-            name = name,
-            count = count,
-            minutes = minutes
-        ),
-        |n, workload| {
-            phrase!(
-                "{n} pods of {workload} are ready but keep restarting: up to {count} times, most recently {minutes} ‹minute|minutes› \
-                ago",
-                "{workload} 的 {n} 个 Pod 在运行，但反复重启：最多 {count} 次，最近一次在 {minutes} 分钟前",
-                n = n,
-                workload = workload,
-                count = count,
-                minutes = minutes
-            )
-        },
-    );
+    let title = group
+        .one_or_several(say!(title_ready_but, name, count, minutes), |n, workload| say!(title_pods_ready, n, workload, count, minutes));
     Some(restart_finding(group, title))
 }
 
-fn restart_finding(group: &Group<'_>, title: Phrase) -> Finding {
+fn restart_finding(group: &Group<'_>, title: Wording) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);
-    Finding::warning(title)
+    Candidate::warning(title)
         .likely()
         .about(&pod.id)
         .also(group.also())
-        .why(phrase!(
-            "Each restart drops in-flight requests. The pod list does not show the cause. Common causes are hitting the memory limit \
-            under load (OOMKilled) and an overly strict liveness probe.",
-            "每次重启都会中断正在处理的请求。列表看不出原因：常见的是负载下触及内存上限（OOMKilled），或存活探针过于\
-            严格。",
-        ))
-        .fix(phrase!(
-            "Check the container's Last State. OOMKilled points to the memory limit, exit code 143 or 137 with `Killing` events to a \
-            probe, and anything else to the application.",
-            "查看容器的 Last State：OOMKilled 指向内存上限；退出码 143 或 137 且有 `Killing` 事件指向探针；其余指向程序自身。"
-        ))
-        .run(
-            command!("kubectl describe pod{of} {name}", of, name)
-                .step(phrase!("Last State: reason and exit code", "Last State：原因与退出码")),
-        )
-        .run(
-            command!("kubectl logs{of} {name} --previous --tail=50", of, name)
-                .step(phrase!("the log before the last exit", "上次退出前的日志")),
-        )
-        .proof(group.proof(phrase!("restart count and last restart", "重启的次数与时间")))
+        .why(say!(why))
+        .fix(say!(fix))
+        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_last_state)))
+        .run(command!("kubectl logs{of} {name} --previous --tail=50", of, name).suggest(say!(shows_log_before)))
+        .proof(group.quote(say!(note_restart_count)))
 }

@@ -2,16 +2,14 @@
 
 use crate::diagnose::families::refused_pods::{Refused, refused, workload};
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Failure;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_rs_failedcreate as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "A workload's pods are rejected by Pod Security or a webhook, or for a missing service account.",
-        "工作负载的 Pod 被拒绝创建：Pod 安全标准、ServiceAccount 或 Webhook。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get events, kubectl describe rs …",
+    depth: Depth::Failure,
+    site: &[Site::Controllers, Site::ApiServer],
     check,
     explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
@@ -21,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
 const WORDS: [&str; 5] =
     ["violates PodSecurity", "serviceaccount \"", "denied the request", "security context constraint", "no PriorityClass with name"];
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let refusals = refused(cluster, &WORDS);
-    let mut found: Vec<Finding> = refusals.iter().filter(|it| it.workload.kind != Kind::CronJob).map(finding).collect();
+    let mut found: Vec<Candidate> = refusals.iter().filter(|it| it.workload.kind != Kind::CronJob).map(finding).collect();
     // One finding for a Deployment and its ReplicaSet; an event says more than their conditions.
     let mut named: Vec<ObjectRef> = refused(cluster, &[""]).into_iter().map(|it| it.workload).collect();
     for it in cluster.others.values() {
@@ -39,48 +37,31 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// The condition reports that pods are refused, but the text lacks the event of the `ReplicaSet` that has the reason.
-fn stated(it: &Other) -> Option<Finding> {
+fn stated(it: &Other) -> Option<Candidate> {
     let stated = it.condition("ReplicaFailure").filter(|it| it.status == "True" && it.message.is_empty())?;
     let name = it.id.name.as_str();
     Some(
-        Finding::critical(phrase!("{name} cannot create pods", "{name} 无法再创建 Pod：创建请求失败", name = name))
+        Candidate::critical(say!(title_cannot_create, name))
             .about(&it.id)
-            .why(phrase!(
-                "The API server rejects the pods, usually because of a quota, Pod Security, a webhook or a missing service account. \
-                The ReplicaSet's events give the reason.",
-                "API 服务器拒绝了这些 Pod，通常是因为配额、Pod 安全标准、Webhook 或缺少 ServiceAccount。ReplicaSet 的事件中有具体原因。"
-            ))
-            .fix(phrase!("Fix the error in the ReplicaSet's FailedCreate event.", "修复 ReplicaSet 的 FailedCreate 事件报告的错误。"))
+            .why(say!(why_api_server_pods))
+            .fix(say!(fix_fix_error))
             .run(events(&it.id))
-            .proof(Proof::new(stated.span, phrase!("its condition", "它的状况"))),
+            .proof(Proof::new(stated.span, say!(note_condition))),
     )
 }
 
 /// The events of the `ReplicaSet`, not of its Deployment, have the reason.
-fn events(of: &ObjectRef) -> Step {
-    command!("kubectl get events{of} --field-selector reason=FailedCreate", of = namespace_flag(of))
-        .step(phrase!("what is rejecting the pods, and why", "是谁拒绝了 Pod，为什么"))
+fn events(of: &ObjectRef) -> Suggestion {
+    command!("kubectl get events{of} --field-selector reason=FailedCreate", of = namespace_flag(of)).suggest(say!(shows))
 }
 
-fn finding(refused: &Refused<'_>) -> Finding {
+fn finding(refused: &Refused<'_>) -> Candidate {
     let message = refused.event.message.as_str();
     let name = refused.workload.name.as_str();
-    Finding::critical(phrase!(
-        "{name} cannot create pods: the API server rejects them",
-        "{name} 无法再创建 Pod：API 服务器拒绝了创建请求",
-        name = name
-    ))
-    .about(&refused.workload)
-    .why(phrase!(
-        "The API server rejects each pod at creation, so there is no pod to describe. The controller keeps retrying. The event says: \
-        `{said}`.",
-        "API 服务器在 Pod 创建之前就拒绝了，因此看不到 Pod；控制器会不断重试。事件原文：`{said}`。",
-        said = shorten_message(message)
-    ))
-    .fix(phrase!(
-        "Change the pod template as the message requires, or change the policy that rejects it.",
-        "按消息的要求修改 Pod 模板，或修改拒绝它的策略。"
-    ))
-    .run(events(&refused.workload))
-    .proof(Proof::new(refused.event.span, phrase!("the rejection", "拒绝的消息")))
+    Candidate::critical(say!(title_cannot_create_api, name))
+        .about(&refused.workload)
+        .why(say!(why_api_server_each, said = shorten_message(message)))
+        .fix(say!(fix_change_pod))
+        .run(events(&refused.workload))
+        .proof(Proof::new(refused.event.span, say!(note_rejection)))
 }

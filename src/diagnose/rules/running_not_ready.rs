@@ -3,24 +3,20 @@
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_running_not_ready as texts;
 use crate::model::query::pods::{is_row_without_age, pod_status};
 use crate::model::query::workload::{Group, groups};
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod has been running for a long time, but is not ready.", "Pod 在运行，却长时间没有就绪。"),
+    summary: texts::summary,
     needs: "kubectl get pods",
+    depth: Depth::State,
+    site: &[Site::Pod],
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link {
-            effect: "svc-no-endpoints",
-            because: |_, cause, effect| {
-                share_object(cause, effect).then(|| phrase!("a Service sends traffic only to ready pods", "Service 只把流量发给就绪的 Pod"))
-            },
-        },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("svc-no-endpoints", |_, cause, effect| share_object(cause, effect).then(|| say!(because))),
     ],
     ..Rule::DEFAULT
 };
@@ -53,7 +49,7 @@ fn affected(pod: &Pod) -> bool {
     !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !is_explained
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     // The control plane sets the pods of a node that does not report to not ready.
     let silent =
         |pod: &Pod| pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value)).is_some_and(|node| node.is_ready() == Some(false));
@@ -63,90 +59,40 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     groups(cluster, affected).iter().filter(|group| !group.pods().all(is_explained)).map(finding).collect()
 }
 
-fn finding(group: &Group<'_>) -> Finding {
+fn finding(group: &Group<'_>) -> Candidate {
     let name = group.first.id.name.as_str();
     let of = namespace_flag(&group.first.id);
     if let Some(count) = group.pods().filter_map(restarts_again).max() {
         return restarting(group, count);
     }
     let (why, seen) = if group.first.age_secs.is_some() {
-        (
-            phrase!(
-                "The pod has had enough time to start, so either its readiness probe is failing or one of its containers has exited. It \
-                receives no Service traffic until it is ready.",
-                "它早已启动，本应就绪：可能是就绪探针失败，或者多个容器中有一个已退出。就绪之前，它不会从 Service 收到流量。",
-            ),
-            phrase!("still not ready long after starting", "未就绪，而上次启动已过去很久"),
-        )
+        (say!(why_pod_had), say!(still_not_ready))
     } else {
-        (
-            phrase!(
-                "The text does not show the pod's age. Unless it has just started, either its readiness probe is failing or one of its \
-                containers has exited. It receives no Service traffic until it is ready.",
-                "文本没有显示该 Pod 已运行多久。除非它刚刚启动，否则是就绪探针失败，或者有容器已退出。就绪之前，它不会从 Service 收到流量。",
-            ),
-            phrase!("running, but not ready", "在运行，但未就绪"),
-        )
+        (say!(why_text_not), say!(running_but_not))
     };
-    Finding::warning(group.title(phrase!("{name} is running but not ready", "{name} 在运行但未就绪", name = name), |n, workload| {
-        phrase!("{n} pods of {workload} are running but not ready", "{workload} 的 {n} 个 Pod 在运行但未就绪", n = n, workload = workload)
-    }))
-    .likely()
-    .about(&group.first.id)
-    .also(group.also())
-    .why(why)
-    .fix(phrase!(
-        "Find the failing check in the events and logs, then fix what it depends on.",
-        "从事件和日志找出失败的检查，再修复它所依赖的部分。"
-    ))
-    .run(
-        command!("kubectl describe pod{of} {name}", of, name)
-            .step(phrase!("which container is not ready, and why its probe fails", "哪个容器未就绪，探针为何失败")),
-    )
-    .run(
-        command!("kubectl logs{of} {name} --all-containers --tail=50", of, name)
-            .step(phrase!("what the application is waiting for", "程序在等待什么")),
-    )
-    .proof(group.proof(seen))
+    Candidate::warning(group.one_or_several(say!(title_running_but, name), |n, workload| say!(title_pods_running, n, workload)))
+        .likely()
+        .about(&group.first.id)
+        .also(group.also())
+        .why(why)
+        .fix(say!(fix_find_failing))
+        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_container_not)))
+        .run(command!("kubectl logs{of} {name} --all-containers --tail=50", of, name).suggest(say!(shows_application_waiting)))
+        .proof(group.quote(seen))
 }
 
-fn restarting(group: &Group<'_>, count: u64) -> Finding {
+fn restarting(group: &Group<'_>, count: u64) -> Candidate {
     let name = group.first.id.name.as_str();
     let of = namespace_flag(&group.first.id);
-    Finding::warning(group.title(
-        phrase!(
-            "{name} keeps restarting before it becomes ready: {count} times so far",
-            "{name} 在就绪之前反复重启：已 {count} 次",
-            name = name,
-            count = count
-        ),
-        |n, workload| {
-            phrase!(
-                "{n} pods of {workload} keep restarting before they become ready: up to {count} times so far",
-                "{workload} 的 {n} 个 Pod 在就绪之前反复重启：最多已 {count} 次",
-                n = n,
-                workload = workload,
-                count = count
-            )
-        },
-    ))
+    Candidate::warning(
+        group.one_or_several(say!(title_keeps_restarting, name, count), |n, workload| say!(title_pods_keep, n, workload, count)),
+    )
     .likely()
     .about(&group.first.id)
     .also(group.also())
-    .why(phrase!(
-        "Either the container exits on its own, or its liveness probe kills it before startup completes. The pod list does not show \
-        which.",
-        "要么它自行退出，要么它没有及时启动而被存活探针终止。列表看不出是哪一种。",
-    ))
-    .fix(phrase!(
-        "Check the exit code. 137 or 143 with `Killing` events points to the probe: add a startup probe to allow more time. \
-        Otherwise, look for the reason in the previous container's log.",
-        "退出码为 137 或 143 且有 `Killing` 事件，说明是探针：添加启动探针，给它更多时间。否则在上次运行的日志中查找原因。"
-    ))
-    .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("Last State and events", "Last State 与事件")))
-    .run(
-        command!("kubectl logs{of} {name} --previous --tail=50", of, name)
-            .step(phrase!("the log before the last exit", "上次退出前的日志")),
-    )
-    .proof(group.proof(phrase!("not ready, with restarts", "未就绪，及其重启次数")))
+    .why(say!(why_either_container))
+    .fix(say!(fix_check_exit))
+    .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_last_state)))
+    .run(command!("kubectl logs{of} {name} --previous --tail=50", of, name).suggest(say!(shows_log_before)))
+    .proof(group.quote(say!(note)))
 }

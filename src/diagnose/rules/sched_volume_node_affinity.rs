@@ -3,16 +3,20 @@
 use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_sched_volume_node_affinity as texts;
 use crate::model::query::pods::list_names;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A pod's volume is restricted to nodes where the pod cannot run.", "卷只能在某些节点使用，而这些节点无法接收该 Pod。"),
+    summary: texts::summary,
     needs: "kubectl describe pod …, kubectl get events",
+    depth: Depth::Cause,
+    site: &[Site::Scheduler, Site::Storage],
     check: |cluster| check(cluster, Verdict::Volume, words),
-    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods![
+        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
+        Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
+    ],
     ..Rule::DEFAULT
 };
 
@@ -32,41 +36,18 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
     let count = stuck.refusal.reasons.iter().any(|it| it.detail == Some(Detail::VolumeLimit));
     let next = vec![
-        command!("kubectl get pvc{of}", of = namespace_flag(&stuck.pod.id))
-            .step(phrase!("which volume the pod's PVC is bound to", "它的 PVC 绑定到哪个卷")),
-        command!("kubectl describe pv")
-            .step(phrase!("the node or zone of each volume, under `Node Affinity`", "`Node Affinity` 写明每个卷所属的节点或可用区")),
+        command!("kubectl get pvc{of}", of = namespace_flag(&stuck.pod.id)).suggest(say!(shows_volume_pod)),
+        command!("kubectl describe pv").suggest(say!(shows_node_zone)),
     ];
     if count {
-        return Words {
-            tail: phrase!("the nodes have reached their volume limit ({sum})", "节点可挂接的卷数已达上限（{sum}）", sum = sum),
-            why: phrase!(
-                "Storage drivers limit the number of volumes per node, and every otherwise suitable node has reached its limit.",
-                "每个驱动都限制单个节点的卷数，其余条件合适的节点都已达到上限。"
-            ),
-            fix: phrase!("Spread the pods that use volumes across more nodes.", "把带卷的 Pod 分散到更多节点。"),
-            next,
-        };
+        return Words { tail: say!(title_nodes_reached, sum), why: say!(why_storage_drivers), fix: say!(fix_spread_pods), next };
     }
     let place = place(cluster);
     Words {
-        tail: if place.is_empty() {
-            phrase!("its volume is tied to other nodes ({sum})", "它的卷属于别的节点（{sum}）", sum = sum)
-        } else {
-            phrase!("its volume is tied to {place} ({sum})", "它的卷属于 {place}（{sum}）", place = place, sum = sum)
-        },
-        why: phrase!(
-            "A local volume is tied to its node, and a cloud disk to its zone. The pod must run there, but those nodes are full, \
-            tainted, cordoned or gone.",
-            "本地卷固定在其节点上，云盘固定在其可用区内。Pod 必须在那里运行，而那里的节点已满、带污点、标记为不可调\
-            度，或已不存在。",
-        ),
+        tail: if place.is_empty() { say!(title_volume_tied_other, sum) } else { say!(title_volume_tied_place, place, sum) },
+        why: say!(why_local_volume),
         // Source: kubernetes.io, "Well-Known Labels", topology.kubernetes.io/zone.
-        fix: phrase!(
-            "Free up capacity on a node that can use the volume. For a cloud disk, you can also add a node in its zone. If a local \
-            volume's node is permanently lost, restore a backup to a new PVC.",
-            "在能使用该卷的节点上腾出空间。对于云盘，也可以在其可用区内增加节点。如果本地卷的节点已永久丢失，把备份恢复到新的 PVC。"
-        ),
+        fix: say!(fix_free_up),
         next,
     }
 }

@@ -10,20 +10,20 @@ mod trap;
 use self::trap::{Context, POD, Site, Trap};
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_spec_trap as texts;
 use crate::model::spec::is_placeholder;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A field has a value that is known not to work.", "某个字段的取值已知无法正常工作。"),
+    summary: texts::summary,
     needs: "kubectl get ingress,svc,deploy -o yaml",
+    depth: Depth::Cause,
     check,
     explains: STOPS_PODS,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let context = Context::new(cluster);
     let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(cluster, it);
     let workloads: Vec<&Spec> = cluster.graph.workloads().filter(is_checked).collect();
@@ -52,16 +52,16 @@ fn first_site<'a>(context: &'a Context<'a>, trap: &Trap, spec: &'a Spec) -> Opti
     })
 }
 
-fn finding(trap: &Trap, site: &Site<'_>) -> Finding {
-    let mut proof = Proof::new(site.field.span, phrase!("the value", "该取值")).with_edit((trap.edit)(site));
+fn finding(trap: &Trap, site: &Site<'_>) -> Candidate {
+    let mut proof = Proof::new(site.field.span, say!(note_value)).with_edit((trap.edit)(site));
     if let Some(span) = (trap.other_end)(site) {
-        proof = proof.and(span, phrase!("the conflicting setting", "与之冲突的设置"));
+        proof = proof.and(span, say!(note_conflicting_setting));
     }
-    Finding::with_severity(trap.severity, (trap.title)(&described(&site.spec.id), &truncate(site.value, 80)))
+    Candidate::with_severity(trap.severity, (trap.title)(&described(&site.spec.id), &truncate(site.value, 80)))
         .likely()
         .about(&site.spec.id)
-        .why(trap.why.phrase())
-        .fix(trap.fix.phrase())
-        .run(describe(&site.spec.id, phrase!("its current settings and events", "它当前的设置和事件")))
+        .why(trap.why.wording())
+        .fix(trap.fix.wording())
+        .run(describe(&site.spec.id, say!(shows)))
         .proof(proof)
 }

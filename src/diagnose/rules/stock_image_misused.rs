@@ -4,22 +4,19 @@ mod images;
 
 use self::images::Image;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_stock_image_misused as texts;
 use crate::model::spec::Node;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "An official image is missing a required variable, conflicts with runAsNonRoot, or does not listen on the target port.",
-        "官方镜像缺少必需的变量、被禁止以 root 运行，或没有监听目标端口。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get deploy,sts,svc -o yaml",
+    depth: Depth::Cause,
     check,
     explains: &[
-        Link { effect: "crashloop", because: STOPS_CONTAINER },
-        Link { effect: "deploy-rollout-stuck", because: STOPS_CONTAINER },
-        Link { effect: "workload-unavailable", because: STOPS_CONTAINER },
+        Link::new("crashloop", STOPS_CONTAINER),
+        Link::new("deploy-rollout-stuck", STOPS_CONTAINER),
+        Link::new("workload-unavailable", STOPS_CONTAINER),
     ],
     ..Rule::DEFAULT
 };
@@ -31,10 +28,10 @@ const STOPS_CONTAINER: Because =
 /// Parts of the names of variables that may move a port.
 const PORT_WORDS: [&str; 8] = ["PORT", "CONF", "OPTS", "OPTIONS", "ARGS", "ADDR", "LISTEN", "FLAGS"];
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(cluster, it);
     let services = cluster.graph.of_kind("Service").iter().filter(is_checked);
-    let mut found: Vec<Finding> = services.filter_map(|it| wrong_port(cluster, it)).collect();
+    let mut found: Vec<Candidate> = services.filter_map(|it| wrong_port(cluster, it)).collect();
     for workload in cluster.graph.workloads().filter(is_checked) {
         let containers = workload.containers();
         let fault = containers
@@ -67,7 +64,7 @@ fn stock_container(workload: &Spec) -> Option<(&Node, &'static Image)> {
 }
 
 /// No port of a Service leads to one on which the image listens.
-fn wrong_port(cluster: &Cluster, service: &Spec) -> Option<Finding> {
+fn wrong_port(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     if service.is_headless() || service.is_external_name() {
         return None;
     }
@@ -95,34 +92,29 @@ fn wrong_port(cluster: &Cluster, service: &Spec) -> Option<Finding> {
     let right = image.ports.first()?.to_string();
     let edit = if field.key == "port" { Edit::add(holder, field, "targetPort", &right) } else { Edit::set(holder, field, &right) };
     Some(
-        Finding::warning(phrase!(
-            "Service {service} targets port {target}, but the {image} image of {workload} listens on {right}",
-            "Service {service} 把流量发往端口 {target}，但 {workload} 的 {image} 镜像监听的是 {right}",
+        Candidate::warning(say!(
+            title_service_targets,
             service = service.name(),
             target = field.int()?,
             image = image.name,
             workload = described(&workload.id),
-            right = right
+            right
         ))
         .likely()
         .about(&service.id)
         .also(vec![workload.id.clone()])
-        .why(phrase!(
-            "No argument, variable or configuration file overrides the image's default port, and `containerPort` does not change it. \
-            Connections are refused.",
-            "容器没有任何修改端口的参数、变量或配置文件，`containerPort` 也不会改变监听端口。连接会被拒绝。"
-        ))
-        .fix(phrase!("Point `targetPort` at port {right}.", "让 `targetPort` 指向端口 {right}。", right = right))
-        .run(describe(&service.id, phrase!("its target port and endpoints", "它的目标端口和端点")))
+        .why(say!(why_no_argument))
+        .fix(say!(fix_point_targetport, right))
+        .run(describe(&service.id, say!(shows_target_port)))
         .proof(
-            Proof::new(field.span, phrase!("the port that receives the traffic", "接收流量的端口"))
-                .and(container.get("image")?.span, phrase!("the image, with its default port", "使用默认端口的镜像"))
+            Proof::new(field.span, say!(note_port_receives))
+                .and(container.get("image")?.span, say!(note_image_default))
                 .with_edit(edit.filter(|_| targets.len() == 1)),
         ),
     )
 }
 
-fn missing_variable(workload: &Spec, container: &Node) -> Option<Finding> {
+fn missing_variable(workload: &Spec, container: &Node) -> Option<Candidate> {
     let (image, tag) = images::of(container)?;
     let variable = *image.required.first()?;
     let has_variable = variables(container).iter().any(|name| image.required.iter().any(|it| name.starts_with(it)));
@@ -141,34 +133,20 @@ fn missing_variable(workload: &Spec, container: &Node) -> Option<Finding> {
     let may_have_data =
         !container.select("volumeMounts.*").into_iter().all(is_empty) || !workload.pod_spec()?.select("initContainers.*").is_empty();
     let is_old = tag.split_once('.').and_then(|(major, _)| major.parse::<u32>().ok()).is_some_and(|major| major < image.required_since);
-    let title = phrase!(
-        "{workload} runs the {image} image without {variable}",
-        "{workload} 运行 {image} 镜像，但没有设置 {variable}",
-        workload = described(&workload.id),
-        image = image.name,
-        variable = variable
-    );
+    let title = say!(title_runs_image, workload = described(&workload.id), image = image.name, variable);
     Some(
-        Finding::with_severity(if may_have_data || is_old { Severity::Info } else { Severity::Warning }, title)
+        Candidate::with_severity(if may_have_data || is_old { Severity::Info } else { Severity::Warning }, title)
             .likely()
             .about(&workload.id)
-            .why(phrase!(
-                "The image needs this variable to initialise a database. If the data directory is empty, the container exits on \
-                every start.",
-                "该镜像需要这个变量来初始化数据库。如果数据目录为空，容器每次启动都会退出。"
-            ))
-            .fix(phrase!(
-                "Add {variable} to `env`, with its value from a Secret.",
-                "在 `env` 中添加 {variable}，其值取自 Secret。",
-                variable = variable
-            ))
-            .run(describe(&workload.id, phrase!("the container's environment variables", "容器的环境变量")))
-            .proof(Proof::new(container.get("image")?.span, phrase!("the image that needs the variable", "需要该变量的镜像"))),
+            .why(say!(why_image_needs))
+            .fix(say!(fix_add_env, variable))
+            .run(describe(&workload.id, say!(shows_container_environment)))
+            .proof(Proof::new(container.get("image")?.span, say!(note_image_needs))),
     )
 }
 
 /// Source: kubernetes/kubernetes, `verifyRunAsNonRoot`. It is a remark because admission may add a user, as OpenShift does.
-fn as_root(workload: &Spec, container: &Node) -> Option<Finding> {
+fn as_root(workload: &Spec, container: &Node) -> Option<Candidate> {
     let (image, _) = images::of(container)?;
     let pod = workload.pod_spec()?;
     let field = container.at("securityContext.runAsNonRoot").or(pod.at("securityContext.runAsNonRoot"))?;
@@ -177,26 +155,12 @@ fn as_root(workload: &Spec, container: &Node) -> Option<Finding> {
         return None;
     }
     Some(
-        Finding::info(phrase!(
-            "{workload} sets runAsNonRoot without runAsUser, but the {image} image runs as root",
-            "{workload} 设置了 runAsNonRoot 但没有 runAsUser，而 {image} 镜像以 root 运行",
-            workload = described(&workload.id),
-            image = image.name
-        ))
-        .likely()
-        .about(&workload.id)
-        .why(phrase!(
-            "Unless the cluster assigns a user ID, the kubelet refuses to start the container and reports CreateContainerConfigError.",
-            "除非集群自动分配用户 ID，否则 kubelet 会拒绝启动容器，并报告 CreateContainerConfigError。"
-        ))
-        .fix(phrase!(
-            "Use a non-root image, or set `runAsUser` to a user that the image supports.",
-            "改用为非 root 用户构建的镜像，或把 `runAsUser` 设为该镜像支持的用户。"
-        ))
-        .run(describe(&workload.id, phrase!("whether its containers start", "它的容器能否启动")))
-        .proof(
-            Proof::new(field.span, phrase!("root is forbidden", "禁止以 root 运行"))
-                .and(container.get("image")?.span, phrase!("an image that runs as root", "以 root 运行的镜像")),
-        ),
+        Candidate::info(say!(title_sets_runasnonroot, workload = described(&workload.id), image = image.name))
+            .likely()
+            .about(&workload.id)
+            .why(say!(why_unless_cluster))
+            .fix(say!(fix_use_non))
+            .run(describe(&workload.id, say!(shows_containers_start)))
+            .proof(Proof::new(field.span, say!(note_root_forbidden)).and(container.get("image")?.span, say!(note_image_runs))),
     )
 }

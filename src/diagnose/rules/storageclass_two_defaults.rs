@@ -1,18 +1,19 @@
 //! Two or more `StorageClasses` are marked as the default.
 
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_storageclass_two_defaults as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("More than one StorageClass is marked as default.", "有多个默认的 StorageClass。"),
+    summary: texts::summary,
     needs: "kubectl get storageclass",
+    depth: Depth::Cause,
+    site: &[Site::Storage],
     check,
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let all: Vec<&Other> = cluster.others_of(&Kind::StorageClass).filter(|it| default(it)).collect();
     finding(cluster, &all).into_iter().collect()
 }
@@ -25,7 +26,7 @@ fn default(class: &Other) -> bool {
         || annotated.iter().any(marked)
 }
 
-fn finding(cluster: &Cluster, all: &[&Other]) -> Option<Finding> {
+fn finding(cluster: &Cluster, all: &[&Other]) -> Option<Candidate> {
     let [first, second, ..] = all else { return None };
     let place = |it: &Other| it.sightings.first().copied().unwrap_or_default();
     let minor = cluster.version.as_ref().and_then(|it| it.value.trim_start_matches('v').split('.').nth(1)?.parse::<u32>().ok());
@@ -33,34 +34,15 @@ fn finding(cluster: &Cluster, all: &[&Other]) -> Option<Finding> {
     // refused (kubernetes/kubernetes#34549).
     let old = minor.is_some_and(|it| it < 26);
     Some(
-        Finding::with_severity(
+        Candidate::with_severity(
             if old { Severity::Warning } else { Severity::Info },
-            phrase!(
-                "{n} StorageClasses are marked as default: {which}",
-                "有 {n} 个默认的 StorageClass：{which}",
-                n = all.len(),
-                which = name_list(all.iter().map(|it| it.id.name.as_str()))
-            ),
+            say!(title, n = all.len(), which = name_list(all.iter().map(|it| it.id.name.as_str()))),
         )
         .about(&first.id)
         .also(all.iter().skip(1).map(|it| it.id.clone()).collect())
-        .why(if old {
-            phrase!(
-                "With multiple defaults, this Kubernetes version rejects PVCs that do not specify a StorageClass.",
-                "该版本在存在多个默认存储类时，会拒绝没有指定存储类的 PVC。"
-            )
-        } else {
-            phrase!(
-                "A PVC that does not specify a StorageClass gets the most recently created default, which may not be the one you \
-                want.",
-                "没有指定存储类的 PVC 会使用最后创建的默认存储类：未必是你想要的。"
-            )
-        })
-        .fix(phrase!(
-            "Keep one default, and set the annotation `storageclass.kubernetes.io/is-default-class` to `false` on the others.",
-            "只保留一个：把其余存储类的注解 `storageclass.kubernetes.io/is-default-class` 设为 `false`。"
-        ))
-        .run(command!("kubectl get storageclass").step(phrase!("which classes are marked `(default)`", "默认的存储类后面带有 `(default)`")))
-        .proof(Proof::new(place(first), phrase!("a default", "默认")).and(place(second), phrase!("another default", "另一个默认"))),
+        .why(if old { say!(why_multiple_defaults) } else { say!(why_pvc_not) })
+        .fix(say!(fix))
+        .run(command!("kubectl get storageclass").suggest(say!(shows)))
+        .proof(Proof::new(place(first), say!(note_default)).and(place(second), say!(note_another_default))),
     )
 }

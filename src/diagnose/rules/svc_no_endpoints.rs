@@ -5,24 +5,25 @@ use std::collections::BTreeMap;
 use crate::base::order::Map;
 use crate::base::span::Span;
 use crate::diagnose::families::log_findings::{current_facts, log_proof};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_svc_no_endpoints as texts;
 use crate::model::query::pods::{on_lost_node, pod_line};
 use crate::model::query::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
 
-pub(super) const DEPTH: Depth = Depth::State;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A Service has no endpoints.", "Service 没有端点。"),
+    summary: texts::summary,
     needs: "kubectl get svc,endpoints -A; kubectl describe svc …",
+    depth: Depth::State,
+    site: &[Site::Service, Site::Pod],
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut namespaces: BTreeMap<Option<&str>, Neighbours<'_>> = BTreeMap::new();
     let shown = cluster.others_of(&Kind::Service).filter_map(|service| {
         let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
@@ -55,8 +56,8 @@ impl<'a> Neighbours<'a> {
 }
 
 /// Services that the text does not show, from the log of an ingress controller.
-fn from_ingress_logs(cluster: &Cluster) -> Vec<Finding> {
-    let mut found: Vec<Finding> = Vec::new();
+fn from_ingress_logs(cluster: &Cluster) -> Vec<Candidate> {
+    let mut found: Vec<Candidate> = Vec::new();
     for fact in current_facts(cluster, "svc-no-endpoints") {
         // `Service "shop/web" does not have any active Endpoint.`
         let Some((namespace, name)) = fact.message.split('"').find_map(|it| it.split_once('/')) else { continue };
@@ -70,8 +71,8 @@ fn from_ingress_logs(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// Empty endpoints whose Service the text does not show. If no such Service exists, they are a leftover or an old lock.
-fn without_service(cluster: &Cluster) -> Vec<Finding> {
-    let mut found: Vec<Finding> = Vec::new();
+fn without_service(cluster: &Cluster) -> Vec<Candidate> {
+    let mut found: Vec<Candidate> = Vec::new();
     for it in cluster.others_of(&Kind::Endpoints).chain(cluster.others_of(&Kind::EndpointSlice)) {
         let id = it.service_behind();
         let listed = cluster.scope.covering(&Kind::Service, id.namespace.as_deref()).is_some();
@@ -80,7 +81,7 @@ fn without_service(cluster: &Cluster) -> Vec<Finding> {
         }
         let service = Other { id, fields: Map::default(), sightings: Vec::new() };
         if let Some(span) = cluster.no_endpoints(&service) {
-            let proof = Proof::new(span, phrase!("no endpoints", "没有端点"));
+            let proof = Proof::new(span, say!(note_no_endpoints));
             found.push(no_endpoints_finding(service.id, Confidence::Likely, nothing_behind(), proof));
         }
     }
@@ -94,35 +95,22 @@ fn is_lock(id: &ObjectRef) -> bool {
 }
 
 /// One of several ports has no endpoints.
-fn of_port(service: &Other) -> Option<Finding> {
+fn of_port(service: &Other) -> Option<Candidate> {
     let (port, span) = service.port_without_endpoints()?;
-    let why = phrase!(
-        "The Service's other ports have endpoints, so its selector matches. This port targets a named container port that no ready \
-        pod declares.",
-        "它的其他端口有端点，说明选择算符是匹配的。该端口按名称引用容器端口，而没有就绪的 Pod 具有这个名称的端\
-        口。"
-    );
-    let proof = Proof::new(span, phrase!("this port has no endpoints", "该端口没有端点"));
+    let why = say!(why_service_other);
+    let proof = Proof::new(span, say!(note_port_no));
     let name = service.id.name.as_str();
-    Some(Finding {
-        title: phrase!(
-            "Service {name} has no endpoints for port {port}",
-            "Service {name} 的端口 {port} 没有端点",
-            name = name,
-            port = port
-        ),
+    Some(Candidate {
+        title: say!(title_service_no_port, name, port),
         ..no_endpoints_finding(service.id.clone(), Confidence::Likely, why, proof)
     })
 }
 
-fn nothing_behind() -> Phrase {
-    phrase!(
-        "No ready pod matches the Service's selector. Clients get \"connection refused\", or 503 through an Ingress.",
-        "没有就绪的 Pod 匹配它的选择算符。客户端会得到 \"connection refused\"，经 Ingress 访问则得到 503。"
-    )
+fn nothing_behind() -> Wording {
+    say!(why_no_ready)
 }
 
-fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbours<'_>) -> Option<Finding> {
+fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbours<'_>) -> Option<Candidate> {
     let namespace = service.id.namespace.as_deref();
     // Without a selector, someone manages the endpoints by hand.
     if is_external_name(service) || selector(service).is_some_and(|(pairs, _)| pairs.is_empty()) {
@@ -134,49 +122,32 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
         return None;
     }
     let name = service.id.name.as_str();
-    let mut evidence = Proof::new(span, phrase!("no endpoints", "没有端点"));
+    let mut evidence = Proof::new(span, say!(note_no_endpoints));
     let named: Vec<&Pod> = cluster.pods_starting(namespace, name).filter(|pod| !pod.has_finished()).collect();
     for pod in named.iter().take(2) {
-        evidence = evidence.and(pod_line(pod), phrase!("similar name, and ready", "名称相近且已就绪"));
+        evidence = evidence.and(pod_line(pod), say!(note_similar_name));
     }
     let (confidence, why) = if listed && neighbours.pods == 0 {
-        (
-            Confidence::Certain,
-            phrase!(
-                "The Service's namespace has no pods. Clients get \"connection refused\".",
-                "其命名空间中没有任何 Pod。客户端会得到 \"connection refused\"。"
-            ),
-        )
+        (Confidence::Certain, say!(why_service_namespace))
     } else if listed {
-        (
-            Confidence::Likely,
-            phrase!(
-                "The namespace has {n} ‹pod, which is ready|pods, all ready›, but the Service has no endpoints. Either its selector \
-                matches no pod, or it targets a port name that no matching pod declares.",
-                "其命名空间的 {n} 个 Pod 全部就绪，却没有一个是它的端点：选择算符不匹配，或引用了 Pod 没有的命名端口。",
-                n = neighbours.pods
-            ),
-        )
+        (Confidence::Likely, say!(why_namespace_pods, n = neighbours.pods))
     } else {
         (Confidence::Likely, nothing_behind())
     };
-    Some(Finding {
+    Some(Candidate {
         also: named.iter().map(|pod| pod.id.clone()).collect(),
         ..no_endpoints_finding(service.id.clone(), confidence, why, evidence)
     })
 }
 
-fn no_endpoints_finding(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> Finding {
+fn no_endpoints_finding(id: ObjectRef, confidence: Confidence, why: Wording, evidence: Proof<Wording>) -> Candidate {
     let (name, of) = (id.name.as_str(), namespace_flag(&id));
-    Finding::warning(phrase!("Service {name} has no endpoints", "Service {name} 没有端点", name = name))
+    Candidate::warning(say!(title_service_no, name))
         .confidence(confidence)
         .about(&id)
         .why(why)
-        .fix(phrase!(
-            "Compare the Service's selector with the pod labels, and any named targetPort with the container port names.",
-            "对比选择算符与 Pod 的标签；若 targetPort 是名称，再对比容器端口的名称。"
-        ))
-        .run(command!("kubectl describe svc{of} {name}", of, name).step(phrase!("its selector and target port", "它的选择算符与目标端口")))
-        .run(command!("kubectl get pods{of} --show-labels", of).step(phrase!("the pod labels", "Pod 实际的标签")))
+        .fix(say!(fix))
+        .run(command!("kubectl describe svc{of} {name}", of, name).suggest(say!(shows_selector_target)))
+        .run(command!("kubectl get pods{of} --show-labels", of).suggest(say!(shows_pod_labels)))
         .proof(evidence)
 }

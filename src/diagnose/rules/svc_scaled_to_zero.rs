@@ -1,29 +1,30 @@
 //! The workload that a Service selects is scaled to zero.
 
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
 use crate::model::query::services::{is_external_name, is_zero, matches, pods_beside, selector, selects_workload, workloads_beside};
 use crate::model::query::workload::workload_of;
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A Service selects a workload that is scaled to zero.", "Service 指向的工作负载被缩容到了 0。"),
+    summary: texts::summary,
     needs: "kubectl get svc,deploy,sts -o wide",
+    depth: Depth::Cause,
+    site: &[Site::Service, Site::Pod],
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let kinds = [Kind::Deployment, Kind::ReplicationController, Kind::StatefulSet];
     let stopped: Vec<&Other> = kinds.iter().flat_map(|kind| cluster.others_of(kind)).filter(|it| is_zero(it)).collect();
     cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service, &stopped)).collect()
 }
 
-fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Finding> {
+fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Candidate> {
     let (pairs, span) = selector(service).filter(|(pairs, _)| !pairs.is_empty())?;
     let name = service.id.name.as_str();
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
@@ -48,43 +49,18 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
     let of = namespace_flag(&service.id);
     let resource = zero.id.kind.name().to_ascii_lowercase();
     Some(
-        Finding::warning(phrase!(
-            "Service {name} has no pods: {workload} is scaled to 0",
-            "Service {name} 没有可用的 Pod：{workload} 已缩容到 0",
-            name = name,
-            workload = workload
-        ))
-        .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
-        .about(&service.id)
-        .also(vec![zero.id.clone()])
-        .why(phrase!(
-            "No other workload in the text matches the Service's selector, so clients get \"connection refused\". This is expected \
-            if {workload} was stopped on purpose.",
-            "文本中没有其他工作负载带有该 Service 选择的标签，访问它会得到 \"connection refused\"。如果是有意停止 {workload} 的，则属正\
-             常。",
-            workload = workload,
-        ))
-        // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
-        .fix(phrase!(
-            "Find out what scaled the workload down. An autoscaler that scales to 0, such as KEDA, will also scale it back up. \
-            Otherwise, if it should be running, run `kubectl scale {resource}{of} {workload} --replicas=1`.",
-            "先确认是谁缩容的：能缩容到 0 的自动扩缩组件（如 KEDA）也会重新扩容。否则，如果它应当运行：`kubectl \
-            scale {resource}{of} {workload} --replicas=1`。",
-            resource = resource,
-            of = of,
-            workload = workload
-        ))
-        .run(
-            command!("kubectl describe {resource}{of} {workload}", resource, of, workload)
-                .step(phrase!("when it was scaled down", "何时被缩容")),
-        )
-        .run(
-            command!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields", resource, of, workload)
-                .step(phrase!("who set `replicas`", "是谁设置了 `replicas`")),
-        )
-        .proof(
-            Proof::new(proof, phrase!("scaled to 0 replicas", "期望副本数为 0"))
-                .and(span, phrase!("what the Service selects", "Service 的选择算符")),
-        ),
+        Candidate::warning(say!(title, name, workload))
+            .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
+            .about(&service.id)
+            .also(vec![zero.id.clone()])
+            .why(say!(why, workload,))
+            // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
+            .fix(say!(fix, resource, of, workload))
+            .run(command!("kubectl describe {resource}{of} {workload}", resource, of, workload).suggest(say!(shows_when_scaled)))
+            .run(
+                command!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields", resource, of, workload)
+                    .suggest(say!(shows_who_set)),
+            )
+            .proof(Proof::new(proof, say!(note_scaled_replicas)).and(span, say!(note_service_selects))),
     )
 }

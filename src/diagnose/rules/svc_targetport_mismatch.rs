@@ -3,36 +3,34 @@
 use crate::base::span::Seen;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{described, has_hidden_settings, is_unchosen, is_working, mentions_port};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_svc_targetport_mismatch as texts;
 use crate::model::spec::{ContainerPort, Node, ServicePort};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A Service targets a port that its pods do not have.", "Service 的目标端口在 Pod 中不存在。"),
+    summary: texts::summary,
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl describe svc,pods",
+    depth: Depth::Cause,
+    site: &[Site::Service, Site::Pod],
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link {
-            effect: "svc-no-endpoints",
-            because: |_, cause, effect| {
-                let same = effect.subject == cause.subject && cause.confidence > Confidence::Possible;
-                same.then(|| phrase!("a pod becomes an endpoint only if it has a port with that name", "没有该名称端口的 Pod 不会成为端点"))
-            },
-        },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("svc-no-endpoints", |_, cause, effect| {
+            let same = effect.subject == cause.subject && cause.confidence > Confidence::Possible;
+            same.then(|| say!(pod_becomes_endpoint))
+        }),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let by_hand = |service: &Spec| other_name(cluster, cluster.others.get(&service.id)?);
     cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service).or_else(|| by_hand(service))).collect()
 }
 
 /// Hand-written endpoints whose port name differs from the Service's: kube-proxy matches them by name. Source: pkg/proxy,
 /// `ServicePortName`.
-fn other_name(cluster: &Cluster, service: &Other) -> Option<Finding> {
+fn other_name(cluster: &Cluster, service: &Other) -> Option<Candidate> {
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() })?;
     // A port without a name has the empty one.
     let ports = |it: &Other, begin: &str| -> Vec<Seen<String>> {
@@ -46,32 +44,16 @@ fn other_name(cluster: &Cluster, service: &Other) -> Option<Finding> {
     let shown = |it: &Seen<String>| if it.value.is_empty() { "\"\"".to_owned() } else { it.value.clone() };
     let name = service.id.name.as_str();
     Some(
-        Finding::warning(phrase!(
-            "Service {name} has no endpoints: its port is named {port}, but the Endpoints port is named {other}",
-            "Service {name} 没有可用的后端：它的端口名为 {port}，而 Endpoints 中的端口名为 {other}",
-            name = name,
-            port = shown(port),
-            other = shown(other)
-        ))
-        .about(&service.id)
-        .also(vec![endpoints.id.clone()])
-        .why(phrase!(
-            "kube-proxy matches Service and Endpoints ports by name, not by number. Without a match, the Service has no endpoints \
-            and connections are refused.",
-            "kube-proxy 按端口名称而不是端口号匹配二者。名称不一致时 Service 没有端点，连接会被拒绝。"
-        ))
-        .fix(phrase!(
-            "Give both ports the same name, or leave both unnamed if there is only one port.",
-            "为两处的端口使用相同的名称；只有一个端口时也可以都不写名称。"
-        ))
-        .run(
-            command!("kubectl get svc,endpoints{of} {name} -o yaml", of = namespace_flag(&service.id), name)
-                .step(phrase!("the names of both ports", "两处端口的名称")),
-        )
-        .proof(
-            Proof::new(port.span, phrase!("the name in the Service", "Service 中的名称"))
-                .and(other.span, phrase!("the name in its Endpoints", "Endpoints 中的名称")),
-        ),
+        Candidate::warning(say!(title_service_no, name, port = shown(port), other = shown(other)))
+            .about(&service.id)
+            .also(vec![endpoints.id.clone()])
+            .why(say!(why_kube_proxy))
+            .fix(say!(fix_give_both))
+            .run(
+                command!("kubectl get svc,endpoints{of} {name} -o yaml", of = namespace_flag(&service.id), name)
+                    .suggest(say!(shows_names_both)),
+            )
+            .proof(Proof::new(port.span, say!(note_name_service)).and(other.span, say!(note_name_endpoints))),
     )
 }
 
@@ -119,7 +101,7 @@ fn lacks_number(cluster: &Cluster, service: &Spec, workload: &Spec, number: &str
     }
 }
 
-fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
+fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     let workloads = cluster.graph.selected_workloads(cluster, &service.id);
     let (port, target, confidence) = service.service_ports().into_iter().filter(|_| !service.is_partial).find_map(|port| {
         let target = port.target?;
@@ -136,60 +118,30 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
     let printed: Vec<String> = declared.iter().map(print).collect();
     let (name, of, wanted) = (service.name(), namespace_flag(&service.id), target.text()?);
     let title = if printed.is_empty() || !is_number && confidence < Confidence::Certain {
-        phrase!(
-            "Service {name} targets port {wanted}, but {workload} has no port with that name",
-            "Service {name} 指向端口 {wanted}，但 {workload} 没有该名称的端口",
-            name = name,
-            wanted = wanted,
-            workload = described(&workload.id)
-        )
+        say!(title_service_targets, name, wanted, workload = described(&workload.id))
     } else {
-        phrase!(
-            "Service {name} targets port {wanted}, but {workload} declares only {list}",
-            "Service {name} 指向端口 {wanted}，但 {workload} 只声明了 {list}",
-            name = name,
-            wanted = wanted,
-            workload = described(&workload.id),
-            list = name_list(printed.iter().map(String::as_str))
-        )
+        say!(service_targets_port, name, wanted, workload = described(&workload.id), list = name_list(printed.iter().map(String::as_str)))
     };
-    let why = if is_number {
-        phrase!(
-            "`containerPort` is informational, so the application may still listen on {wanted}. If it does not, clients get \
-            \"connection refused\" even though the Service has endpoints.",
-            "`containerPort` 只是声明，应用仍可能在监听 {wanted}。如果没有监听，即使 Service 有端点，\
-            客户端也会收到“connection refused”。",
-            wanted = wanted
-        )
-    } else {
-        phrase!(
-            "The selector matches, but a named targetPort only resolves to pods that declare a container port with that name.",
-            "选择算符是匹配的，但 targetPort 为名称时，只有容器声明了同名端口的 Pod 才会成为端点。"
-        )
-    };
+    let why = if is_number { say!(why_containerport_informational, wanted) } else { say!(why_selector_matches) };
     let line = declared.first().map_or(workload.span, |it| it.name.filter(|_| !is_number).unwrap_or(it.number).span);
-    let proof = Proof::new(target.span, phrase!("its target port", "它的目标端口"))
-        .and(line, phrase!("the ports that a selected pod declares", "所选 Pod 声明的端口"))
+    let proof = Proof::new(target.span, say!(note_target_port))
+        .and(line, say!(note_ports_selected))
         .with_edit(edit(service, port, target, &declared));
     let owner = if workload.id.kind == Kind::Pod { String::new() } else { format!("{}/", workload.kind().to_ascii_lowercase()) };
     let pods = cluster.graph.selected_pods(cluster, &service.id).map(|pod| &pod.id).filter(|id| **id != workload.id);
     Some(
-        Finding::warning(title)
+        Candidate::warning(title)
             .confidence(confidence)
             .about(&service.id)
             .also(std::iter::once(&workload.id).chain(pods).cloned().collect())
             .why(why)
-            .fix(phrase!(
-                "Set `targetPort` to the port that the application listens on, or to that port's name in the pod template.",
-                "把 `targetPort` 改为程序监听的端口，或 Pod 模板中该端口的名称。"
-            ))
+            .fix(say!(fix_set_targetport))
             .run(
                 command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name)
-                    .step(phrase!("the addresses and ports of its endpoints", "它的端点地址与端口")),
+                    .suggest(say!(shows_addresses_ports)),
             )
             .run(
-                command!("kubectl logs{of} {target} --tail=50", of, target = owner + workload.name())
-                    .step(phrase!("which port the application listens on, if it logs that", "程序监听哪个端口（如果日志中有）")),
+                command!("kubectl logs{of} {target} --tail=50", of, target = owner + workload.name()).suggest(say!(shows_port_application)),
             )
             .proof(proof),
     )

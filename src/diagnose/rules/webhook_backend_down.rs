@@ -2,45 +2,29 @@
 
 use crate::diagnose::families::refused_pods::rejected_by_webhook;
 use crate::diagnose::families::webhook::{self, Failing, Failure};
-use crate::diagnose::rule::prelude::*;
-
-pub(super) const DEPTH: Depth = Depth::Cause;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_webhook_backend_down as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("An admission webhook is unreachable.", "准入 Webhook 无法访问。"),
+    summary: texts::summary,
     needs: "kubectl get events -A, or the error of kubectl apply",
+    depth: Depth::Cause,
+    site: &[Site::ApiServer, Site::Service],
     check,
-    explains: &[Link { effect: "deploy-rollout-stuck", because: rejected_by_webhook }],
+    explains: &[Link::new("deploy-rollout-stuck", rejected_by_webhook)],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
-    let why = phrase!(
-        "The API server must call this webhook before storing an object, but cannot connect. Either the webhook's Service is missing \
-        or has no ready pods, or the control-plane node has no network path to it.",
-        "API 服务器在保存对象之前要调用它，但连接失败：其 Service 没有就绪的 Pod 或已被删除，或控制平面节点到它\
-        的网络不通。",
-    );
-    let fix = || {
-        phrase!(
-            "Get the webhook's pods running. If the webhook blocks its own pods, back up its configuration, delete it, and reapply \
-            it once the pods are running; its checks are disabled in the meantime. Then exclude its namespace and kube-system in \
-            its namespaceSelector.",
-            "恢复它的 Pod。如果正是该 Webhook 拒绝了这些 Pod，先把其配置保存到文件再删除，待 Pod 启动后用该文件恢\
-            复；在此期间不会执行它的检查。之后在 namespaceSelector 中排除它自己的命名空间和 kube-system。",
-        )
-    };
+fn check(cluster: &Cluster) -> Vec<Candidate> {
+    let why = say!(why);
+    let fix = || say!(fix);
     let all = webhook::failing_webhooks(cluster, Failure::Backend);
     all.iter().filter_map(|it| webhook::finding(cluster, it, title(it), &why, fix())).collect()
 }
 
-fn title(it: &Failing<'_>) -> Phrase {
+fn title(it: &Failing<'_>) -> Wording {
     if it.unreachable {
-        return phrase!("The API server has no network path to webhook {name}", "API 服务器到 Webhook {name} 的网络不通", name = it.name);
+        return say!(api_server_no, name = it.name);
     }
-    phrase!(
-        "Webhook {name} is unreachable: its Service has no working pods",
-        "Webhook {name} 无法访问：其 Service 后面没有可用的 Pod",
-        name = it.name
-    )
+    say!(webhook_unreachable_service, name = it.name)
 }

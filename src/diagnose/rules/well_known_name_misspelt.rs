@@ -6,21 +6,13 @@ use std::collections::BTreeMap;
 
 use self::names::{ANNOTATIONS, DRIVERS, INGRESS_CLASSES, LABELS, NODE_LABELS};
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_well_known_name_misspelt as texts;
 use crate::model::graph::edit_distance;
 use crate::model::spec::{Node, is_placeholder};
 
-pub(super) const DEPTH: Depth = Depth::Cause;
-
-pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "An ingress class, storage driver, annotation or label looks like a misspelling of a well-known name.",
-        "Ingress 类、存储驱动、注解或标签疑似某个常见名称的拼写错误。"
-    ),
-    needs: "kubectl get ingress,storageclass -o yaml",
-    check,
-    ..Rule::DEFAULT
-};
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary, needs: "kubectl get ingress,storageclass -o yaml", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 /// What a name is for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,39 +54,19 @@ impl Usage {
     }
 
     /// What it is called, and what a typo in it does.
-    fn wording(self) -> (Phrase, Phrase) {
-        let ignored = || {
-            phrase!(
-                "Controllers match keys exactly, so this one is silently ignored.",
-                "控制器只读取完全一致的键，因此该键会被忽略且不报错。"
-            )
-        };
+    fn wording(self) -> (Wording, Wording) {
+        let ignored = || say!(why_controllers_match);
         match self {
-            Self::IngressClass => (
-                phrase!("ingress class", "Ingress 类"),
-                phrase!(
-                    "No controller serves the Ingress unless a class with this name exists.",
-                    "除非存在同名的类，否则没有控制器会处理该 Ingress。"
-                ),
-            ),
-            Self::Driver => (
-                phrase!("storage driver", "存储驱动"),
-                phrase!(
-                    "No volume is created or mounted unless a driver with this name is installed.",
-                    "除非安装了同名的驱动，否则卷不会被创建或挂载。"
-                ),
-            ),
-            Self::Annotation => (phrase!("annotation", "注解"), ignored()),
-            Self::Label => (phrase!("label", "标签"), ignored()),
-            Self::NodeLabel => (
-                phrase!("node label", "节点标签"),
-                phrase!("The pods stay Pending unless a node has this label.", "除非有节点带有该标签，否则 Pod 会一直处于 Pending。"),
-            ),
+            Self::IngressClass => (say!(ingress_class), say!(why_no_controller)),
+            Self::Driver => (say!(storage_driver), say!(why_no_volume)),
+            Self::Annotation => (say!(annotation), ignored()),
+            Self::Label => (say!(label), ignored()),
+            Self::NodeLabel => (say!(node_label), say!(why_pods_stay)),
         }
     }
 }
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     // Most names repeat in many objects.
     let mut verdicts: BTreeMap<(Usage, &str), Option<&'static str>> = BTreeMap::new();
     let mut found = Vec::new();
@@ -172,27 +144,20 @@ fn is_same_word(written: &str, right: &str) -> bool {
     }
 }
 
-fn finding(spec: &Spec, usage: Usage, field: &Node, name: &str, right: &str) -> Finding {
+fn finding(spec: &Spec, usage: Usage, field: &Node, name: &str, right: &str) -> Candidate {
     let (what, why) = usage.wording();
     let edit = if usage.is_key() { Edit::rename(spec, field, right) } else { Edit::set(spec, field, right) };
     let step = match usage {
-        Usage::IngressClass => command!("kubectl get ingressclasses").step(phrase!("which classes exist", "存在哪些类")),
-        Usage::Driver => command!("kubectl get csidrivers").step(phrase!("which drivers are installed", "安装了哪些驱动")),
-        Usage::NodeLabel => command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签")),
-        Usage::Annotation | Usage::Label => describe(&spec.id, phrase!("its labels and annotations", "它的标签和注解")),
+        Usage::IngressClass => command!("kubectl get ingressclasses").suggest(say!(shows_classes_exist)),
+        Usage::Driver => command!("kubectl get csidrivers").suggest(say!(shows_drivers_installed)),
+        Usage::NodeLabel => command!("kubectl get nodes --show-labels").suggest(say!(shows_labels_nodes)),
+        Usage::Annotation | Usage::Label => describe(&spec.id, say!(shows_labels_annotations)),
     };
-    Finding::warning(phrase!(
-        "The {what} {name} of {object} is probably a typo for {right}",
-        "{object} 的{what} {name} 很可能是 {right} 的拼写错误",
-        what = what,
-        name = name,
-        object = described(&spec.id),
-        right = right
-    ))
-    .likely()
-    .about(&spec.id)
-    .why(why)
-    .fix(phrase!("Change it to `{right}`.", "把它改为 `{right}`。", right = right))
-    .run(step)
-    .proof(Proof::new(field.span, phrase!("the misspelt name", "拼错的名称")).with_edit(edit))
+    Candidate::warning(say!(title, what, name, object = described(&spec.id), right))
+        .likely()
+        .about(&spec.id)
+        .why(why)
+        .fix(say!(fix, right))
+        .run(step)
+        .proof(Proof::new(field.span, say!(note)).with_edit(edit))
 }

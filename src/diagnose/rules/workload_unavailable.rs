@@ -6,40 +6,29 @@ use std::collections::BTreeMap;
 use crate::base::span::Span;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_workload_unavailable as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::workload_name;
 use crate::model::workload::Replicas;
 
-pub(super) const DEPTH: Depth = Depth::Outcome;
-
 pub(super) const RULE: Rule = Rule {
-    summary: text!(
-        "A Deployment, StatefulSet or DaemonSet has fewer ready pods than desired.",
-        "Deployment、StatefulSet 或 DaemonSet 的就绪 Pod 少于期望。"
-    ),
+    summary: texts::summary,
     needs: "kubectl get deploy,sts,ds -A",
+    depth: Depth::Outcome,
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
-        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
-        Link {
-            effect: "svc-no-endpoints",
-            because: |_, cause, effect| {
-                let named = |id: &ObjectRef| id.namespace == effect.subject.namespace && id.name == effect.subject.name;
-                cause
-                    .also
-                    .iter()
-                    .chain([&cause.subject])
-                    .any(named)
-                    .then(|| phrase!("the workload with that name has no ready pods", "同名的工作负载没有就绪的 Pod"))
-            },
-        },
+        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
+        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
+        Link::new("svc-no-endpoints", |_, cause, effect| {
+            let named = |id: &ObjectRef| id.namespace == effect.subject.namespace && id.name == effect.subject.name;
+            cause.also.iter().chain([&cause.subject]).any(named).then(|| say!(workload_name_no))
+        }),
     ],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Finding> {
+fn check(cluster: &Cluster) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<Short<'_>>> = BTreeMap::new();
     for short in cluster.others.values().filter_map(|it| short(cluster, it)) {
         by_namespace.entry(short.it.id.namespace.as_deref()).or_default().push(short);
@@ -128,92 +117,47 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     Some(Short { it, wanted, ready, uncreated, listed, span })
 }
 
-fn finding(all: &[Short<'_>]) -> Option<Finding> {
+fn finding(all: &[Short<'_>]) -> Option<Candidate> {
     let (first, rest) = all.split_first()?;
     let Short { it, wanted, ready, uncreated, listed, span } = first;
     let name = it.id.name.as_str();
-    let mut evidence =
-        Proof::new(*span, phrase!("{ready} of {wanted} ready", "就绪 {ready}，期望 {wanted}", ready = ready, wanted = wanted));
+    let mut evidence = Proof::new(*span, say!(note_ready, ready, wanted));
     for other in rest.iter().take(5) {
-        evidence = evidence.and(other.span, phrase!("the same", "同上"));
+        evidence = evidence.and(other.span, say!(note_same));
     }
     let of = namespace_flag(&it.id);
     let resource = it.id.kind.name();
     let lower = resource.to_ascii_lowercase();
-    let describe =
-        command!("kubectl describe {lower}{of} {name}", lower, of, name).step(phrase!("its conditions and events", "它的状况与事件"));
-    let pods = command!("kubectl get pods{of} -o wide", of)
-        .step(phrase!("which pods are not ready, and on which nodes", "哪些 Pod 未就绪，在哪些节点上"));
+    let describe = command!("kubectl describe {lower}{of} {name}", lower, of, name).suggest(say!(shows_conditions_events));
+    let pods = command!("kubectl get pods{of} -o wide", of).suggest(say!(shows_pods_not));
     let (why, fix, next) = if let Some(pod) = listed {
-        evidence = evidence.and(pod_line(pod), phrase!("its pod: all containers ready", "它的 Pod：所有容器均已就绪"));
+        evidence = evidence.and(pod_line(pod), say!(note_pod_all));
         (
-            phrase!(
-                "A pod's READY column counts containers, but controllers use its Ready condition. That condition is False while the \
-                node is not reporting (its kubelet is unreachable or was restarted) or a readiness gate is unmet. Services also \
-                send no traffic to such a pod.",
-                "Pod 的 READY 列统计的是容器；控制器依据的是 Pod 的 Ready 状况。节点没有上报（kubelet 失联或刚重启）或就\
-                绪门控（readiness gate）未满足时，该状况为 False。Service 也不会向这样的 Pod 发送流量。"
-            ),
-            phrase!(
-                "Check the node first, then the pod's conditions. If both are fine, kube-controller-manager may be lagging.",
-                "先检查节点，再看 Pod 的状况。如果两者都正常，可能是 kube-controller-manager 滞后。"
-            ),
+            say!(why_pod_ready),
+            say!(fix_check_node),
             vec![
-                command!("kubectl get nodes").step(phrase!("whether its node is Ready", "它所在的节点是否为 Ready")),
-                command!("kubectl describe pod{of} {name}", of, name = pod.id.name)
-                    .step(phrase!("its conditions and readiness gates", "它的状况与就绪门控")),
+                command!("kubectl get nodes").suggest(say!(shows_node_ready)),
+                command!("kubectl describe pod{of} {name}", of, name = pod.id.name).suggest(say!(shows_conditions_readiness)),
             ],
         )
     } else if *uncreated {
         (
-            phrase!(
-                "The text lists every pod in the namespace: the workload's existing pods are ready, and the rest were never created. \
-                Either they are being rejected (quota, Pod Security, a webhook), or the controller manager is not working.",
-                "文本中有该命名空间的所有 Pod：已有的都就绪，其余的根本没有创建。可能是创建请求被拒绝（配额、Pod 安全标\
-                准、Webhook），或控制器管理器没有工作。"
-            ),
-            phrase!(
-                "Check the FailedCreate events of the workload or its ReplicaSet. If there are none, check kube-controller-manager.",
-                "查看该工作负载或其 ReplicaSet 的 FailedCreate 事件；如果没有，检查 kube-controller-manager。"
-            ),
-            vec![
-                command!("kubectl get events{of} --field-selector reason=FailedCreate", of)
-                    .step(phrase!("what is rejecting the pods, and why", "是谁拒绝了 Pod，为什么")),
-                describe,
-            ],
+            say!(why_text_lists),
+            say!(fix_check_failedcreate),
+            vec![command!("kubectl get events{of} --field-selector reason=FailedCreate", of).suggest(say!(shows_rejecting_pods)), describe],
         )
     } else {
-        (
-            phrase!(
-                "The text does not show the missing pods, so the cause is unknown. They may be Pending, crashing or failing their \
-                readiness probe.",
-                "文本中没有缺少的 Pod，因此看不出原因：它们可能处于 Pending、崩溃，或就绪探针失败。"
-            ),
-            phrase!("List the pods, then describe one that is not ready.", "列出 Pod，再查看其中一个未就绪的。"),
-            vec![pods, describe],
-        )
+        (say!(why_text_not), say!(why_list_pods), vec![pods, describe])
     };
     let none = all.iter().any(|it| it.ready == 0);
     let parts = name_list(all.iter().map(|it| it.it.id.name.as_str()));
     Some(
-        Finding::with_severity(
+        Candidate::with_severity(
             if none { Severity::Critical } else { Severity::Warning },
             if rest.is_empty() {
-                phrase!(
-                    "{resource} {name}: {ready} of {wanted} ‹pod is|pods are› ready",
-                    "{resource} {name}：{wanted} 个 Pod 中有 {ready} 个就绪",
-                    resource = resource,
-                    name = name,
-                    ready = ready,
-                    wanted = wanted
-                )
+                say!(title_pods_ready, resource, name, ready, wanted)
             } else {
-                phrase!(
-                    "{n} workloads have too few ready pods: {parts}",
-                    "{n} 个工作负载缺少就绪的 Pod：{parts}",
-                    n = all.len(),
-                    parts = parts
-                )
+                say!(title_workloads_too, n = all.len(), parts)
             },
         )
         .likely()

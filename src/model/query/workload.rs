@@ -17,7 +17,7 @@ pub struct Group<'a> {
     pub first: &'a Pod,
     /// The others.
     pub rest: Vec<&'a Pod>,
-    workload: String,
+    pub(crate) workload: String,
 }
 
 impl<'a> Group<'a> {

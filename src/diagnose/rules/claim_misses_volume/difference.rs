@@ -1,7 +1,7 @@
 //! The fields that keep a claim from a volume.
 //! Sources: k8s.io/component-helpers, `FindMatchingVolume`; kubernetes/kubernetes, `checkVolumeSatisfyClaim`.
 
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
 use crate::model::quantity::milli;
 use crate::model::spec::{Node, Selector, is_placeholder, may_be_same_namespace};
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::difference::{Difference, class_field, differences, volume_name};
 use crate::diagnose::families::wiring::is_unchosen;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
 use crate::model::graph::is_similar;
 use crate::model::query::storage::{storage_field, volume_status};
 use crate::model::spec::{Node, may_be_same_namespace};

@@ -6,7 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{is_istio, show};
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::is_unchosen;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_istio_host_not_in_gateway_credential as texts;
 use crate::model::graph::is_similar;
 use crate::model::spec::{Node, Selector, may_be_same_namespace};
 
@@ -24,7 +25,7 @@ struct Pasted<'a> {
     used: BTreeSet<&'a str>,
 }
 
-pub(super) fn findings(cluster: &Cluster) -> Vec<Finding> {
+pub(super) fn findings(cluster: &Cluster) -> Vec<Candidate> {
     let gateways = cluster.graph.of_kind("Gateway").iter().filter(|it| is_istio(it) && !is_unchosen(cluster, it));
     let fields: Vec<(&Spec, &Node)> = gateways.flat_map(|it| it.root.select(FIELD).into_iter().map(move |field| (it, field))).collect();
     if fields.is_empty() {
@@ -50,7 +51,7 @@ pub(super) fn findings(cluster: &Cluster) -> Vec<Finding> {
     distinct.filter_map(|(gateway, field)| finding(cluster, &pasted, gateway, field)).collect()
 }
 
-fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node) -> Option<Finding> {
+fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node) -> Option<Candidate> {
     let name = field.literal()?;
     let selector = Selector::new(gateway.root.at("spec.selector")?);
     let label = *selector.pairs.first()?;
@@ -84,42 +85,25 @@ fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node)
             .likely()
             .about(&gateway.id)
             .also(vec![other.id.clone()])
-            .why(phrase!(
-                "Istio looks up the Secret by this exact name in the namespace of the gateway pods. If it is missing, TLS \
-                connections are reset.",
-                "Istio 在网关 Pod 所在的命名空间中按这个名称查找 Secret。找不到时，TLS 连接会被重置。"
-            ))
-            .run(command!("kubectl get secrets -A").step(phrase!("the name and namespace of the Secret", "该 Secret 的名称和命名空间")))
-            .run(show(gateway, phrase!("the Gateway's selector and credentialName", "它的 selector 和 credentialName")))
-            .proof(
-                Proof::new(field.span, phrase!("the Secret that the Gateway needs", "Gateway 需要的 Secret"))
-                    .and(other.span, phrase!("the pasted certificate", "粘贴的证书"))
-                    .with_edit(edit),
-            ),
+            .why(say!(why))
+            .run(command!("kubectl get secrets -A").suggest(say!(shows)))
+            .run(show(gateway, say!(gateway_selector_credentialname)))
+            .proof(Proof::new(field.span, say!(note_secret_gateway)).and(other.span, say!(note_pasted_certificate)).with_edit(edit)),
     )
 }
 
 fn misplaced(gateway: &Spec, name: &str, namespace: &str, home: &str, is_assumed: bool) -> Draft {
-    let title = phrase!(
-        "Gateway {gateway} needs Secret {name} in its pods' namespace, {home}, but the Secret is in {namespace}",
-        "Gateway {gateway} 需要 Secret {name} 位于其 Pod 所在的命名空间 {home}，但该 Secret 在 {namespace} 中",
+    let title = say!(
+        title_gateway_needs,
         gateway = gateway.name(),
         name = truncate(name, 80),
-        home = if is_assumed { phrase!("usually {home}", "（通常是 {home}）", home = home) } else { Phrase::untranslated(home) },
-        namespace = namespace
+        home = if is_assumed { say!(usually, home) } else { Wording::value(home) },
+        namespace
     );
-    Finding::warning(title)
-        .fix(phrase!("Create the Secret in the namespace of the gateway pods.", "在网关 Pod 所在的命名空间中创建该 Secret。"))
+    Candidate::warning(title).fix(say!(fix_create_secret))
 }
 
 fn misnamed(gateway: &Spec, name: &str, pasted: &str, is_evident: bool) -> Draft {
-    let title = phrase!(
-        "Gateway {gateway} has credentialName {name}, but the pasted Secret is named {pasted}",
-        "Gateway {gateway} 的 credentialName 是 {name}，但粘贴的 Secret 是 {pasted}",
-        gateway = gateway.name(),
-        name = truncate(name, 80),
-        pasted = truncate(pasted, 80)
-    );
-    Finding::with_severity(if is_evident { Severity::Warning } else { Severity::Info }, title)
-        .fix(phrase!("Correct `credentialName`, or create a Secret with that name.", "更正 `credentialName`，或创建同名的 Secret。"))
+    let title = say!(title_gateway_credentialname, gateway = gateway.name(), name = truncate(name, 80), pasted = truncate(pasted, 80));
+    Candidate::with_severity(if is_evident { Severity::Warning } else { Severity::Info }, title).fix(say!(fix_correct_credentialname))
 }

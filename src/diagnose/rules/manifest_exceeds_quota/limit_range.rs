@@ -3,7 +3,8 @@
 use super::resources::{Workload, items, quantity};
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_exceeds_quota_limit_range as texts;
 use crate::model::quantity::format_quantity;
 use crate::model::spec::Node;
 
@@ -14,16 +15,15 @@ struct Violation<'a> {
     actual: String,
     bound: &'a Node,
     /// What the bound is, such as "a maximum of".
-    role: Phrase,
+    role: Wording,
 }
 
-pub(super) fn finding(workload: &Workload<'_>) -> Option<Finding> {
+pub(super) fn finding(workload: &Workload<'_>) -> Option<Candidate> {
     let mut ranges = workload.ranges.iter().copied().filter(|it| !it.is_partial);
     let (range, violation) = ranges.find_map(|range| Some((range, violation(workload, range)?)))?;
     Some(
-        Finding::warning(phrase!(
-            "{workload} has {actual}, but LimitRange {range} sets {role} {bound}",
-            "{workload} 的 {actual}，但 LimitRange {range} 规定{role} {bound}",
+        Candidate::warning(say!(
+            title,
             workload = described(&workload.spec.id),
             actual = truncate(&violation.actual, 80),
             range = range.name(),
@@ -33,20 +33,10 @@ pub(super) fn finding(workload: &Workload<'_>) -> Option<Finding> {
         .confidence(if workload.spec.namespace() == range.namespace() { Confidence::Certain } else { Confidence::Likely })
         .about(&workload.spec.id)
         .also(vec![range.id.clone()])
-        .why(phrase!(
-            "The API server applies the LimitRange's defaults, then rejects pods that are out of range or request more than \
-            their limit.",
-            "API 服务器先填入 LimitRange 的默认值，再拒绝超出其范围或 requests 大于 limits 的 Pod。"
-        ))
-        .fix(phrase!(
-            "Set requests and limits that fit the LimitRange, or change the LimitRange.",
-            "设置符合 LimitRange 的 requests 和 limits，或修改 LimitRange。"
-        ))
-        .run(describe(&range.id, phrase!("the namespace's minimums, maximums and defaults", "命名空间的上下限与默认值")))
-        .proof(
-            Proof::new(violation.field.span, phrase!("the pod's value", "Pod 的取值"))
-                .and(violation.bound.span, phrase!("the LimitRange", "LimitRange 的规定")),
-        ),
+        .why(say!(why))
+        .fix(say!(fix))
+        .run(describe(&range.id, say!(shows)))
+        .proof(Proof::new(violation.field.span, say!(note_pod_value)).and(violation.bound.span, say!(note_limitrange))),
     )
 }
 
@@ -58,19 +48,18 @@ fn violation<'a>(workload: &Workload<'a>, range: &'a Spec) -> Option<Violation<'
 }
 
 fn of_container<'a>(workload: &Workload<'a>, container: &'a Node, item: &'a Node) -> Option<Violation<'a>> {
-    let compare = |side: &str, bound: &'a Node, is_outside: fn(i64, i64) -> bool, role: fn() -> Phrase| {
+    let compare = |side: &str, bound: &'a Node, is_outside: fn(i64, i64) -> bool, role: fn() -> Wording| {
         let field = container.get("resources")?.get(side)?.get(&bound.key)?;
         let actual = format!("{side}.{}={}", bound.key, field.text()?);
         is_outside(quantity(field)?, quantity(bound)?).then(|| Violation { field, actual, bound, role: role() })
     };
     let outside = ["limits", "requests"].into_iter().find_map(|side| {
-        let above = |bound: &'a Node| compare(side, bound, |value, max| value > max, || phrase!("a maximum of", "最大值为"));
-        let below = |bound: &'a Node| compare(side, bound, |value, min| value < min, || phrase!("a minimum of", "最小值为"));
+        let above = |bound: &'a Node| compare(side, bound, |value, max| value > max, || say!(maximum));
+        let below = |bound: &'a Node| compare(side, bound, |value, min| value < min, || say!(minimum));
         item.select("max.*").into_iter().find_map(above).or_else(|| item.select("min.*").into_iter().find_map(below))
     });
     let applies = |bound: &&'a Node| workload.value(container, "limits", &bound.key).is_some_and(|it| std::ptr::eq(it, *bound));
-    let above_default =
-        |bound: &'a Node| compare("requests", bound, |value, limit| value > limit, || phrase!("a default limit of", "默认 limit 为"));
+    let above_default = |bound: &'a Node| compare("requests", bound, |value, limit| value > limit, || say!(default_limit));
     outside
         .or_else(|| item.select("default.*").into_iter().filter(applies).find_map(above_default))
         .or_else(|| item.select("maxLimitRequestRatio.*").into_iter().find_map(|bound| of_ratio(workload, container, bound)))
@@ -80,12 +69,11 @@ fn of_ratio<'a>(workload: &Workload<'a>, container: &'a Node, bound: &'a Node) -
     let (request, limit) = (workload.value(container, "requests", &bound.key)?, workload.value(container, "limits", &bound.key)?);
     let actual = format!("requests.{0}={1}, limits.{0}={2}", bound.key, request.text()?, limit.text()?);
     let is_above = i128::from(quantity(limit)?) * 1000 > i128::from(quantity(request)?) * i128::from(quantity(bound)?);
-    is_above.then(|| Violation { field: limit, actual, bound, role: phrase!("a maximum ratio of", "两者之比最大为") })
+    is_above.then(|| Violation { field: limit, actual, bound, role: say!(maximum_ratio) })
 }
 
 fn of_pod<'a>(workload: &Workload<'a>, bound: &'a Node) -> Option<Violation<'a>> {
     let (total, field) = workload.per_pod("limits", &bound.key)?;
     let actual = format!("limits.{}={}", bound.key, format_quantity(&bound.key, total));
-    (total > quantity(bound)?)
-        .then(|| Violation { field, actual, bound, role: phrase!("a maximum per pod of", "每个 Pod 的最大值为") })
+    (total > quantity(bound)?).then(|| Violation { field, actual, bound, role: say!(maximum_per_pod) })
 }

@@ -1,6 +1,6 @@
 //! The requests and limits that the pods of a manifest get, after defaults.
 
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
 use crate::model::quantity::milli;
 use crate::model::spec::Node;
 

@@ -2,7 +2,8 @@
 
 use crate::base::span::Span;
 use crate::base::strings::truncate;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_pod_security_controls as texts;
 use crate::model::spec::Node;
 
 const CAPABILITIES: &str =
@@ -33,7 +34,7 @@ pub(super) struct Violation {
     pub span: Span,
     pub field: String,
     /// What to do about it.
-    pub change: Phrase,
+    pub change: Wording,
 }
 
 pub(super) fn baseline(workload: &Spec) -> Vec<Violation> {
@@ -74,7 +75,7 @@ pub(super) fn restricted(workload: &Spec, minor: u32) -> Vec<Violation> {
         let inherited = |path: &str| own(path).or_else(|| pod.get("securityContext")?.at(path));
         let mut require = |field: &str, value: &str, actual: Option<&Node>, is_met: bool| {
             if !is_met {
-                let change = phrase!("set `{field}: {value}`", "设置 `{field}: {value}`", field = field, value = value);
+                let change = say!(set, field, value);
                 found.push(Violation { span: actual.map_or(place, |it| it.span), field: field.to_owned(), change });
             }
         };
@@ -120,12 +121,12 @@ fn forbidden(parent: &Node, path: &str, allowed: &str) -> Vec<Violation> {
 
 fn remove(value: &Node, field: &str) -> Violation {
     let text = truncate(value.text().unwrap_or_default(), 80);
-    let change = phrase!("remove `{field}: {text}`", "删除 `{field}: {text}`", field = field, text = text);
+    let change = say!(remove, field, text);
     Violation { span: value.span, field: field.to_owned(), change }
 }
 
 fn volume(source: &Node) -> Violation {
     let field = truncate(&source.key, 80);
-    let change = phrase!("replace the `{field}` volume", "替换 `{field}` 卷", field = field);
+    let change = say!(replace_volume, field);
     Violation { span: source.span, field, change }
 }

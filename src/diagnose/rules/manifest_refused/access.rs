@@ -2,7 +2,8 @@
 
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_access as texts;
 use crate::model::spec::Node;
 
 const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
@@ -21,22 +22,9 @@ fn wrong_group(spec: &Spec, subject: &Node) -> Option<Fault> {
         _ => false,
     };
     is_wrong.then(|| {
-        Fault::new(
-            group,
-            phrase!(
-                "a {kind} subject cannot have apiGroup {group}",
-                "{kind} 主体的 apiGroup 不能是 {group}",
-                kind = shown(kind),
-                group = shown(group)
-            ),
-            phrase!(
-                "The API group is empty for a ServiceAccount, and `rbac.authorization.k8s.io` for a User or Group.",
-                "ServiceAccount 的 API 组为空，User 和 Group 的 API 组为 `rbac.authorization.k8s.io`。"
-            ),
-            phrase!("Remove `apiGroup` from the subject: the default is correct.", "删除该主体的 `apiGroup`，使用默认值即可。"),
-        )
-        .against(Some(kind))
-        .with_edit(Edit::remove(spec, group).filter(|_| subject.children().first().is_some_and(|it| it.key != "apiGroup")))
+        Fault::new(group, say!(subject_cannot_apigroup, kind = shown(kind), group = shown(group)), say!(why), say!(fix))
+            .against(Some(kind))
+            .with_edit(Edit::remove(spec, group).filter(|_| subject.children().first().is_some_and(|it| it.key != "apiGroup")))
     })
 }
 

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use super::fault::{Fault, given, shown};
 use super::scope::Scope::{self, Container, Of, Peer, PodSpec, Probe};
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_clashes as texts;
 use crate::model::spec::{Node, Spec};
-use crate::phrase;
 
 /// Where a map is, and the keys of which it may have only one, separated by spaces.
 const EXCLUSIVE: &[(Scope, &str, &str)] = &[
@@ -59,22 +60,13 @@ fn both(map: &Node, keys: &str) -> Option<Fault> {
     let (one, other) = (first.key.as_str(), second.key.as_str());
     let title = match map.get("name").filter(|_| one != "name") {
         Some(name) => {
-            phrase!("{name} has both {one} and {other}", "{name} 同时设置了 {one} 和 {other}", name = shown(name), one = one, other = other)
+            say!(title_both, name = shown(name), one, other)
         }
-        None => phrase!("{one} and {other} are both set", "同时设置了 {one} 和 {other}", one = one, other = other),
+        None => say!(title_both_set, one, other),
     };
-    let reason = phrase!("`{one}` and `{other}` are mutually exclusive.", "`{one}` 和 `{other}` 互斥。", one = one, other = other);
+    let reason = say!(why_mutually_exclusive, one, other);
     // An item of a list has no key, and a forgotten dash joins two items.
-    let fix = if map.key.is_empty() {
-        phrase!(
-            "Remove `{one}` or `{other}`, or give each its own list item.",
-            "删除 `{one}` 或 `{other}`，或将两者写成各自的列表项。",
-            one = one,
-            other = other
-        )
-    } else {
-        phrase!("Remove `{one}` or `{other}`.", "删除 `{one}` 或 `{other}`。", one = one, other = other)
-    };
+    let fix = if map.key.is_empty() { say!(fix_remove_give, one, other) } else { say!(fix_remove, one, other) };
     Some(Fault::new(second, title, reason, fix).against(Some(first)))
 }
 
@@ -82,11 +74,6 @@ fn both(map: &Node, keys: &str) -> Option<Fault> {
 fn duplicate<'a, T: Ord>(mut values: impl Iterator<Item = (T, &'a Node)>, name: &str) -> Option<Fault> {
     let mut seen: BTreeMap<T, &'a Node> = BTreeMap::new();
     let (first, second) = values.find_map(|(value, field)| Some((seen.insert(value, field)?, field)))?;
-    let fault = Fault::new(
-        second,
-        phrase!("{name} {value} is used twice", "{name} {value} 重复", name = name, value = shown(second)),
-        phrase!("`{name}` must be unique, so the second is a duplicate.", "`{name}` 必须唯一，不能重复。", name = name),
-        phrase!("Change or remove one of the two entries.", "修改或删除其中一项。"),
-    );
+    let fault = Fault::new(second, say!(used_twice, name, value = shown(second)), say!(why_must_unique, name), say!(fix_change_remove));
     Some(fault.against(Some(first)))
 }

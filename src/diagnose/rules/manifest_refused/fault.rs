@@ -1,24 +1,25 @@
 //! One reason to refuse an object, and the wordings that several checks share.
 
 use crate::base::strings::truncate;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_fault as texts;
 use crate::model::graph::edit_distance;
 use crate::model::spec::{Content, Node, is_placeholder};
 
 /// One reason to refuse an object.
 pub(super) struct Fault {
     /// What follows "The API server refuses Deployment api:".
-    pub title: Phrase,
+    pub title: Wording,
     /// The rule that is broken, as a sentence.
-    pub reason: Phrase,
-    pub fix: Phrase,
-    pub proof: Proof,
+    pub reason: Wording,
+    pub fix: Wording,
+    pub proof: Proof<Wording>,
     pub confidence: Confidence,
 }
 
 impl Fault {
-    pub(super) fn new(field: &Node, title: Phrase, reason: Phrase, fix: Phrase) -> Self {
-        let proof = Proof::new(field.span, phrase!("the rejected field", "此处被拒绝"));
+    pub(super) fn new(field: &Node, title: Wording, reason: Wording, fix: Wording) -> Self {
+        let proof = Proof::new(field.span, say!(note_rejected_field));
         Self { title, reason, fix, proof, confidence: Confidence::Certain }
     }
 
@@ -26,11 +27,11 @@ impl Fault {
     pub(super) fn missing(parent: &Node, owner: &str, key: &str) -> Self {
         let name = parent.get("name").filter(|it| it.literal().is_some_and(|name| !name.is_empty()));
         let owner = name.map_or_else(|| owner.to_owned(), |name| format!("{owner} {}", shown(name)));
-        let proof = Proof::new(parent.span, phrase!("`{key}` is missing here", "此处缺少 `{key}`", key = key));
+        let proof = Proof::new(parent.span, say!(note_missing_here, key));
         Self {
-            title: phrase!("{owner} has no {key}", "{owner} 缺少 {key}", owner = owner, key = key),
-            reason: phrase!("`{key}` is required here and has no default.", "`{key}` 在此处是必填字段，且没有默认值。", key = key),
-            fix: phrase!("Add `{key}` to {owner}.", "为 {owner} 添加 `{key}`。", owner = owner, key = key),
+            title: say!(title_no, owner, key),
+            reason: say!(why_required_here, key),
+            fix: say!(fix_add, owner, key),
             proof,
             confidence: Confidence::Certain,
         }
@@ -41,43 +42,19 @@ impl Fault {
         let (name, other) = (field.key.as_str(), parent.get(key));
         let title = match other {
             Some(other) => {
-                phrase!(
-                    "{name} is set, but {key} is {value}",
-                    "设置了 {name}，但 {key} 是 {value}",
-                    name = name,
-                    key = key,
-                    value = shown(other)
-                )
+                say!(title_set_but, name, key, value = shown(other))
             }
-            None => phrase!(
-                "{name} is set, but {key} is not {needed}",
-                "设置了 {name}，但 {key} 不是 {needed}",
-                name = name,
-                key = key,
-                needed = needed
-            ),
+            None => say!(set_but_not, name, key, needed),
         };
-        let reason = phrase!(
-            "`{name}` is only allowed if `{key}` is {needed}.",
-            "只有 `{key}` 为 {needed} 时才能设置 `{name}`。",
-            name = name,
-            key = key,
-            needed = needed
-        );
-        let fix = phrase!(
-            "Remove `{name}`, or set `{key}` to {needed}.",
-            "删除 `{name}`，或将 `{key}` 设为 {needed}。",
-            name = name,
-            key = key,
-            needed = needed
-        );
+        let reason = say!(why_only_allowed, name, key, needed);
+        let fix = say!(fix_remove_set, name, key, needed);
         Self::new(field, title, reason, fix).against(other)
     }
 
     /// Also quotes the field that the refused one conflicts with.
     pub(super) fn against(self, other: Option<&Node>) -> Self {
         let Some(other) = other else { return self };
-        Self { proof: self.proof.and(other.span, phrase!("conflicts with this", "与此处冲突")), ..self }
+        Self { proof: self.proof.and(other.span, say!(note_conflicts)), ..self }
     }
 
     pub(super) fn with_edit(self, edit: Option<Edit>) -> Self {

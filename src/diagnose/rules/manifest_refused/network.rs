@@ -3,7 +3,8 @@
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::GATEWAY_API;
 use super::scope::Scope::Of;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_network as texts;
 use crate::model::spec::{Content, Node};
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
@@ -31,12 +32,7 @@ fn unnamed_port(service: &Node) -> Option<Fault> {
     // An item without `port` is a stray dash, which is reported as a missing field.
     let ports: Vec<&Node> = service.select("ports.*").into_iter().filter(|it| it.get("port").is_some()).collect();
     let unnamed = ports.iter().find(|it| lacks(it, "name")).filter(|_| ports.len() > 1)?.get("port")?;
-    Some(Fault::new(
-        unnamed,
-        phrase!("it has several ports, and port {port} has no name", "它有多个端口，但端口 {port} 没有名称", port = shown(unnamed)),
-        phrase!("Every port of a multi-port Service must have a name.", "Service 有多个端口时，每个端口都必须有名称。"),
-        phrase!("Give each port a unique `name`.", "为每个端口设置唯一的 `name`。"),
-    ))
+    Some(Fault::new(unnamed, say!(several_ports_port, port = shown(unnamed)), say!(why_every_port), say!(fix_give_each)))
 }
 
 fn wrong_type(spec: &Spec, service: &Node) -> Option<Fault> {
@@ -45,12 +41,12 @@ fn wrong_type(spec: &Spec, service: &Node) -> Option<Fault> {
             let node_port = service.select("ports.*.nodePort").into_iter().find(|it| it.int().is_some_and(|port| port != 0));
             let policy = given(service, "externalTrafficPolicy").filter(|_| given(service, "externalIPs").is_none());
             let field = node_port.or(policy)?;
-            let title = phrase!("{field} is set, but the type is ClusterIP", "设置了 {field}，但类型是 ClusterIP", field = field.key);
+            let title = say!(title_set_but, field = field.key);
             Some(Fault { title, ..Fault::needs(field, service, "type", "NodePort/LoadBalancer") })
         }
         "NodePort" | "LoadBalancer" if spec.is_headless() => {
-            let title = phrase!("clusterIP is None, but the type is not ClusterIP", "clusterIP 为 None，但类型不是 ClusterIP");
-            let reason = phrase!("Only a Service of type ClusterIP can be headless.", "只有 ClusterIP 类型的 Service 才能是 headless 的。");
+            let title = say!(title_clusterip_none);
+            let reason = say!(why_only_service);
             Some(Fault { title, reason, ..Fault::needs(service.get("clusterIP")?, service, "type", "ClusterIP") })
         }
         "ExternalName" => lacks(service, "externalName").then(|| Fault::missing(service, "spec", "externalName")),
@@ -64,12 +60,7 @@ fn relative_path(spec: &Spec, item: &Node) -> Option<Fault> {
         return (is_required && lacks(item, "path")).then(|| Fault::missing(item, "http.paths", "path"));
     };
     let path = field.literal().filter(|it| !it.starts_with('/'))?;
-    let fault = Fault::new(
-        field,
-        phrase!("path {path} does not start with /", "路径 {path} 没有以 / 开头", path = shown(field)),
-        phrase!("An Ingress path must be absolute.", "Ingress 的路径必须是绝对路径。"),
-        phrase!("Start the path with `/`.", "让路径以 `/` 开头。"),
-    );
+    let fault = Fault::new(field, say!(path_not_start, path = shown(field)), say!(why_ingress_path), say!(fix_start_path));
     let is_plain = path.starts_with(char::is_alphanumeric);
     Some(fault.with_edit(Edit::set(spec, field, &format!("/{path}")).filter(|_| is_plain)))
 }
@@ -81,21 +72,8 @@ fn end_port(item: &Node) -> Option<Fault> {
         Some(named) => named.literal().is_some() && named.int().is_none(),
         None => lacks(item, "port"),
     };
-    is_wrong.then(|| {
-        Fault::new(
-            end,
-            phrase!("port and endPort {end} do not form a range", "port 与 endPort {end} 不构成有效范围", end = shown(end)),
-            phrase!(
-                "`endPort` requires a numeric `port` that is less than or equal to it.",
-                "使用 `endPort` 时，`port` 必须是不大于它的数字。"
-            ),
-            phrase!(
-                "Set `port` to the first number of the range and `endPort` to the last.",
-                "将 `port` 设为范围的起始端口号，`endPort` 设为结束端口号。"
-            ),
-        )
-        .against(start)
-    })
+    is_wrong
+        .then(|| Fault::new(end, say!(port_endport_not, end = shown(end)), say!(why_endport_requires), say!(fix_set_port)).against(start))
 }
 
 /// Source: kubernetes-sigs/gateway-api, `BackendObjectReference`: "Must have port for Service reference".

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope::{Container, LabelSelector, NodeTerm, PodSpec, Probe};
 use crate::base::strings::truncate;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_pods as texts;
 use crate::model::graph::closest;
 use crate::model::quantity::milli;
 use crate::model::spec::{Content, Node};
@@ -36,21 +37,11 @@ fn mount_without_volume(spec: &Spec) -> Option<Fault> {
     let candidate = meant.or(unused.first().copied());
     let name = shown(mount);
     let fix = match candidate {
-        Some(candidate) => phrase!(
-            "Change the mount to the unused volume `{candidate}`, or add a volume named `{name}`.",
-            "将挂载改为未使用的卷 `{candidate}`，或添加名为 `{name}` 的卷。",
-            candidate = truncate(candidate, 80),
-            name = name
-        ),
-        None => phrase!(
-            "Add a volume named `{name}` to `volumes`, or remove the mount.",
-            "在 `volumes` 中添加名为 `{name}` 的卷，或删除该挂载。",
-            name = name
-        ),
+        Some(candidate) => say!(fix_change_mount, candidate = truncate(candidate, 80), name),
+        None => say!(fix_add_volume, name),
     };
-    let title = phrase!("a container mounts {name}, but no volume has that name", "容器挂载了 {name}，但没有同名的卷", name = name);
-    let reason =
-        phrase!("Every entry of `volumeMounts` must name a volume of the pod.", "`volumeMounts` 中的每一项都必须对应 Pod 的一个卷。");
+    let title = say!(title_container_mounts, name);
+    let reason = say!(why_every_entry);
     let volume = volumes.iter().filter_map(|it| it.get("name")).find(|it| it.text() == candidate);
     Some(Fault::new(mount, title, reason, fix).against(volume).with_edit(meant.and_then(|it| Edit::set(spec, mount, it))))
 }
@@ -68,16 +59,9 @@ fn requests_above_limits(resources: &Node) -> Vec<Fault> {
     let fault = |request: &Node| {
         let limit = resources.get("limits")?.get(&request.key)?;
         (milli(request.literal()?)? > milli(limit.literal()?)?).then(|| {
-            let title = phrase!(
-                "the {resource} request {request} exceeds the limit {limit}",
-                "{resource} 的请求 {request} 大于限制 {limit}",
-                resource = truncate(&request.key, 80),
-                request = shown(request),
-                limit = shown(limit)
-            );
-            let reason = phrase!("A container's request must not exceed its limit.", "容器的资源请求不能超过其限制。");
-            Fault::new(request, title, reason, phrase!("Lower the request or raise the limit.", "调低请求，或调高限制。"))
-                .against(Some(limit))
+            let title = say!(title_request_exceeds, resource = truncate(&request.key, 80), request = shown(request), limit = shown(limit));
+            let reason = say!(why_container_request);
+            Fault::new(request, title, reason, say!(fix_lower_request)).against(Some(limit))
         })
     };
     resources.select("requests.*").into_iter().filter_map(fault).collect()
@@ -86,31 +70,17 @@ fn requests_above_limits(resources: &Node) -> Vec<Fault> {
 /// Any key other than a timing may be a misspelt handler.
 fn no_handler(probe: &Node) -> Option<Fault> {
     let is_timing = |it: &Node| it.key.ends_with("Seconds") || it.key.ends_with("Threshold");
-    (matches!(probe.content, Content::Map(_)) && probe.children().iter().all(is_timing)).then(|| {
-        Fault::new(
-            probe,
-            phrase!("{probe} has no handler", "{probe} 没有指定检查方式", probe = probe.key),
-            phrase!("A probe needs exactly one handler.", "探针必须指定且只能指定一种检查方式。"),
-            phrase!(
-                "Add `httpGet`, `tcpSocket`, `exec` or `grpc`, or remove the probe.",
-                "添加 `httpGet`、`tcpSocket`、`exec` 或 `grpc`，或删除该探针。"
-            ),
-        )
-    })
+    (matches!(probe.content, Content::Map(_)) && probe.children().iter().all(is_timing))
+        .then(|| Fault::new(probe, say!(no_handler, probe = probe.key), say!(why_probe_needs), say!(fix_add_httpget)))
 }
 
 fn success_threshold(spec: &Spec, probe: &Node) -> Option<Fault> {
     let field = probe.get("successThreshold").filter(|it| probe.key != "readinessProbe" && it.int().is_some_and(|count| count > 1))?;
     let fault = Fault::new(
         field,
-        phrase!(
-            "successThreshold of {probe} is {value}",
-            "{probe} 的 successThreshold 是 {value}",
-            probe = probe.key,
-            value = shown(field)
-        ),
-        phrase!("`successThreshold` must be 1 for liveness and startup probes.", "存活探针和启动探针的 `successThreshold` 必须为 1。"),
-        phrase!("Set `successThreshold` to 1.", "将 `successThreshold` 设为 1。"),
+        say!(successthreshold, probe = probe.key, value = shown(field)),
+        say!(why_successthreshold_must),
+        say!(fix_set_successthreshold),
     );
     Some(fault.with_edit(Edit::set(spec, field, "1")))
 }
@@ -126,10 +96,7 @@ fn toleration(item: &Node) -> Option<Fault> {
         return Some(Fault::needs(value, item, "operator", "Equal"));
     }
     if operator == "Equal" && lacks(item, "key") {
-        let fix = phrase!(
-            "Add `key`, or set `operator: Exists` to tolerate every taint.",
-            "添加 `key`，或设置 `operator: Exists` 以容忍所有污点。"
-        );
+        let fix = say!(fix_add_key);
         return Some(Fault { fix, ..Fault::missing(item, "toleration", "key") });
     }
     let seconds = item.get("tolerationSeconds")?;

@@ -5,7 +5,8 @@ use super::fault::{Fault, shown};
 use super::formats::Format::{self, Cidr, DataKey, DnsLabel, DnsName, Host, LabelKey, LabelValue, PortName, Quantity, Schedule};
 use super::scope::Scope::{self, Claim, Container, LabelSelector, Metadata, NodeTerm, Of, Peer, PodSpec, Probe};
 use crate::base::strings::truncate;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_values as texts;
 use crate::model::graph::closest;
 use crate::model::spec::NOT_BASE64;
 use crate::model::spec::{Content, Node, is_placeholder};
@@ -149,10 +150,7 @@ fn fault(spec: &Spec, field: &Node, name: &str, allowed: Allowed) -> Option<Faul
             (!key.is_empty() && key != "<<" && !is_stand_in(key) && !format.accepts(key)).then(|| malformed(spec, field, name, key, format))
         }
         NodePort => number.filter(|it| *it != 0 && !(30_000..=32_767).contains(it)).map(|_| Fault {
-            reason: phrase!(
-                "Node ports must be between 30000 and 32767, unless the cluster sets another `--service-node-port-range`.",
-                "节点端口必须在 30000 到 32767 之间，除非集群另行设置了 `--service-node-port-range`。"
-            ),
+            reason: say!(why_node_ports),
             confidence: Confidence::Likely,
             ..out_of_range(field, name, 30_000, 32_767)
         }),
@@ -175,62 +173,38 @@ fn is_variable(text: &str) -> bool {
 fn unsupported(spec: &Spec, field: &Node, name: &str, text: &str, values: &'static str) -> Fault {
     let meant = if values.contains(' ') { closest(text, values.split(' ')) } else { Some(values) };
     let fix = match meant {
-        Some(meant) => phrase!("Change `{name}` to `{meant}`.", "将 `{name}` 改为 `{meant}`。", name = name, meant = meant),
-        None => phrase!("Set `{name}` to one of the allowed values.", "将 `{name}` 设为允许的值之一。", name = name),
+        Some(meant) => say!(fix_change, name, meant),
+        None => say!(fix_set_one, name),
     };
     Fault::new(
         field,
-        phrase!("{name} cannot be {value}", "{name} 不能是 {value}", name = name, value = shown(field)),
-        phrase!(
-            "In this {kind}, `{name}` only allows: {values}. Values are case-sensitive.",
-            "在此 {kind} 中，`{name}` 只允许：{values}。取值区分大小写。",
-            kind = spec.kind(),
-            name = name,
-            values = values.replace(' ', ", ")
-        ),
+        say!(cannot, name, value = shown(field)),
+        say!(why_only_allows, kind = spec.kind(), name, values = values.replace(' ', ", ")),
         fix,
     )
     .with_edit(meant.and_then(|it| Edit::set(spec, field, it)))
 }
 
 fn out_of_range(field: &Node, name: &str, min: i64, max: i64) -> Fault {
-    let range = if max == MAX {
-        phrase!("at least {min}", "不小于 {min}", min = min)
-    } else {
-        phrase!("between {min} and {max}", "在 {min} 到 {max} 之间", min = min, max = max)
-    };
-    let fix = if name == "defaultMode" {
-        phrase!("Write the mode in octal with a leading zero, such as `0644`.", "用带前导零的八进制表示权限，例如 `0644`。")
-    } else {
-        phrase!("Set `{name}` to a number that is {range}.", "将 `{name}` 设为{range}的数。", name = name, range = range)
-    };
-    Fault::new(
-        field,
-        phrase!("{name} {value} is out of range", "{name} {value} 超出范围", name = name, value = shown(field)),
-        phrase!("`{name}` must be {range}.", "`{name}` 必须{range}。", name = name, range = range),
-        fix,
-    )
+    let range = if max == MAX { say!(least, min) } else { say!(between, min, max) };
+    let fix = if name == "defaultMode" { say!(fix_write_mode) } else { say!(fix_set_number, name, range) };
+    Fault::new(field, say!(out_range, name, value = shown(field)), say!(why_must, name, range), fix)
 }
 
 fn malformed(spec: &Spec, field: &Node, name: &str, text: &str, format: Format) -> Fault {
     let is_quoted_port = matches!(format, PortName) && field.key != "name" && field.int().is_some();
     let (value, meant) = (truncate(text, 80), format.corrected(text));
     let fix = match &meant {
-        Some(meant) => phrase!("Change `{name}` to `{meant}`.", "将 `{name}` 改为 `{meant}`。", name = name, meant = truncate(meant, 80)),
-        None if is_quoted_port => phrase!("Remove the quotes around {value}.", "去掉 {value} 两侧的引号。", value = value),
+        Some(meant) => say!(fix_change, name, meant = truncate(meant, 80)),
+        None if is_quoted_port => say!(fix_remove_quotes, value),
         None => {
-            phrase!("Replace `{value}` with a valid value wherever it is used.", "将所有用到 `{value}` 的地方改为有效的值。", value = value)
+            say!(fix_replace_valid, value)
         }
     };
-    let title = phrase!("{name} \"{value}\" is invalid", "{name}“{value}”无效", name = name, value = value);
+    let title = say!(title, name, value);
     Fault::new(field, title, format.rule(), fix).with_edit(meant.and_then(|it| Edit::set(spec, field, &it)))
 }
 
 fn not_base64(field: &Node) -> Fault {
-    Fault::new(
-        field,
-        phrase!("the value of {key} is not base64", "{key} 的值不是 base64", key = truncate(&field.key, 80)),
-        phrase!("Every value under a Secret's `data` must be base64-encoded.", "Secret 的 `data` 下每个值都必须经过 base64 编码。"),
-        phrase!("Move plain values to `stringData`, or encode them with base64.", "将明文值移到 `stringData` 下，或对其进行 base64 编码。"),
-    )
+    Fault::new(field, say!(value_not_base64, key = truncate(&field.key, 80)), say!(why_every_value), say!(fix_move_plain))
 }

@@ -3,7 +3,8 @@
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::{CONTROLLERS, Scope, is_among};
 use crate::base::strings::truncate;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_manifest_refused_workloads as texts;
 use crate::model::spec::{Content, Node, Selector};
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
@@ -42,28 +43,10 @@ fn own_selector(spec: &Spec) -> Option<Fault> {
     let (place, unmet) = pairs.chain(expressions).find(|(_, it)| !it.matches_node(labels))?;
     let wanted = truncate(&unmet.to_string(), 80);
     let title = match labels {
-        Some(labels) => phrase!(
-            "its selector requires {wanted}, but its pod template has the labels {labels}",
-            "它的选择器要求 {wanted}，但其 Pod 模板的标签是 {labels}",
-            wanted = wanted,
-            labels = truncate(&labels.printed_labels(), 80)
-        ),
-        None => phrase!(
-            "its selector requires {wanted}, but its pod template has no labels",
-            "它的选择器要求 {wanted}，但其 Pod 模板没有标签",
-            wanted = wanted
-        ),
+        Some(labels) => say!(title, wanted, labels = truncate(&labels.printed_labels(), 80)),
+        None => say!(selector_requires_but, wanted),
     };
-    let fault = Fault::new(
-        place,
-        title,
-        phrase!("A workload's selector must match the labels in its pod template.", "工作负载的选择器必须匹配其自身 Pod 模板的标签。"),
-        phrase!(
-            "Make `spec.selector` match `spec.template.metadata.labels`. If the object already exists, change the labels, as \
-            the selector is immutable.",
-            "让 `spec.selector` 与 `spec.template.metadata.labels` 保持一致。如果对象已存在，请修改标签：选择器不可修改。"
-        ),
-    );
+    let fault = Fault::new(place, title, say!(why_workload_selector), say!(fix_make_spec));
     Some(fault.against(labels.and_then(|it| it.get(&place.key)).or(labels).or(Some(template))))
 }
 
@@ -74,13 +57,7 @@ fn no_room_to_roll(spec: &Spec) -> Option<Fault> {
     // Only a DaemonSet has no surge by default.
     let has_no_surge = surge.map_or(spec.id.kind == Kind::DaemonSet, is_zero);
     (has_no_surge && is_zero(unavailable) && strategy.text_at("type").is_none_or(|it| it == "RollingUpdate")).then(|| {
-        Fault::new(
-            unavailable,
-            phrase!("maxSurge and maxUnavailable are both 0", "maxSurge 和 maxUnavailable 都是 0"),
-            phrase!("A rolling update could neither add a new pod nor remove an old one.", "滚动更新既不能新增 Pod，也不能删除旧 Pod。"),
-            phrase!("Set `maxSurge` or `maxUnavailable` to at least 1.", "将 `maxSurge` 或 `maxUnavailable` 设为至少 1。"),
-        )
-        .against(surge)
+        Fault::new(unavailable, say!(maxsurge_maxunavailable_both), say!(why_rolling_update), say!(fix_set_maxsurge)).against(surge)
     })
 }
 
@@ -97,14 +74,8 @@ fn unused_rolling_update(spec: &Spec) -> Option<Fault> {
 fn job_restart_policy(spec: &Spec) -> Option<Fault> {
     let pod = spec.pod_spec().filter(|it| is_among(spec, "Job CronJob") && given(it, "restartPolicy").is_none())?;
     Some(Fault {
-        reason: phrase!(
-            "`restartPolicy` defaults to Always, but a Job only allows Never or OnFailure.",
-            "`restartPolicy` 默认为 Always，但 Job 只允许 Never 或 OnFailure。"
-        ),
-        fix: phrase!(
-            "Add `restartPolicy: Never` or `restartPolicy: OnFailure` next to `containers`.",
-            "在 `containers` 的同一层级添加 `restartPolicy: Never` 或 `restartPolicy: OnFailure`。"
-        ),
+        reason: say!(why_restartpolicy_defaults),
+        fix: say!(fix_add_restartpolicy),
         ..Fault::missing(pod, "template.spec", "restartPolicy")
     })
 }
@@ -115,14 +86,9 @@ fn replica_bounds(spec: &Spec) -> Option<Fault> {
     (spec.id.kind == Kind::HorizontalPodAutoscaler && highest > 0 && lowest > highest).then(|| {
         Fault::new(
             min,
-            phrase!(
-                "minReplicas {min} exceeds maxReplicas {max}",
-                "minReplicas {min} 大于 maxReplicas {max}",
-                min = shown(min),
-                max = shown(max)
-            ),
-            phrase!("`maxReplicas` must be at least `minReplicas`.", "`maxReplicas` 不能小于 `minReplicas`。"),
-            phrase!("Lower `minReplicas` or raise `maxReplicas`.", "调低 `minReplicas`，或调高 `maxReplicas`。"),
+            say!(minreplicas_exceeds_maxreplicas, min = shown(min), max = shown(max)),
+            say!(why_maxreplicas_must),
+            say!(fix_lower_minreplicas),
         )
         .against(Some(max))
     })

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::families::wiring::{describe, described};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_spec_trap_listing as texts;
 
 /// The kinds of routes whose backends are usually in their own namespace.
 const ROUTES: [&str; 6] = ["Ingress", "IngressRoute", "IngressRouteTCP", "HTTPRoute", "GRPCRoute", "HTTPProxy"];
 
-pub(super) fn findings(cluster: &Cluster) -> Vec<Finding> {
+pub(super) fn findings(cluster: &Cluster) -> Vec<Candidate> {
     let Some(any_list) = cluster.scope.listings.iter().find(|it| it.kind == Kind::Service && it.complete && it.command_seen) else {
         return Vec::new();
     };
@@ -27,24 +28,13 @@ pub(super) fn findings(cluster: &Cluster) -> Vec<Finding> {
         };
         let row = route.sightings.first().copied().filter(|it| !cluster.provenance.is_collected(*it))?;
         Some(
-            Finding::info(phrase!(
-                "{route} has no Service in its namespace to send traffic to",
-                "{route} 所在的命名空间中没有可接收其流量的 Service",
-                route = described(&route.id)
-            ))
-            .likely()
-            .about(&route.id)
-            .why(phrase!(
-                "The list shows no application Service. Requests to the route fail unless it only redirects or targets another \
-                namespace.",
-                "列表中没有任何应用的 Service。除非该路由只做重定向或使用其他命名空间，否则请求会失败。"
-            ))
-            .fix(phrase!(
-                "Create the Service that the route refers to, in the same namespace.",
-                "在同一命名空间中创建该路由指定的 Service。"
-            ))
-            .run(describe(&route.id, phrase!("which Service the route refers to", "它指定了哪个 Service")))
-            .proof(Proof::new(row, phrase!("the route", "该路由")).and(list.span, phrase!("the list of Services", "Service 列表"))),
+            Candidate::info(say!(title, route = described(&route.id)))
+                .likely()
+                .about(&route.id)
+                .why(say!(why))
+                .fix(say!(fix))
+                .run(describe(&route.id, say!(shows)))
+                .proof(Proof::new(row, say!(note_route)).and(list.span, say!(note_list_services))),
         )
     };
     cluster.others.values().filter(is_route).filter(is_row).filter_map(finding).collect()

@@ -2,7 +2,8 @@
 //! Sources: kubernetes.io, "Ingress"; ingress-nginx, "Rewrite" and `buildProxyPass`; the references of the Gateway API and Istio.
 
 use super::trap::{Site, Trap, has_annotation, rule_hosts};
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::rules_spec_trap_routes as texts;
 use crate::model::graph::edit_distance;
 use crate::model::spec::{Node, is_placeholder};
 
@@ -38,58 +39,23 @@ pub(super) const TRAPS: &[Trap] = &[
     Trap {
         // A target that equals the path rewrites nothing.
         when: |it| rewrite(it).is_some_and(|target| !target.contains('$') && target != it.value),
-        title: |object, value| {
-            phrase!(
-                "The rewrite-target of {object} sends every request under {value} to the same path",
-                "{object} 的 rewrite-target 把 {value} 下的所有请求都发往同一个路径",
-                object = object,
-                value = value
-            )
-        },
-        why: text!(
-            "ingress-nginx replaces the whole path with the target. Without a capture group, the rest of the path is lost.",
-            "ingress-nginx 会用目标替换整个路径。没有捕获组时，路径的其余部分会丢失。"
-        ),
+        title: |object, value| say!(title_rewrite_target_sends, object, value),
+        why: texts::why_ingress_nginx,
         ..REWRITTEN_PATH
     },
     Trap {
         when: |it| rewrite(it).and_then(lowest_group).is_some_and(|group| group > it.value.matches('(').count()),
-        title: |object, value| {
-            phrase!(
-                "The rewrite-target of {object} uses a capture group that the path {value} does not have",
-                "{object} 的 rewrite-target 使用了路径 {value} 中不存在的捕获组",
-                object = object,
-                value = value
-            )
-        },
-        why: text!(
-            "A missing capture group expands to nothing, so the rest of the path is lost and every request goes to the same backend \
-            path.",
-            "不存在的捕获组为空，因此路径的其余部分会丢失，所有请求都到达后端的同一个路径。"
-        ),
+        title: |object, value| say!(title_rewrite_target_uses, object, value),
+        why: texts::why_missing_capture,
         ..REWRITTEN_PATH
     },
     Trap {
         kinds: "Ingress",
         field: "spec.ingressClassName",
         when: |it| it.spec.annotation(CLASS).and_then(Node::literal).is_some_and(|name| name != it.value),
-        title: |object, value| {
-            phrase!(
-                "{object} has ingressClassName {value}, but a different class in its kubernetes.io/ingress.class annotation",
-                "{object} 的 ingressClassName 是 {value}，但注解 kubernetes.io/ingress.class 指定了另一个类",
-                object = object,
-                value = value
-            )
-        },
-        why: text!(
-            "The API server refuses to create an Ingress in which the two differ. For an existing Ingress, which one takes \
-            precedence depends on the controller.",
-            "两者不一致时，API 服务器会拒绝创建该 Ingress。对于已有的 Ingress，以哪个为准取决于控制器。"
-        ),
-        fix: text!(
-            "Remove the annotation and set the correct class in `ingressClassName`.",
-            "删除该注解，在 `ingressClassName` 中保留正确的类。"
-        ),
+        title: |object, value| say!(title_ingressclassname_but, object, value),
+        why: texts::why_api_server,
+        fix: texts::fix_remove_annotation,
         other_end: |it| Some(it.spec.annotation(CLASS)?.span),
         ..Trap::DEFAULT
     },
@@ -100,22 +66,9 @@ pub(super) const TRAPS: &[Trap] = &[
 
 const LITERAL_PATH: Trap = Trap {
     when: |it| is_pattern(it.value),
-    title: |object, value| {
-        phrase!(
-            "The path {value} of {object} is matched literally, not as a wildcard or regular expression",
-            "{object} 的路径 {value} 按字面匹配，不是通配符或正则表达式",
-            object = object,
-            value = value
-        )
-    },
-    why: text!(
-        "Prefix and exact paths are compared character by character, so no real request matches this one.",
-        "前缀路径和精确路径是逐字符比较的，因此没有真实请求能匹配该路径。"
-    ),
-    fix: text!(
-        "Use a plain prefix, which also matches all subpaths, or your controller's path type for regular expressions.",
-        "只写前缀本身（它也匹配其下的所有路径），或改用控制器支持正则表达式的路径类型。"
-    ),
+    title: |object, value| say!(title_path_matched, object, value),
+    why: texts::why_prefix_exact,
+    fix: texts::fix_use_plain,
     ..Trap::DEFAULT
 };
 
@@ -129,11 +82,7 @@ const REWRITTEN_PATH: Trap = Trap {
             || has_annotation(it.spec, &["-snippet"])
             || class(it.spec).is_some_and(|name| !name.contains("nginx"))
     },
-    fix: text!(
-        "To strip a prefix, use a path such as `/api(/|$)(.*)` with `pathType: ImplementationSpecific` and `rewrite-target: /$2`. \
-        To keep the path, remove the annotation.",
-        "要去掉前缀，请使用 `/api(/|$)(.*)` 这样的路径，并设置 `pathType: ImplementationSpecific` 和 `rewrite-target: /$2`。要保留路径，请删除该注解。"
-    ),
+    fix: texts::fix_strip_prefix,
     other_end: |it| Some(it.spec.annotation(REWRITE)?.span),
     ..Trap::DEFAULT
 };
@@ -142,20 +91,9 @@ const TLS_HOST: Trap = Trap {
     kinds: "Ingress",
     field: "spec.tls.*.hosts.*",
     unless: |it| it.spec.root.at("spec.defaultBackend").is_some(),
-    title: |object, value| {
-        phrase!(
-            "{object} has TLS for {value}, but no rule for that host",
-            "{object} 为 {value} 配置了 TLS，但没有该主机的规则",
-            object = object,
-            value = value
-        )
-    },
-    why: text!(
-        "None of the TLS hosts appears in a rule. The hosts in the rules get the controller's default certificate unless this \
-        certificate also covers them.",
-        "它的 TLS 主机都不是规则中的主机。除非证书也涵盖规则中的主机，否则这些主机会得到控制器的默认证书。"
-    ),
-    fix: text!("Use the same host in `tls` and in `rules`.", "在 `tls` 和 `rules` 中使用相同的主机。"),
+    title: |object, value| say!(title_tls_but, object, value),
+    why: texts::why_none_tls,
+    fix: texts::fix_use_same,
     other_end: |it| Some(it.spec.root.select("spec.rules.*.host").first()?.span),
     ..Trap::DEFAULT
 };

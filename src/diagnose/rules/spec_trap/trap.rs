@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Text;
 use crate::base::span::Span;
-use crate::diagnose::rule::prelude::*;
+use crate::diagnose::prelude::*;
 use crate::model::spec::Node;
 
 /// Matches every object with a pod template. Its paths begin at the pod's `spec`.
@@ -23,7 +23,7 @@ pub(super) struct Trap {
     /// The exceptions.
     pub unless: fn(&Site<'_>) -> bool,
     pub severity: Severity,
-    pub title: fn(object: &str, value: &str) -> Phrase,
+    pub title: fn(object: &str, value: &str) -> Wording,
     pub why: Text,
     pub fix: Text,
     /// The line of the setting that makes the value wrong.
@@ -39,7 +39,7 @@ impl Trap {
         when: |_| true,
         unless: |_| false,
         severity: Severity::Warning,
-        title: |_, _| Phrase::default(),
+        title: |_, _| Wording::default(),
         why: Text::joined(""),
         fix: Text::joined(""),
         other_end: |_| None,

@@ -88,7 +88,7 @@ fn flags(report: &Report) -> Option<Step> {
     let notes = explain(report, &part).flags;
     let mut step = step("flags", Case::new(), vec![part])?;
     if notes.is_empty() {
-        return Some(needs(step, describe(pod)));
+        return Some(needs(step, describe(pod).step()));
     }
     let good = |it: &&FlagNote| it.verdict != Verdict::Plain;
     let plain = notes.iter().filter(|it| !good(it));

@@ -1,0 +1,100 @@
+//! Everything that a rule declares, in one value.
+
+use crate::base::i18n::Text;
+use crate::catalogue::schema::{Site, Tag};
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::command::Suggestion;
+use crate::diagnose::depth::Depth;
+use crate::diagnose::wording::Wording;
+use crate::model::cluster::Cluster;
+
+/// A rule as its file defines it.
+#[derive(Clone, Copy)]
+pub(crate) struct Rule {
+    /// The file name in `rules/`, in kebab-case, and the fixture folder in `tests/rules/`. Filled in by the list of rules.
+    pub id: &'static str,
+    /// What it finds, in one line.
+    pub summary: Text,
+    /// The outputs that can show it.
+    pub needs: &'static str,
+    pub depth: Depth,
+    /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.
+    pub site: &'static [Site],
+    pub tags: &'static [Tag],
+    /// All its candidates. [`Rule::candidates`] adds the id and the depth.
+    pub check: fn(&Cluster) -> Vec<Candidate>,
+    /// Whether it is about hardening, not about faults.
+    pub posture: bool,
+    /// The candidates of other rules that its own explain.
+    pub explains: &'static [Link],
+    /// The impact and the alternative causes for an incident whose root is this rule's candidate.
+    pub story: fn(&Cluster, root: &Candidate) -> Story,
+}
+
+impl Rule {
+    pub(crate) const DEFAULT: Self = Self {
+        id: "",
+        summary: Text::joined(""),
+        needs: "",
+        depth: Depth::Cause,
+        site: &[],
+        tags: &[],
+        check: |_| Vec::new(),
+        posture: false,
+        explains: &[],
+        story: |_, _| Story::default(),
+    };
+
+    pub(crate) fn candidates(&'static self, cluster: &Cluster) -> impl Iterator<Item = Candidate> {
+        (self.check)(cluster).into_iter().map(|it| Candidate { id: self.id, depth: self.depth, rule: Some(self), ..it })
+    }
+}
+
+/// Why an effect follows from a cause; `None` if it does not.
+pub(crate) type Because = fn(&Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording>;
+
+/// A causal link: the rule that declares it is the cause.
+#[derive(Clone, Copy)]
+pub(crate) struct Link {
+    /// The id of the effect.
+    pub effect: &'static str,
+    pub because: Because,
+    /// Without a tie, `because` is tried with every effect.
+    pub tie: Option<Tie>,
+}
+
+/// What a cause and its effect must share. It lets `link` find effects in an index, so `because` must reject every other pair.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tie {
+    /// The effect's subject is a pod on a node of the cause.
+    Node,
+    /// The effect's subject is in the namespace of an object of the cause, or one of the namespaces is unknown.
+    Namespace,
+    /// The effect is about the cause's claim, or about a pod that uses it.
+    Claim,
+}
+
+impl Link {
+    pub(crate) const fn new(effect: &'static str, because: Because) -> Self {
+        Self { effect, because, tie: None }
+    }
+
+    pub(crate) const fn tied(self, tie: Tie) -> Self {
+        Self { tie: Some(tie), ..self }
+    }
+}
+
+/// What an incident says beyond its root.
+#[derive(Default)]
+pub(crate) struct Story {
+    /// The impact, worst first.
+    pub hit: Vec<Wording>,
+    /// What still works, and why.
+    pub still_works: Vec<Wording>,
+    /// What one more failure would do.
+    pub at_risk: Vec<Wording>,
+    /// Other causes that fit.
+    pub alternatives: Vec<Wording>,
+    /// Commands that confirm the cause; the root's own if empty.
+    pub settle: Vec<Suggestion>,
+}

@@ -1,0 +1,71 @@
+//! The title of a candidate from the catalogue: what failed, and why. It lacks the subject, so it is the same for duplicates.
+
+use crate::base::strings::truncate;
+use crate::catalogue::Meaning;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::complaint::is_of_people;
+use crate::catalogue::entry::slots;
+use crate::catalogue::schema::Speaker;
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::read::{Message, Messages, fact_about};
+use crate::diagnose::wording::Wording;
+
+/// Longest quote in a title.
+const MAX_QUOTE_CHARS: usize = 140;
+/// Slots that hold the rest of an error chain.
+const REASON_SLOTS: [&str; 3] = ["reason", "error", "message"];
+
+/// What is wrong, without the name of the object.
+pub(crate) fn without_subject(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain) -> Wording {
+    let Some(inner) = &chain.inner else { return of_one(messages, message, chain, &chain.outer) };
+    // The program's own words say more than a fallback entry.
+    let cause = if inner.entry.general { quote(message) } else { of_one(messages, message, chain, inner) };
+    let value = |name: &str| {
+        if REASON_SLOTS.contains(&name) {
+            Some(cause.clone())
+        } else {
+            slot(messages, message, chain, &chain.outer, name).map(Wording::Value)
+        }
+    };
+    let action = Wording::of_entry(chain.outer.entry, |text| text.title, &value);
+    if slots(chain.outer.entry.en.title).any(|(name, _)| REASON_SLOTS.contains(&name)) { action } else { action.with_reason(cause) }
+}
+
+/// The value of a slot: from the pattern, else from the rest of the message, else from the rest of the text.
+pub(crate) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning, name: &str) -> Option<String> {
+    // A pattern takes the word before an error for its address, but that can be the class of an exception.
+    let is_class = |value: &String| name == "address" && (value.ends_with("Error") || value.ends_with("Exception"));
+    let of_pattern = meaning.slot(name).filter(|value| !is_class(value));
+    let of_target = || chain.target.slot(name).filter(|_| std::ptr::eq(meaning, chain.cause()) && meaning.entry.is_generic());
+    of_pattern.or_else(of_target).or_else(|| fact_about(messages.cluster, message.statement.object.as_ref(), name))
+}
+
+fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Wording {
+    // Only the last link of a chain of errors fits a title.
+    let value = |name: &str| {
+        slot(messages, message, chain, meaning, name)
+            .map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
+            .map(Wording::Value)
+    };
+    let title = Wording::of_entry(meaning.entry, |text| text.title, &value);
+    let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
+    let text = &meaning.entry.en;
+    let passed_on = meaning.slots.iter().find(|(name, _)| REASON_SLOTS.contains(name) && uses(text.why, name) && !uses(text.title, name));
+    let is_by_person = message.speaker == Some(Speaker::Person) || is_of_people(message.statement.text);
+    match passed_on {
+        Some((_, reason)) => title.with_reason(Wording::Value(shorten_error(reason))),
+        None if meaning.entry.general && !is_by_person => title.with_reason(quote(message)),
+        None => title,
+    }
+}
+
+/// The innermost reason of a message, shortened for a title.
+fn quote(message: &Message<'_>) -> Wording {
+    Wording::Value(truncate(shorten_error(message.statement.text).trim(), MAX_QUOTE_CHARS))
+}
+
+/// Reduces an error to its innermost reason, with long paths shortened.
+fn shorten_error(error: &str) -> String {
+    let error = with_short_paths(error);
+    innermost(&error).map_or_else(|| error.to_string(), str::to_owned)
+}

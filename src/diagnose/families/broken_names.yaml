@@ -1,0 +1,28 @@
+en:
+  note_referenced_name: the referenced name
+  but_here_called: but the {kind} here is called {other}
+  fix_check_meant: 'Check which {kind} was meant, and create {name} if it is missing. Use {other} only if you know that it is the one: that changes who has which permissions.'
+  fix_change: Change {name} to {other}.
+  fix_change_unless: Change {name} to {other}, unless {kind} {name} exists in the cluster and was not pasted.
+  note_name_exists: the name that exists
+  fix_use: Use `{qualified}`.
+  fix_put_same: Put {holder} and {target} in the same namespace, or set the namespace in the reference if it has such a field.
+  namespace_not: which is in namespace {other}, not {own}
+  note_other_namespace: the other namespace
+  not_exist: which does not exist
+  fix_correct_name: Correct the name, or create {name} in the same namespace.
+  note_missing_list: missing from this list
+zh:
+  note_referenced_name: 它引用的名称
+  but_here_called: 但这里的 {kind} 名为 {other}
+  fix_check_meant: 确认原本要引用哪个 {kind}；如果缺少 {name}，请创建它。只有确定应当是 {other} 时才改用它：这会改变权限的归属。
+  fix_change: 把 {name} 改为 {other}。
+  fix_change_unless: 把 {name} 改为 {other}，除非集群中另有未粘贴的 {kind} {name}。
+  note_name_exists: 实际存在的名称
+  fix_use: 改写为 `{qualified}`。
+  fix_put_same: 把 {holder} 和 {target} 放入同一命名空间；如果该引用有命名空间字段，也可以在其中写明。
+  namespace_not: 但它位于命名空间 {other}，而不是 {own}
+  note_other_namespace: 另一个命名空间
+  not_exist: 但它不存在
+  fix_correct_name: 更正名称，或在同一命名空间创建 {name}。
+  note_missing_list: 列表中没有它

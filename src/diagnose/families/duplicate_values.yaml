@@ -1,0 +1,4 @@
+en:
+  note: the same
+zh:
+  note: 同上

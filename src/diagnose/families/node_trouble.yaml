@@ -1,0 +1,4 @@
+en:
+  last_resort: 'If you have confirmed that the node is powered off and will not return soon, run `kubectl taint node {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This deletes its pods and detaches their volumes so that StatefulSet pods can start elsewhere. Never do this if the node might still be running: two pods could write to one volume and corrupt its data. Once the node is back, remove the taint so that it can run pods again: `kubectl taint node {node} node.kubernetes.io/out-of-service-`.'
+zh:
+  last_resort: 如果确认节点已关机且短期内不会恢复，执行 `kubectl taint node {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`：该节点上的 Pod 会被删除，卷会被释放，StatefulSet 的 Pod 可以在其他节点启动。节点可能仍在运行时绝不要这样做：两个 Pod 可能同时写入一个卷，损坏数据。节点恢复后要移除污点，否则它无法再运行 Pod：`kubectl taint node {node} node.kubernetes.io/out-of-service-`。

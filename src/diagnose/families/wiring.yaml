@@ -1,0 +1,6 @@
+en:
+  spec_contains_error: its spec contains this error
+  shows: whether the API server accepts the file
+zh:
+  spec_contains_error: 它的规约存在这个问题
+  shows: API 服务器是否接受该文件

@@ -1,0 +1,16 @@
+//! The imports of nearly every rule.
+
+pub(crate) use crate::base::kind::Kind;
+pub(crate) use crate::catalogue::schema::{Site, Tag};
+pub(crate) use crate::diagnose::candidate::{Candidate, Draft};
+pub(crate) use crate::diagnose::command::{Command, Suggestion, command, namespace_flag};
+pub(crate) use crate::diagnose::definition::{Because, Link, Rule, Story, Tie};
+pub(crate) use crate::diagnose::depth::Depth;
+pub(crate) use crate::diagnose::edit::Edit;
+pub(crate) use crate::diagnose::finding::{Confidence, Proof, Severity};
+pub(crate) use crate::diagnose::hazard::LastResort;
+pub(crate) use crate::diagnose::wording::{Worded, Wording, say};
+pub(crate) use crate::model::cluster::{Cluster, Other};
+pub(crate) use crate::model::object_ref::ObjectRef;
+pub(crate) use crate::model::pod::Pod;
+pub(crate) use crate::model::spec::{Form, Spec};

@@ -1,0 +1,55 @@
+//! Converts between the types of the engine and the released types.
+
+use crate::catalogue::entries::entry;
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::command::{Command, Suggestion};
+use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::wording::{Worded, Wording};
+use crate::diagnose::{definition, rule, rule_with_id};
+
+impl Candidate {
+    /// The finding with its sentences. Dangerous advice is not part of them.
+    pub(crate) fn finding(&self) -> Finding {
+        Finding {
+            rule: self.id.to_owned(),
+            severity: self.severity,
+            confidence: self.confidence,
+            subject: self.subject.clone(),
+            also: self.also.clone(),
+            title: self.title.phrase(),
+            why: self.why.phrase(),
+            fix: self.fix.phrase(),
+            next: steps(&self.next),
+            evidence: self.evidence.map(Wording::phrase),
+        }
+    }
+}
+
+/// For released functions that take a finding.
+impl From<&Finding> for Candidate {
+    fn from(it: &Finding) -> Self {
+        let suggestion = |step: &Step| Command::parse(&step.command).suggest_at(step.place.clone(), step.purpose.wording());
+        let draft = Self::with_severity(it.severity, it.title.wording()).confidence(it.confidence).about(&it.subject).also(it.also.clone());
+        let draft = draft.why(it.why.wording()).fix(it.fix.wording()).steps(it.next.iter().map(suggestion).collect());
+        let id = rule_with_id(&it.rule).map(|rule| rule.id).or_else(|| Some(entry(&it.rule)?.id));
+        Self { id: id.unwrap_or_default(), ..draft.proof(it.evidence.map(Worded::wording)) }
+    }
+}
+
+impl Suggestion {
+    pub(crate) fn step(&self) -> Step {
+        self.command.step_at(self.place.clone(), self.purpose.phrase())
+    }
+}
+
+fn steps(suggestions: &[Suggestion]) -> Vec<Step> {
+    suggestions.iter().map(Suggestion::step).collect()
+}
+
+impl From<definition::Story> for rule::Story {
+    fn from(it: definition::Story) -> Self {
+        let [hit, still_works, at_risk, alternatives] =
+            [it.hit, it.still_works, it.at_risk, it.alternatives].map(|list| list.iter().map(Wording::phrase).collect());
+        Self { hit, still_works, at_risk, alternatives, settle: steps(&it.settle) }
+    }
+}

@@ -1,0 +1,76 @@
+en:
+  summary: A container is crash-looping or has exited with an error.
+  new_pods_keep: its new pods keep crashing
+  pods_depend_network: its pods depend on these network agents, which are all failing
+  note_status_restarts: STATUS and RESTARTS
+  note_kubelet_message: the kubelet's message
+  why_container_exited: The container exited with an error, and no other pod of this workload is running or has completed.
+  why_init_container: An init container is failing, so the main containers cannot start.
+  why_container_starts: The container starts, exits and is restarted. The back-off delay doubles each time, up to five minutes by default.
+  fix_read_log: Read the log of the failed run. The last lines usually show the cause.
+  why_runtime_could: 'The runtime could not start the container: the command is missing from the image or is not executable, or a mount is invalid. The process never ran, so there is no log.'
+  fix_check_message: Check the message in the container's state for the command or mount that failed.
+  container: the container
+  container_name: container {name}
+  note_how_exited: how {name} exited
+  why_last_run: The last run of {name} exited with code {code}.
+  note_completed_run: 'Completed: that run exited successfully'
+  note_runtime_message: the runtime's message
+  note_log: from the log
+  why_log_shows: The log shows `{message}`.
+  why_input_not: The input does not show why the container exits.
+  fix_check_changed: 'Check what changed before the first crash: the image, the configuration or a dependency. The pasted log does not show why the container exits.'
+  shows_last_log: the last log lines before the exit
+  shows_exit_code: exit code, probes, events
+  shows_log_read: the log, read on the node because `kubectl logs` cannot fetch it
+  title_cannot_start: '{name} cannot start: '
+  title_pods_cannot: '{n} pods of {workload} cannot start: '
+  title_exited_error: '{name} exited with an error'
+  title_pods_exited: '{n} pods of {workload} exited with an error'
+  title_cannot_start_2: '{name} cannot start'
+  title_pods_cannot_2: '{n} pods of {workload} cannot start'
+  crash_looping: '{name} is crash-looping'
+  cannot_start_init_init: '{name} cannot start: init container {init} is failing'
+  cannot_start_init: '{name} cannot start: an init container is failing'
+  title_pods_crash: '{n} pods of {workload} are crash-looping'
+  restart: ', 1 restart'
+  restarts: ', {count} restarts'
+  up_restarts: ', up to {count} restarts'
+zh:
+  summary: 容器反复退出，或出错退出。
+  new_pods_keep: 它的新 Pod 反复崩溃
+  pods_depend_network: DNS 的 Pod 需要这些代理建立的网络，而代理全部失败
+  note_status_restarts: STATUS 与 RESTARTS
+  note_kubelet_message: kubelet 报告的原因
+  why_container_exited: 它出错退出，也没有同一工作负载的其他 Pod 在运行或已完成。
+  why_init_container: 主容器要等待 Init 容器，而其中一个失败了。
+  why_container_starts: 容器启动后就退出，又被重新启动；两次启动的间隔逐次加倍，默认最长五分钟。
+  fix_read_log: 查看上次退出前的日志，最后几行通常就是原因。
+  why_runtime_could: 容器运行时无法启动它的程序：镜像中没有该命令、命令没有执行权限，或挂载无效。程序从未运行，因此没有日志。
+  fix_check_message: 查看容器状态中的消息，确认是哪个命令或挂载失败。
+  container: 容器
+  container_name: '容器 {name} '
+  note_how_exited: '{name}的退出方式'
+  why_last_run: '{name}上一次运行的退出码是 {code}。'
+  note_completed_run: Completed：那次运行正常结束
+  note_runtime_message: 容器运行时报告的原因
+  note_log: 日志原文
+  why_log_shows: 日志：`{message}`。
+  why_input_not: 仅凭输入看不出退出原因。
+  fix_check_changed: 检查首次崩溃之前有哪些变更：镜像、配置，或程序依赖的服务。已粘贴的日志没有显示退出原因。
+  shows_last_log: 上次退出前的日志
+  shows_exit_code: 退出码、探针与事件
+  shows_log_read: 直接在节点上查看它的日志：`kubectl logs` 访问不到该节点
+  title_cannot_start: '{name} 无法启动：'
+  title_pods_cannot: '{workload} 的 {n} 个 Pod 无法启动：'
+  title_exited_error: '{name} 出错退出'
+  title_pods_exited: '{workload} 的 {n} 个 Pod 出错退出'
+  title_cannot_start_2: '{name} 无法启动'
+  title_pods_cannot_2: '{workload} 的 {n} 个 Pod 无法启动'
+  crash_looping: '{name} 反复退出'
+  cannot_start_init_init: '{name} 无法启动：Init 容器 {init} 失败'
+  cannot_start_init: '{name} 无法启动：Init 容器失败'
+  title_pods_crash: '{workload} 的 {n} 个 Pod 反复退出'
+  restart: ，已重启 1 次
+  restarts: ，已重启 {count} 次
+  up_restarts: ，最多已重启 {count} 次

@@ -1,0 +1,8 @@
+en:
+  summary: A manifest has a value that the API server rejects.
+  title: 'The API server rejects {object}: {fault}'
+  why: '{reason} The object will not be created or updated.'
+zh:
+  summary: 清单中有 API 服务器会拒绝的值。
+  title: API 服务器会拒绝 {object}：{fault}
+  why: '{reason}该对象不会被创建或更新。'

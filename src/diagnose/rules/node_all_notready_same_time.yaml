@@ -1,0 +1,28 @@
+en:
+  summary: Most nodes stopped reporting at the same time.
+  members_appear_lost: its members appear lost because their nodes stopped reporting
+  still_works: Running containers are unaffected, as they do not depend on the API server.
+  alternative: The nodes cannot reach the API server because of a problem with its load balancer, virtual IP or certificate.
+  why_api_server: The API server did not accept the kubelets' status updates because etcd has no leader or is overloaded.
+  why_shared_infrastructure: 'Shared infrastructure failed: power, a switch or a hypervisor.'
+  note_unknown: '{name}: Unknown'
+  note_same_time: '{name}: at the same time'
+  title: '{n} of {all} nodes stopped reporting at the same time'
+  why_became_unknown: '{which} became Unknown within two minutes of {at}. Hosts rarely fail together, so suspect a shared dependency: usually the network path to the API server, the API server itself, or etcd.'
+  fix: Check the API server, its load balancer and etcd at that time before touching the nodes. Once those recover, the nodes resume reporting automatically.
+  shows_api_server: are the API server and etcd healthy?
+  shows_any_nodes: have any nodes resumed reporting?
+zh:
+  summary: 多数节点同时失联。
+  members_appear_lost: 其成员因所在节点失联而被视为失效
+  still_works: 运行中的容器会继续运行：它们不依赖 API 服务器。
+  alternative: 节点连不上 API 服务器：负载均衡器、虚拟 IP 或证书出了问题。
+  why_api_server: API 服务器没有接收 kubelet 的上报：etcd 没有领导者，或负载过高。
+  why_shared_infrastructure: 主机共用的设施出了故障：电源、交换机、虚拟化平台。
+  note_unknown: '{name}：Unknown'
+  note_same_time: '{name}：同一时间'
+  title: '{all} 个节点中有 {n} 个同时失联'
+  why_became_unknown: '{which} 在 {at} 前后两分钟内全部变为 Unknown。主机很少同时损坏，应怀疑它们共同的依赖：通常是到 API 服务器的网络，或 API 服务器、etcd 本身。'
+  fix: 处理节点之前，先检查当时的 API 服务器、负载均衡器和 etcd；它们恢复后，节点会自行重新上报。
+  shows_api_server: API 服务器和 etcd 是否正常？
+  shows_any_nodes: 是否已有节点恢复上报？

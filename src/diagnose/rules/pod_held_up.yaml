@@ -1,0 +1,86 @@
+en:
+  summary: A pod is stuck, neither running nor finished.
+  title_not_started: has not started
+  why_pod_scheduled: 'The pod is scheduled, but its containers have not been created: a volume cannot be mounted, the pod network cannot be set up, a Secret or ConfigMap is missing, or a large image is still being pulled.'
+  title_cannot_start_kubelet: 'cannot start: the kubelet cannot assign its resources'
+  why_internal_kubelet: An internal kubelet hook (CPU, memory or topology manager) failed. The pod's own `lifecycle` hooks are not involved.
+  title_held_back: is held back by a scheduling gate
+  why_scheduler_ignores: The scheduler ignores the pod until its `spec.schedulingGates` are removed. The controller that added them, such as a job queue, is waiting for capacity or is not running.
+  title_killed_make: was killed to make room for a critical pod
+  why_node_did: The node did not have enough resources for a static pod or a pod with a system priority class, so the kubelet preempted this pod.
+  title_stopped_because: was stopped because its node shut down
+  why_kubelet_stops: The kubelet stops all pods before its node shuts down. They are not restarted; their controllers create new ones.
+  title_keeps_restarting: keeps restarting because its postStart hook fails
+  why_kubelet_kills: The kubelet kills and restarts a container whose `lifecycle.postStart` hook fails. The application itself may be fine.
+  title_rejected_node: was rejected by its node
+  why_kubelet_did: The kubelet did not admit the pod because the node cannot meet a requirement, such as CPU, a device or a label. Rejected pods are not retried; their controller creates new ones.
+  title_unknown_state: is in an unknown state
+  why_pod_node: The pod's node stopped reporting or was restarted, and the kubelet could not determine the state of the containers.
+  title_cannot_start_init: 'cannot start: an init container is failing'
+  why_init_container: An init container failed, so the pod's other containers cannot start.
+  title_exceeded_deadline: exceeded its deadline
+  why_pod_terminated: The pod was terminated because it ran longer than `activeDeadlineSeconds`.
+  title_only_partly: 'is only partly finished: one container has exited while others are still running'
+  why_job_only: 'A Job only completes when all containers have exited, and a sidecar proxy never exits. A native sidecar (an init container with `restartPolicy: Always`) stops automatically with the other containers.'
+  title_failed: has failed
+  why_pod_failed: A pod in the Failed phase is not restarted.
+  why_one_pod: One of the pod's containers exited with an error and will not be restarted.
+  title_stuck: is stuck
+  why_pod_status: The pod's STATUS shows the reason.
+  fix_check_replacement_shutdown: Check that a replacement is running, then delete this pod. If the shutdown was unplanned, find out what caused it.
+  fix_check_replacement_leave: Check that a replacement is running, then delete this pod. Leave room on the node for critical pods.
+  fix_read_names: Read the names in the pod's `spec.schedulingGates`, then check the controller that they belong to.
+  fix_find_out: Find out why the pod ran so long, or increase `activeDeadlineSeconds`.
+  fix_fix_error: Fix the error shown in the pod's events and status message.
+  who_title: '{who} {title}'
+  who_title_state: '{who} {title} ({state})'
+  note_pod_status: the pod's STATUS
+  note_kubelet_message: the kubelet's message
+  why_kubelet_reports: 'The kubelet reports: `{message}`.'
+  note_why_stopped: why it was stopped
+  why_pod_stopped: The pod was stopped with the message `{message}`.
+  title_each_pods: Each of {n} pods of {workload}
+  shows: the pod's status message and events
+zh:
+  summary: Pod 停滞在某个状态，既没有运行，也没有结束。
+  title_not_started: 一直没有启动
+  why_pod_scheduled: 它已分配到节点，但容器没有创建：卷无法挂载、Pod 网络无法建立、Secret 或 ConfigMap 不存在，或仍在拉取很大的镜像。
+  title_cannot_start_kubelet: 无法启动：kubelet 无法为它分配资源
+  why_internal_kubelet: kubelet 的内部钩子（CPU、内存或拓扑管理器）执行失败。这与 Pod 自己的 `lifecycle` 钩子无关。
+  title_held_back: 被调度门控阻挡
+  why_scheduler_ignores: 移除 `spec.schedulingGates` 之前，调度器不会处理该 Pod。添加门控的控制器（例如作业队列）在等待资源，或没有运行。
+  title_killed_make: 被终止，以便为关键 Pod 腾出资源
+  why_node_did: 节点容纳不下某个静态 Pod 或具有系统优先级的 Pod，因此 kubelet 抢占了该 Pod。
+  title_stopped_because: 因节点关机而停止
+  why_kubelet_stops: 节点关机前，kubelet 会停止所有 Pod。这些 Pod 不会重新启动，由控制器另行创建。
+  title_keeps_restarting: 因启动钩子失败而重启
+  why_kubelet_kills: 容器的启动钩子（`lifecycle.postStart`）失败时，kubelet 会终止并重新启动该容器。程序本身可能没有问题。
+  title_rejected_node: 被节点拒绝
+  why_kubelet_did: kubelet 没有接纳它：节点缺少它需要的东西，例如 CPU、设备或标签。这样的 Pod 不会重试，由控制器另行创建。
+  title_unknown_state: 状态未知
+  why_pod_node: 节点曾经失联或重启，kubelet 无法得知容器的结果。
+  title_cannot_start_init: 无法启动：Init 容器失败
+  why_init_container: 它的一个 Init 容器失败，因此其他容器不会启动。
+  title_exceeded_deadline: 运行时间超出限制
+  why_pod_terminated: 超过 `activeDeadlineSeconds` 后被终止。
+  title_only_partly: 只完成了一部分：有容器已退出，其他容器仍在运行
+  why_job_only: 'Job 要在所有容器退出后才算完成，而边车代理不会退出。改为原生边车容器（带 `restartPolicy: Always` 的 Init 容器）后，它会随其他容器一起停止。'
+  title_failed: 已失败
+  why_pod_failed: 处于 Failed 阶段的 Pod 不会重新启动。
+  why_one_pod: 它的一个容器出错退出，且不会重新启动。
+  title_stuck: 停滞不前
+  why_pod_status: STATUS 说明了原因。
+  fix_check_replacement_shutdown: 确认替代的 Pod 已在运行，然后删除该 Pod。如果不是计划内关机，查明关机原因。
+  fix_check_replacement_leave: 确认替代的 Pod 已在运行，然后删除该 Pod。在节点上为关键 Pod 留出资源。
+  fix_read_names: 查看该 Pod 的 `spec.schedulingGates` 中的名称，再检查对应的控制器。
+  fix_find_out: 查明 Pod 为何运行这么久，或调大 `activeDeadlineSeconds`。
+  fix_fix_error: 修复 Pod 的事件和状态消息中的错误。
+  who_title: '{who} {title}'
+  who_title_state: '{who} {title}（{state}）'
+  note_pod_status: 它的 STATUS
+  note_kubelet_message: kubelet 报告的原因
+  why_kubelet_reports: kubelet 报告：`{message}`。
+  note_why_stopped: 它被停止的原因
+  why_pod_stopped: 它被停止时的消息：`{message}`。
+  title_each_pods: '{workload} 的 {n} 个 Pod'
+  shows: 它的消息与事件

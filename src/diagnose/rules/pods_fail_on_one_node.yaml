@@ -1,0 +1,28 @@
+en:
+  summary: Pods from several workloads are failing on a single node.
+  alternative: The pods have another dependency in common, such as a volume or Service that only they use.
+  failing_along_other: it is failing along with other pods on that node
+  note_unhealthy: unhealthy
+  note_also_affected: also affected
+  title_pods_failing: '{n} pods are failing on {node} and few elsewhere: the node is the likely cause'
+  shows_node_conditions: the node's conditions and events
+  shows_node_network: are the node's network agent and kube-proxy running?
+  title_pods_unknown: '{n} pods are in an unknown state: a node was probably lost or restarted'
+  shows_pods_all: are the pods all on one node?
+  shows_any_node: is any node NotReady?
+  why: The pods belong to {workloads} workloads, so the common cause is most likely their node's network, disk or load.
+  fix: Check the node before investigating individual pods.
+zh:
+  summary: 多个工作负载的 Pod 只在同一个节点上出现故障。
+  alternative: 它们还有其他共同点，例如只有它们使用的卷或 Service。
+  failing_along_other: 它与该节点上的其他 Pod 同时出现故障
+  note_unhealthy: 状态异常
+  note_also_affected: 同上
+  title_pods_failing: '{node} 上有 {n} 个 Pod 出现故障，其他节点几乎没有：问题可能在该节点'
+  shows_node_conditions: 它的状况与事件
+  shows_node_network: 该节点的网络代理和 kube-proxy 是否正常？
+  title_pods_unknown: '{n} 个 Pod 状态未知：可能有一个节点失联或重启过'
+  shows_pods_all: 它们是否都在同一个节点上？
+  shows_any_node: 是否有节点未就绪？
+  why: 它们属于 {workloads} 个工作负载。共同点很可能是所在节点：节点的网络、磁盘或负载。
+  fix: 先检查节点，再逐个排查 Pod。

@@ -1,0 +1,30 @@
+en:
+  summary: Pods keep restarting, most recently within the last hour.
+  title_keeps_restarting: '{name} keeps restarting: {count} ‹time|times› in {days} ‹day|days›'
+  title_pods_keep: '{n} pods of {workload} keep restarting: up to {count} ‹time|times› in {days} ‹day|days›'
+  title_container_running: The container is running again after exiting with code {code}
+  note_last_exit: the last exit code
+  shows_probes_events: its probes and events
+  shows_log_before: the log before the last exit
+  title_restarted_times: '{name} has restarted {count} times, but has now been up for {minutes} ‹minute|minutes›'
+  title_ready_but: '{name} is ready but keeps restarting: {count} times, most recently {minutes} ‹minute|minutes› ago'
+  title_pods_ready: '{n} pods of {workload} are ready but keep restarting: up to {count} times, most recently {minutes} ‹minute|minutes› ago'
+  why: Each restart drops in-flight requests. The pod list does not show the cause. Common causes are hitting the memory limit under load (OOMKilled) and an overly strict liveness probe.
+  fix: Check the container's Last State. OOMKilled points to the memory limit, exit code 143 or 137 with `Killing` events to a probe, and anything else to the application.
+  shows_last_state: 'Last State: reason and exit code'
+  note_restart_count: restart count and last restart
+zh:
+  summary: Pod 反复重启，最近一次在一小时内。
+  title_keeps_restarting: '{name} 反复重启：{days} 天内 {count} 次'
+  title_pods_keep: '{workload} 的 {n} 个 Pod 反复重启：{days} 天内最多 {count} 次'
+  title_container_running: 容器已重新运行，上一次以退出码 {code} 退出
+  note_last_exit: 上次运行的结束方式
+  shows_probes_events: 它的探针与事件
+  shows_log_before: 上次退出前的日志
+  title_restarted_times: '{name} 重启过 {count} 次，此后已持续运行 {minutes} 分钟'
+  title_ready_but: '{name} 在运行，但反复重启：已 {count} 次，最近一次在 {minutes} 分钟前'
+  title_pods_ready: '{workload} 的 {n} 个 Pod 在运行，但反复重启：最多 {count} 次，最近一次在 {minutes} 分钟前'
+  why: 每次重启都会中断正在处理的请求。列表看不出原因：常见的是负载下触及内存上限（OOMKilled），或存活探针过于严格。
+  fix: 查看容器的 Last State：OOMKilled 指向内存上限；退出码 143 或 137 且有 `Killing` 事件指向探针；其余指向程序自身。
+  shows_last_state: Last State：原因与退出码
+  note_restart_count: 重启的次数与时间

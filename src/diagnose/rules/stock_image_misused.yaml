@@ -1,0 +1,38 @@
+en:
+  summary: An official image is missing a required variable, conflicts with runAsNonRoot, or does not listen on the target port.
+  title_service_targets: Service {service} targets port {target}, but the {image} image of {workload} listens on {right}
+  why_no_argument: No argument, variable or configuration file overrides the image's default port, and `containerPort` does not change it. Connections are refused.
+  fix_point_targetport: Point `targetPort` at port {right}.
+  shows_target_port: its target port and endpoints
+  note_port_receives: the port that receives the traffic
+  note_image_default: the image, with its default port
+  title_runs_image: '{workload} runs the {image} image without {variable}'
+  why_image_needs: The image needs this variable to initialise a database. If the data directory is empty, the container exits on every start.
+  fix_add_env: Add {variable} to `env`, with its value from a Secret.
+  shows_container_environment: the container's environment variables
+  note_image_needs: the image that needs the variable
+  title_sets_runasnonroot: '{workload} sets runAsNonRoot without runAsUser, but the {image} image runs as root'
+  why_unless_cluster: Unless the cluster assigns a user ID, the kubelet refuses to start the container and reports CreateContainerConfigError.
+  fix_use_non: Use a non-root image, or set `runAsUser` to a user that the image supports.
+  shows_containers_start: whether its containers start
+  note_root_forbidden: root is forbidden
+  note_image_runs: an image that runs as root
+zh:
+  summary: 官方镜像缺少必需的变量、被禁止以 root 运行，或没有监听目标端口。
+  title_service_targets: Service {service} 把流量发往端口 {target}，但 {workload} 的 {image} 镜像监听的是 {right}
+  why_no_argument: 容器没有任何修改端口的参数、变量或配置文件，`containerPort` 也不会改变监听端口。连接会被拒绝。
+  fix_point_targetport: 让 `targetPort` 指向端口 {right}。
+  shows_target_port: 它的目标端口和端点
+  note_port_receives: 接收流量的端口
+  note_image_default: 使用默认端口的镜像
+  title_runs_image: '{workload} 运行 {image} 镜像，但没有设置 {variable}'
+  why_image_needs: 该镜像需要这个变量来初始化数据库。如果数据目录为空，容器每次启动都会退出。
+  fix_add_env: 在 `env` 中添加 {variable}，其值取自 Secret。
+  shows_container_environment: 容器的环境变量
+  note_image_needs: 需要该变量的镜像
+  title_sets_runasnonroot: '{workload} 设置了 runAsNonRoot 但没有 runAsUser，而 {image} 镜像以 root 运行'
+  why_unless_cluster: 除非集群自动分配用户 ID，否则 kubelet 会拒绝启动容器，并报告 CreateContainerConfigError。
+  fix_use_non: 改用为非 root 用户构建的镜像，或把 `runAsUser` 设为该镜像支持的用户。
+  shows_containers_start: 它的容器能否启动
+  note_root_forbidden: 禁止以 root 运行
+  note_image_runs: 以 root 运行的镜像

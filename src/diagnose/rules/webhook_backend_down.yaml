@@ -1,0 +1,12 @@
+en:
+  summary: An admission webhook is unreachable.
+  why: The API server must call this webhook before storing an object, but cannot connect. Either the webhook's Service is missing or has no ready pods, or the control-plane node has no network path to it.
+  fix: Get the webhook's pods running. If the webhook blocks its own pods, back up its configuration, delete it, and reapply it once the pods are running; its checks are disabled in the meantime. Then exclude its namespace and kube-system in its namespaceSelector.
+  api_server_no: The API server has no network path to webhook {name}
+  webhook_unreachable_service: 'Webhook {name} is unreachable: its Service has no working pods'
+zh:
+  summary: 准入 Webhook 无法访问。
+  why: API 服务器在保存对象之前要调用它，但连接失败：其 Service 没有就绪的 Pod 或已被删除，或控制平面节点到它的网络不通。
+  fix: 恢复它的 Pod。如果正是该 Webhook 拒绝了这些 Pod，先把其配置保存到文件再删除，待 Pod 启动后用该文件恢复；在此期间不会执行它的检查。之后在 namespaceSelector 中排除它自己的命名空间和 kube-system。
+  api_server_no: API 服务器到 Webhook {name} 的网络不通
+  webhook_unreachable_service: Webhook {name} 无法访问：其 Service 后面没有可用的 Pod

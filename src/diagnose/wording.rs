@@ -1,0 +1,173 @@
+//! What a text will say: which template, with which values. Only `render` turns it into sentences.
+
+use std::borrow::Cow;
+
+use crate::base::i18n::{Phrase, Text};
+use crate::catalogue::entry::{Entry, EntryText, slots};
+use crate::diagnose::command::Command;
+use crate::model::graph::Port;
+use crate::model::object_ref::{NAME, NODE, POD};
+
+/// A text of the YAML file that the calling module imports as `texts`, with a value for each slot: `say!(title, name, n = pods.len())`.
+macro_rules! say {
+    (@value $slot:ident) => {
+        $slot
+    };
+    (@value $slot:ident $value:expr) => {
+        $value
+    };
+    ($key:ident $(, $slot:ident $(= $value:expr)?)* $(,)?) => {{
+        let _ = texts::$key { $($slot: ()),* };
+        $crate::diagnose::wording::Wording::new(
+            texts::$key,
+            &[$((stringify!($slot), &$crate::diagnose::wording::say!(@value $slot $($value)?))),*],
+        )
+    }};
+}
+pub(crate) use say;
+
+/// The slots that hold the name of an object. Any other slot holds the user's own words, even if they look like a placeholder.
+const NAME_SLOTS: [&str; 7] = ["name", "node", "pod", "workload", "host", "which", "who"];
+
+/// The values of a template, by slot.
+pub(crate) type Values = Vec<(&'static str, Wording)>;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Wording {
+    #[default]
+    Empty,
+    /// A name, a number or a quote. It is shown unchanged in both languages.
+    Value(String),
+    /// The name of an object that the input does not show.
+    Unknown(Noun),
+    /// A text of a rule or a stage.
+    Template([&'static str; 2], Values),
+    /// A text of a catalogue entry. Its slots can have defaults.
+    Entry([&'static str; 2], Values),
+    /// A text whose commands contain these values, which need quotes in a shell.
+    Quoting(Box<Self>, Vec<String>),
+    Joined(Joint, Box<[Self; 2]>),
+    /// A text that the model or a user of the library has already written in both languages.
+    Finished(Phrase),
+}
+
+/// What an unknown name stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Noun {
+    Pod,
+    Node,
+    Other,
+}
+
+/// How two texts are joined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Joint {
+    /// Two parts of one sentence.
+    Direct,
+    Sentences,
+    /// A title and its reason.
+    Reason,
+}
+
+impl Wording {
+    /// [`say!`] expands to this.
+    pub(crate) fn new(text: Text, values: &[(&'static str, &dyn Worded)]) -> Self {
+        Self::Template([text.en(), text.zh()], values.iter().map(|(slot, value)| (*slot, value.wording().in_slot(slot))).collect())
+    }
+
+    pub(crate) fn value(value: impl Into<String>) -> Self {
+        Self::Value(value.into())
+    }
+
+    /// The name of an object, for which the model may have only a placeholder.
+    pub(crate) fn name(name: &str) -> Self {
+        match name {
+            POD => Self::Unknown(Noun::Pod),
+            NODE => Self::Unknown(Noun::Node),
+            NAME => Self::Unknown(Noun::Other),
+            _ => Self::value(name),
+        }
+    }
+
+    /// One text of an entry, with the values of the slots that it uses.
+    pub(crate) fn of_entry(entry: &Entry, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        Self::of_templates([part(&entry.en), part(&entry.zh)], value)
+    }
+
+    /// A text of the catalogue, in English and in Chinese.
+    pub(crate) fn of_templates(templates: [&'static str; 2], value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        let mut names: Vec<&str> = templates.into_iter().flat_map(slots).map(|(name, _)| name).collect();
+        names.sort_unstable();
+        names.dedup();
+        match templates {
+            ["", _] => Self::Empty,
+            _ => Self::Entry(templates, names.into_iter().filter_map(|name| Some((name, value(name)?))).collect()),
+        }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        *self == Self::Empty
+    }
+
+    /// This sentence, then another.
+    pub(crate) fn then(&self, sentence: &Self) -> Self {
+        Self::Joined(Joint::Sentences, Box::new([self.clone(), sentence.clone()]))
+    }
+
+    /// This start of a sentence, then its end.
+    pub(crate) fn followed_by(self, end: Self) -> Self {
+        Self::Joined(Joint::Direct, Box::new([self, end]))
+    }
+
+    /// This title with a reason, unless the title already contains it.
+    pub(crate) fn with_reason(self, reason: Self) -> Self {
+        Self::Joined(Joint::Reason, Box::new([self, reason]))
+    }
+
+    fn in_slot(self, slot: &str) -> Self {
+        match self {
+            Self::Value(name) if NAME_SLOTS.contains(&slot) && [POD, NODE, NAME].contains(&name.as_str()) => Self::name(&name),
+            other => other,
+        }
+    }
+}
+
+/// What can fill a slot.
+pub(crate) trait Worded {
+    fn wording(&self) -> Wording;
+}
+
+impl Worded for Wording {
+    fn wording(&self) -> Wording {
+        self.clone()
+    }
+}
+
+impl Worded for Text {
+    fn wording(&self) -> Wording {
+        Wording::new(*self, &[])
+    }
+}
+
+impl Worded for Phrase {
+    fn wording(&self) -> Wording {
+        Wording::Finished(self.clone())
+    }
+}
+
+impl<T: Worded + ?Sized> Worded for &T {
+    fn wording(&self) -> Wording {
+        T::wording(self)
+    }
+}
+
+macro_rules! shown_as_is {
+    ($($type:ty),*) => {$(
+        impl Worded for $type {
+            fn wording(&self) -> Wording {
+                Wording::Value(self.to_string())
+            }
+        }
+    )*};
+}
+shown_as_is!(str, String, Cow<'_, str>, Command, Port<'_>, usize, u16, u32, u64, i32, i64);
