@@ -1,6 +1,7 @@
 //! The laws of a diagnosis, as properties over the rule inputs and the catalogue's samples, through the whole pipeline.
 //! Every input is tried; a seeded generator chooses the variation for each.
 
+mod age_and_words;
 mod more_objects;
 mod safe_advice;
 mod sharing;

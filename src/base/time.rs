@@ -8,6 +8,8 @@ mod clock;
 
 pub use clock::Clock;
 
+pub(crate) const HOUR_SECS: i64 = 3_600;
+
 /// Seconds since 1970-01-01T00:00:00Z.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamp(pub i64);

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
-use crate::diagnose::families::termination::RECENT_SECS;
 use crate::diagnose::read::recency::newest_event;
+use crate::diagnose::read::standing::is_old;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_status};
@@ -39,7 +39,7 @@ pub fn waves(cluster: &Cluster) -> Vec<Wave<'_>> {
         }
     }
     let waves = by_node.into_iter().filter_map(|(node, mut pods)| {
-        let last = pods.iter().map(|(_, ago, _)| *ago).min().filter(|ago| *ago <= RECENT_SECS)?;
+        let last = pods.iter().map(|(_, ago, _)| *ago).min().filter(|ago| !is_old(*ago))?;
         pods.retain(|(_, ago, _)| ago - last <= WAVE_SECS);
         (pods.len() > 1).then_some(Wave { node, pods })
     });

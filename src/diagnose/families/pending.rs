@@ -71,13 +71,10 @@ pub fn pending_by_verdict(cluster: &Cluster, wanted: Verdict) -> Vec<Stuck<'_>> 
     refused.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted).collect()
 }
 
-/// How long an event of an unlisted pod counts. The scheduler tries again within five minutes.
-const EVENT_SECS: i64 = 600;
-
 /// Pods that only appear in the scheduler's events.
 fn unlisted(cluster: &Cluster) -> Vec<Pod> {
     let mut found: BTreeMap<(Option<&str>, String), Pod> = BTreeMap::new();
-    for event in cluster.events.iter().filter(|it| it.reason == "FailedScheduling" && it.age_secs.is_none_or(|age| age < EVENT_SECS)) {
+    for event in cluster.events.iter().filter(|it| it.reason == "FailedScheduling") {
         let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
         let placed = cluster.events_about(id).any(|it| it.reason == "Scheduled");
         if placed || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {

@@ -10,9 +10,6 @@ use crate::model::log_fact::LogFact;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_reason;
 
-/// An exit longer ago than this is not a current fault.
-pub const RECENT_SECS: i64 = 3_600;
-
 /// The meaning of an exit code, and the fix.
 pub struct Meaning {
     /// What causes this exit code.

@@ -10,8 +10,6 @@ use crate::diagnose::texts::families_webhook as texts;
 use crate::model::query::replicas::{selects, shown_selector};
 use crate::model::query::workload::workload_of;
 
-/// An older event no longer counts.
-const PAST_SECS: i64 = 3600;
 /// A webhook that rejects every new pod is named by many events and conditions.
 const MAX_LINES: usize = 64;
 
@@ -65,15 +63,15 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 /// The webhooks that fail in one way.
 pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> {
     let kubectl_errors = cluster.messages.iter().map(|it| (it.text.as_str(), it.span));
-    let recent = cluster.events.iter().chain(cluster.pods.values().flat_map(|it| &it.events));
-    let recent = recent.filter(|it| it.age_secs.is_none_or(|age| age <= PAST_SECS)).map(|it| (it.message.as_str(), it.span));
+
+    let events = cluster.events.iter().map(|it| (it.message.as_str(), it.span));
     let logs = cluster.logs.iter().filter(|it| !is_past(cluster, it)).map(|it| (it.message.as_str(), it.last_span));
     // A controller keeps the last refusal in a condition of its object, after the events have expired.
     let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];
     let fields = workloads.iter().flat_map(|kind| cluster.others_of(kind)).flat_map(|it| it.fields.iter());
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: BTreeMap<&str, Failing<'_>> = BTreeMap::new();
-    for (text, span) in kubectl_errors.chain(recent).chain(logs).chain(conditions) {
+    for (text, span) in kubectl_errors.chain(events).chain(logs).chain(conditions) {
         let Some(call) = FailedCall::read(text) else { continue };
         let FailedCall { webhook: name, is_ignored: ignored, error: rest } = call;
         if webhook_failure(rest) != Some(wanted) {

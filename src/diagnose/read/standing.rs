@@ -71,6 +71,11 @@ pub(crate) enum Resolution {
     Rollout,
 }
 
+/// Whether something that last happened this many seconds ago, such as an exit or an eviction, is over.
+pub(crate) const fn is_old(ago_secs: i64) -> bool {
+    ago_secs > OLD_SECS
+}
+
 /// What happened to each object, for looking up what followed a message.
 pub(super) struct Timeline<'a> {
     cluster: &'a Cluster,

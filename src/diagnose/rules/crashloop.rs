@@ -6,9 +6,10 @@ use crate::diagnose::families::container_start::{explain_start_error, start_erro
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, fix_for_log, out_of_memory, share_object, shorten_message};
+use crate::diagnose::families::termination::{exit_code_meaning, fix_for_log, out_of_memory, share_object, shorten_message};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_crashloop as texts;
 use crate::model::component::Role;
 use crate::model::object_ref::CONTAINER_NAME;
@@ -50,8 +51,7 @@ fn crashing(pod: &Pod) -> bool {
             "Running" => restarts >= MIN_RESTARTS && pod.containers.iter().any(runs_again),
             // Pods of a Deployment should never complete. Those on a node that was shut down remain, but are not started again.
             "Completed" => {
-                replica_set(pod).is_some()
-                    && pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some_and(|ago| ago <= RECENT_SECS))
+                replica_set(pod).is_some() && pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some_and(|ago| !is_old(ago)))
             }
             _ => false,
         }
@@ -85,7 +85,7 @@ fn alike(pod: &Pod) -> &str {
 }
 
 fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(cluster, pod).is_some_and(|secs| secs > RECENT_SECS);
+    let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(cluster, pod).is_some_and(is_old);
     let pods = cluster.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(cluster, pod));
     groups_by(pods.filter(|pod| !cluster.is_replaced(pod)).collect(), alike).iter().map(|group| finding(cluster, group)).collect()
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
-use crate::diagnose::families::termination::{RECENT_SECS, out_of_memory, share_object};
+use crate::diagnose::families::termination::{out_of_memory, share_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_exit_137_node_oom as texts;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_line;
@@ -37,7 +38,7 @@ fn out(cluster: &Cluster, node: &str) -> Option<Span> {
 /// The container that was killed, where the reason is not `OOMKilled`.
 fn killed<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
     let by_signal = |it: &&Container| it.exit_code.as_ref().is_some_and(|code| code.value == 137) && !out_of_memory(it);
-    let old = ended_ago(cluster, pod).is_some_and(|ago| ago > RECENT_SECS);
+    let old = ended_ago(cluster, pod).is_some_and(is_old);
     pod.containers.iter().find(by_signal).filter(|_| !old)
 }
 

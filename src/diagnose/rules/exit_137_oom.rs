@@ -1,8 +1,9 @@
 //! A container was killed because it ran out of memory.
 
-use crate::diagnose::families::termination::{RECENT_SECS, failing, out_of_memory, share_object};
+use crate::diagnose::families::termination::{failing, out_of_memory, share_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_exit_137_oom as texts;
 use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::query::pods::pod_reason;
@@ -28,7 +29,7 @@ pub(super) const RULE: Rule = Rule {
 fn affected(cluster: &Cluster, pod: &Pod) -> bool {
     let killed = pod_reason(pod) == "OOMKilled" || pod.containers.iter().any(out_of_memory);
     let ended = matches!(pod_reason(pod), "Completed" | "Succeeded" | "Terminating");
-    killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| ago <= RECENT_SECS))
+    killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| !is_old(ago)))
 }
 
 fn check(cluster: &Cluster) -> Vec<Candidate> {

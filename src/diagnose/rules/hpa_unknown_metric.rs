@@ -95,9 +95,6 @@ fn without_replicas(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
 /// `--horizontal-pod-autoscaler-sync-period` (15 s) and `--horizontal-pod-autoscaler-initial-readiness-delay` (30 s).
 const GRACE_SECS: i64 = 120;
 
-/// Older events are stale: the controller tries again every 15 seconds.
-const STALE_SECS: i64 = 600;
-
 /// An HPA without a metric, its proof, and whether the text states the reason.
 type Blind = (ObjectRef, Proof<Wording>, bool);
 
@@ -149,7 +146,7 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
         if id.kind != Kind::HorizontalPodAutoscaler || listed || has_lost_target(id) || found.iter().any(|(it, _, _)| it == id) {
             continue;
         }
-        if let Some(event) = event_of(id).filter(|it| it.age_secs.is_none_or(|age| age < STALE_SECS)) {
+        if let Some(event) = event_of(id) {
             found.push((id.clone(), Proof::new(event.span, say!(note_reason)), true));
         }
     }

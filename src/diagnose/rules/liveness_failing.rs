@@ -1,12 +1,14 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
+use crate::base::time::HOUR_SECS;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
-use crate::diagnose::families::termination::{RECENT_SECS, failing, out_of_memory, share_object};
+use crate::diagnose::families::termination::{failing, out_of_memory, share_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_liveness_failing as texts;
 use crate::model::event::Event;
 use crate::model::pod::Container;
@@ -46,7 +48,7 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     let is_liveness = Probe::that_failed(&failure.message) == Some(Probe::Liveness);
     let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|count| count >= MIN_FAILED_CHECKS));
     let kill = newest_event(pod.events.iter().filter(is_kill)).or_else(back_off).or_else(many)?;
-    let old = kill.age_secs.is_some_and(|age| age > RECENT_SECS) || pod.containers.iter().any(out_of_memory);
+    let old = kill.age_secs.is_some_and(is_old) || pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
 }
@@ -56,10 +58,10 @@ const MIN_RESTARTS: u64 = 5;
 
 /// For a pod without events: a container with a liveness probe that keeps being stopped by a signal, but not for lack of memory.
 fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
-    let hours = pod.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / RECENT_SECS).unwrap_or_default());
+    let hours = pod.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / HOUR_SECS).unwrap_or_default());
     let often = |it: &Container| it.restarts.as_ref().is_some_and(|restarts| restarts.value >= MIN_RESTARTS && restarts.value > hours);
     let signal = |it: &Container| it.exit_code.as_ref().is_some_and(|code| matches!(code.value, 137 | 143)) && !out_of_memory(it);
-    let old = ended_ago(cluster, pod).is_some_and(|ago| ago > RECENT_SECS);
+    let old = ended_ago(cluster, pod).is_some_and(is_old);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     let is_excluded = old || own || !pod.events.is_empty() || pod_status(pod) != "Running";
     pod.containers.iter().find(|it| often(it) && signal(it) && it.probes.contains_key("Liveness")).filter(|_| !is_excluded)

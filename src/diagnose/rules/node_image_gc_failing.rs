@@ -27,9 +27,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 
 /// Every kubelet reports "invalid capacity 0 on image filesystem" once when it starts; that is harmless.
 fn failed(event: &&Event) -> bool {
-    let recent = event.age_secs.is_none_or(|it| it < 3600);
     matches!(event.reason.as_str(), "FreeDiskSpaceFailed" | "ImageGCFailed")
-        && recent
         && !Said::KubeletStarting.is_in(&event.message)
         && event.object.as_ref().is_some_and(|it| it.kind == Kind::Node)
 }

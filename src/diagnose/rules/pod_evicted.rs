@@ -4,9 +4,10 @@ use crate::base::span::Seen;
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;
-use crate::diagnose::families::termination::{RECENT_SECS, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_pod_evicted as texts;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
@@ -34,10 +35,10 @@ fn evicted(pod: &&Pod) -> bool {
 /// Whether the eviction is recent, by its event or the age of the pod. Older ones only leave objects behind.
 fn recent(cluster: &Cluster, pod: &Pod) -> bool {
     let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).map(|it| it.age_secs);
-    let young = pod.age_secs.as_ref().is_some_and(|it| it.value <= RECENT_SECS);
+    let young = pod.age_secs.as_ref().is_some_and(|it| !is_old(it.value));
     // If the newest thing in the text is the description of an evicted pod, the user is asking about that eviction.
     let newest = pod.fields.contains_key("message") && cluster.now.as_ref().map(|it| it.value) == pod.started.as_ref().map(|it| it.value);
-    young || newest || event.is_some_and(|age| age.is_none_or(|age| age <= RECENT_SECS))
+    young || newest || event.is_some_and(|age| age.is_none_or(|age| !is_old(age)))
 }
 
 fn check(cluster: &Cluster) -> Vec<Candidate> {

@@ -45,19 +45,16 @@ fn waits(pod: &Pod) -> bool {
     let state = pod_reason(pod);
     // Only its events are known.
     if state.is_empty() {
-        let fresh = pod.events.iter().any(|it| failed(&it) && it.age_secs.is_some_and(|age| age < EVENT_SECS));
-        return fresh && !pod.events.iter().any(|it| matches!(it.reason.as_str(), "Created" | "Started"));
+        let has_failed = pod.events.iter().any(|it| failed(&it) && it.age_secs.is_some());
+        return has_failed && !pod.events.iter().any(|it| matches!(it.reason.as_str(), "Created" | "Started"));
     }
     matches!(state, "Pending" | "ContainerCreating" | "PodInitializing" | "Unknown") || state.contains('/')
 }
 
-/// A kubelet retries within seconds, so an older event of a pod that the text does not list is stale.
-const EVENT_SECS: i64 = 600;
-
 /// Pods known by their events alone that have not started since.
 fn unlisted(cluster: &Cluster) -> Vec<Pod> {
     let mut found: BTreeMap<ObjectRef, Pod> = BTreeMap::new();
-    for event in cluster.events.iter().filter(|it| failed(it) && it.age_secs.is_none_or(|age| age < EVENT_SECS)) {
+    for event in cluster.events.iter().filter(failed) {
         let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
         let over = |it: &Event| {
             matches!(it.reason.as_str(), "Created" | "Started" | "Killing" | "AddedInterface") && it.age_secs <= event.age_secs

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, out_of_memory};
+use crate::base::time::HOUR_SECS;
+use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_restarts_recent as texts;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
@@ -31,7 +33,7 @@ fn always(pod: &Pod) -> Option<i64> {
     let age = pod.age_secs.as_ref()?.value;
     let restarts = pod.restarts.as_ref().filter(|it| it.value.last_ago_secs.is_none())?.value.count;
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_control_plane());
-    let often = age >= DAY_SECS && i64::try_from(restarts).is_ok_and(|it| it >= age / RECENT_SECS);
+    let often = age >= DAY_SECS && i64::try_from(restarts).is_ok_and(|it| it >= age / HOUR_SECS);
     (often && !own && pod_status(pod) == "Running" && pod.containers.is_empty()).then_some(age / DAY_SECS)
 }
 
@@ -39,7 +41,7 @@ fn always(pod: &Pod) -> Option<i64> {
 fn of_object(cluster: &Cluster, pod: &Pod) -> Option<i64> {
     let last = pod.containers.iter().filter_map(|it| it.last_finished.as_ref()).map(|it| it.value.0).max()?;
     let life = last - pod.created.as_ref()?.value.0;
-    let often = i64::try_from(pod.restarts.as_ref()?.value.count).is_ok_and(|it| it > life / RECENT_SECS);
+    let often = i64::try_from(pod.restarts.as_ref()?.value.count).is_ok_and(|it| it > life / HOUR_SECS);
     often.then_some((cluster.now.as_ref()?.value.0 - last).max(0))
 }
 
@@ -51,7 +53,7 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
 }
 
 fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let recent = |pod: &Pod| restarts(cluster, pod).filter(|(_, ago)| *ago <= RECENT_SECS);
+    let recent = |pod: &Pod| restarts(cluster, pod).filter(|(_, ago)| !is_old(*ago));
     let restarted: Vec<(i64, &Pod)> = cluster.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {

@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::families::termination::RECENT_SECS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_sandbox_again_and_again as texts;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_line;
@@ -60,9 +60,7 @@ const MIN_WORKLOADS: usize = 3;
 fn recreation_event(pod: &Pod) -> Option<&Event> {
     let failed = pod.events.iter().any(|it| it.reason == "FailedCreatePodSandBox");
     let often = |it: &&Event| {
-        it.reason == "SandboxChanged"
-            && it.count.is_some_and(|count| count >= MIN_EVENTS)
-            && it.age_secs.is_none_or(|age| age < RECENT_SECS)
+        it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS) && it.age_secs.is_none_or(|age| !is_old(age))
     };
     pod.events.iter().find(often).filter(|_| !failed)
 }
@@ -72,8 +70,7 @@ fn too_often(cluster: &Cluster, pod: &Pod) -> bool {
     let count = pod.restarts.as_ref().and_then(|it| i64::try_from(it.value.count).ok()).unwrap_or_default();
     // RESTARTS is the sum over its containers.
     let containers = pod.ready.as_ref().map_or(1, |it| i64::from(it.value.total));
-    pod.restarts_possible().is_some_and(|it| count > (it + QUICK) * containers)
-        && ended_ago(cluster, pod).is_some_and(|ago| ago < RECENT_SECS)
+    pod.restarts_possible().is_some_and(|it| count > (it + QUICK) * containers) && ended_ago(cluster, pod).is_some_and(|ago| !is_old(ago))
 }
 
 fn finding(node: &str, pods: &[&Pod]) -> Option<Candidate> {

@@ -24,8 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         // The refused object belongs to the Service, by namespace and the first part of the name.
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
-            let refused = FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
-                && event.age_secs.is_none_or(|age| age <= 3600);
+            let refused = FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name);
             refused
                 && event
                     .object
