@@ -1,25 +1,35 @@
-//! Checks the catalogue against its schema, and writes it as the JSON that the programs embed. Samples and sources are left out: no program
-//! reads them.
+//! Checks the YAML files below `src/` and converts them to what the library embeds, so that no program parses them at run time. Each job
+//! has a module in `src/build/`; only this file reads and writes files.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs};
 
-use serde_json::Value;
+use crate::code::{File, Result};
 
+#[path = "src/build/articles.rs"]
+mod articles;
+#[path = "src/build/catalogue.rs"]
+mod catalogue;
+#[path = "src/build/code.rs"]
+mod code;
+#[path = "src/build/flags.rs"]
+mod flags;
+#[path = "src/build/glossary.rs"]
+mod glossary;
+#[path = "src/build/lesson.rs"]
+mod lesson;
+#[path = "src/build/recognition.rs"]
+mod recognition;
 #[path = "src/catalogue/schema.rs"]
 mod schema;
 #[path = "src/catalogue/source.rs"]
 mod source;
-#[path = "src/catalogue/texts.rs"]
+#[path = "src/build/texts.rs"]
 mod texts;
 
-const CATALOGUE: &str = "src/catalogue/entries";
-
 fn main() -> ExitCode {
-    println!("cargo::rerun-if-changed={CATALOGUE}");
-    println!("cargo::rerun-if-changed={}", texts::FOLDER);
-    match write_catalogue().and_then(|()| write_texts()) {
+    match generate() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             println!("cargo::error={error}");
@@ -28,35 +38,53 @@ fn main() -> ExitCode {
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
-fn write_catalogue() -> Result<(), Box<dyn std::error::Error>> {
-    let mut entries = Vec::new();
-    for definition in read_catalogue()? {
-        let mut entry = serde_json::to_value(definition)?;
-        if let Value::Object(fields) = &mut entry {
-            fields.retain(|key, value| !matches!(key.as_str(), "samples" | "source") && !is_default(value));
-        }
-        entries.push(entry);
-    }
-    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("catalogue.json"), serde_json::to_vec(&entries)?)?)
+fn generate() -> Result<()> {
+    write("catalogue.json", catalogue::json(&read_folder("src/catalogue/entries")?)?)?;
+    write("texts.rs", texts::modules("src/diagnose", &read_tree(Path::new("src/diagnose"))?)?)?;
+    write("articles.rs", articles::articles(&read_folder("src/explain/articles")?)?)?;
+    write("flags.rs", flags::tables(&read_folder("src/explain/flags/tables")?)?)?;
+    write("fields.rs", flags::fields(&read("src/explain/flags/fields.yaml")?)?)?;
+    write("glossary.rs", glossary::entries(&read("src/explain/glossary.yaml")?)?)?;
+    write("questions.rs", lesson::questions(&read("src/teach/lesson/questions.yaml")?)?)?;
+    write("steps.rs", lesson::steps(&read("src/teach/lesson/steps.yaml")?)?)?;
+    write("products.rs", recognition::products(&read("src/model/products.yaml")?)?)?;
+    write("signs.rs", recognition::signs(&read("src/parse/formats/foreign/signs.yaml")?)?)?;
+    write("columns.rs", recognition::columns(&read("src/parse/table/columns.yaml")?)?)
 }
 
-#[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
-fn write_texts() -> Result<(), Box<dyn std::error::Error>> {
-    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("texts.rs"), texts::modules()?)?)
+fn read(path: impl Into<PathBuf>) -> Result<File> {
+    let path = path.into();
+    println!("cargo::rerun-if-changed={}", path.display());
+    let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+    Ok(File { path, text })
 }
 
-/// The entries of all files, in the order of the files' names.
-fn read_catalogue() -> Result<Vec<schema::Definition>, Box<dyn std::error::Error>> {
-    let mut paths = fs::read_dir(CATALOGUE)?.map(|file| Ok(file?.path())).collect::<std::io::Result<Vec<_>>>()?;
+/// The files of a folder, sorted by name without the extension. Hidden files, such as an editor's, are skipped.
+fn read_folder(folder: &str) -> Result<Vec<File>> {
+    println!("cargo::rerun-if-changed={folder}");
+    let mut paths = fs::read_dir(folder)?.map(|file| Ok(file?.path())).collect::<Result<Vec<_>>>()?;
+    paths.retain(|path| path.file_name().is_some_and(|name| !name.as_encoded_bytes().starts_with(b".")));
+    paths.sort_by_key(|path| path.with_extension(""));
+    paths.into_iter().map(read).collect()
+}
+
+/// The YAML files in and below a folder, sorted by path.
+fn read_tree(folder: &Path) -> Result<Vec<File>> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let mut paths = fs::read_dir(folder)?.map(|file| Ok(file?.path())).collect::<Result<Vec<_>>>()?;
     paths.sort();
-    let mut definitions = Vec::new();
+    let mut files = Vec::new();
     for path in paths {
-        definitions.extend(source::parse(&fs::read_to_string(&path)?).map_err(|error| format!("{}: {error}", path.display()))?);
+        if path.is_dir() {
+            files.extend(read_tree(&path)?);
+        } else if path.extension().is_some_and(|it| it == "yaml") {
+            files.push(read(path)?);
+        }
     }
-    Ok(definitions)
+    Ok(files)
 }
 
-fn is_default(value: &Value) -> bool {
-    matches!(value, Value::Null | Value::Bool(false)) || value == "" || value.as_array().is_some_and(Vec::is_empty)
+#[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
+fn write(name: &str, contents: String) -> Result<()> {
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join(name), contents)?)
 }

@@ -1,6 +1,10 @@
-//! Checks both languages of every `text!` and `phrase!` in `src/`, and of the texts of the rules.
+//! Checks both languages of every `text!` and `phrase!` in `src/`, and of the rules, articles, flags, glossary and lesson in YAML.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use serde_yaml_ng::Value;
 
 use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
@@ -59,21 +63,40 @@ fn pairs(source: &Source) -> Vec<Result<Pair, String>> {
     found
 }
 
+/// The texts of all YAML files at or below a path.
+fn yaml_pairs(path: &Path) -> Vec<Pair> {
+    if path.is_dir() {
+        return fs::read_dir(path).unwrap().flat_map(|entry| yaml_pairs(&entry.unwrap().path())).collect();
+    }
+    if path.extension().is_none_or(|it| it != "yaml") {
+        return Vec::new();
+    }
+    pairs_in(&serde_yaml_ng::from_str(&fs::read_to_string(path).unwrap()).unwrap(), path)
+}
+
+/// Every mapping that has `en` and `zh`, at any depth. The values listed in `english_only` are removed from the English text.
+fn pairs_in(value: &Value, path: &Path) -> Vec<Pair> {
+    let children = value.as_sequence().into_iter().flatten().chain(value.as_mapping().into_iter().flat_map(|it| it.values()));
+    let mut found: Vec<Pair> = children.flat_map(|child| pairs_in(child, path)).collect();
+    if let (Some(en), Some(zh)) = (value["en"].as_str(), value["zh"].as_str()) {
+        let english_only = value["english_only"].as_sequence().into_iter().flatten().filter_map(Value::as_str);
+        let en = english_only.fold(en.to_owned(), |en, name| en.replace(&format!("{{{name}}}"), ""));
+        found.push(Pair { place: path.display().to_string(), en, zh: zh.to_owned() });
+    }
+    // The texts of a rule are two blocks with the same keys.
+    for (key, en) in value["en"].as_mapping().into_iter().flatten() {
+        let texts = en.as_str().zip(value["zh"][key].as_str());
+        found.extend(texts.map(|(en, zh)| Pair { place: path.display().to_string(), en: en.to_owned(), zh: zh.to_owned() }));
+    }
+    found
+}
+
 fn all_pairs() -> Vec<Pair> {
     let found: Vec<_> = sources("src").iter().flat_map(pairs).collect();
     let wrong: Vec<&String> = found.iter().filter_map(|it| it.as_ref().err()).collect();
     assert!(wrong.is_empty(), "calls that cannot be read:\n{wrong:#?}");
-    found.into_iter().flatten().chain(sources("src/diagnose").iter().flat_map(pairs_beside)).collect()
-}
-
-/// The texts in the YAML file beside a source file.
-fn pairs_beside(source: &Source) -> Vec<Pair> {
-    let path = std::path::Path::new(&source.path).with_extension("yaml");
-    let Ok(yaml) = std::fs::read_to_string(&path) else { return Vec::new() };
-    let texts: BTreeMap<String, BTreeMap<String, String>> = serde_yaml_ng::from_str(&yaml).unwrap();
-    let pair =
-        |(key, en): (&String, &String)| Pair { place: format!("{}: {key}", path.display()), en: en.clone(), zh: texts["zh"][key].clone() };
-    texts["en"].iter().map(pair).collect()
+    let in_yaml = ["src/diagnose", "src/explain", "src/teach"].into_iter().flat_map(|folder| yaml_pairs(Path::new(folder)));
+    found.into_iter().flatten().chain(in_yaml).collect()
 }
 
 fn check(rule: &str, holds: impl Fn(&Pair) -> bool) {
@@ -103,6 +126,9 @@ fn placeholders(text: &str) -> BTreeSet<String> {
 #[test]
 fn the_texts_are_found() {
     assert!(all_pairs().len() > 50, "only {} texts were found in src/", all_pairs().len());
+    for path in ["src/explain/articles", "src/explain/flags", "src/explain/glossary.yaml", "src/teach/lesson"] {
+        assert!(yaml_pairs(Path::new(path)).len() > 50, "too few texts were found in {path}");
+    }
 }
 
 #[test]

@@ -1,122 +1,12 @@
-//! The articles, one per file, and their lookup by id, name or product.
+//! Looks up articles by id, name or product. Each is a YAML file in the folder `articles`, checked and embedded by `build.rs`.
 
 use crate::base::kind::Kind;
 use crate::explain::article::Article;
 use crate::model::component::Role;
 use crate::model::products::product;
 
-/// Declares the module of each article and adds the article to the list.
-macro_rules! articles {
-    ($($module:ident),* $(,)?) => {
-        $(mod $module;)*
-
-        /// Every article.
-        pub const ARTICLES: &[&Article] = &[$(&$module::ARTICLE),*];
-    };
-}
-
-articles! {
-    add_on,
-    admission_webhook,
-    autoscaling,
-    cadvisor,
-    calico,
-    cilium,
-    cloud_controller_manager,
-    cni,
-    cni_controller,
-    config_map,
-    container_runtime,
-    control_plane_node,
-    coredns,
-    crash_loop_back_off,
-    cron_job,
-    daemon_set,
-    delivery,
-    deployment,
-    dns,
-    etcd,
-    evicted,
-    flannel,
-    horizontal_pod_autoscaler,
-    image_pull_back_off,
-    ingress,
-    job,
-    kube_apiserver,
-    kube_controller_manager,
-    kube_proxy,
-    kube_scheduler,
-    kubectl,
-    kubelet,
-    label,
-    load_balancer,
-    load_balancer_endpoint,
-    logging,
-    management,
-    mesh,
-    metrics,
-    metrics_server,
-    monitoring,
-    namespace,
-    namespace_scope,
-    network_policy,
-    node,
-    not_ready,
-    oom_killed,
-    open_local,
-    pending,
-    persistent_volume_claim,
-    pod,
-    pod_disruption_budget,
-    probe,
-    quorum,
-    request,
-    secret,
-    security,
-    service,
-    service_account,
-    stateful_set,
-    static_pod,
-    storage,
-    taint,
-    terminating,
-    tigera_operator,
-}
-
-/// Synonyms for each article id in both languages, in addition to the article's own name and the names of its kind.
-const OTHER_NAMES: &[(&str, &[&str])] = &[
-    ("admission-webhook", &["webhook", "mutating webhook", "validating webhook"]),
-    ("autoscaling", &["autoscaler", "自动扩缩", "自动扩缩容"]),
-    ("cni", &["CNI plugin", "network plugin", "网络插件", "容器网络"]),
-    ("config-map", &["配置映射"]),
-    ("container-runtime", &["runtime", "containerd", "CRI-O", "Docker", "CRI", "运行时"]),
-    ("control-plane-node", &["control plane", "master", "控制平面"]),
-    ("cron-job", &["定时任务"]),
-    ("daemon-set", &["守护进程集"]),
-    ("evicted", &["eviction", "驱逐"]),
-    ("horizontal-pod-autoscaler", &["水平自动扩缩", "Pod 水平自动扩缩"]),
-    ("image-pull-back-off", &["ErrImagePull", "镜像拉取失败"]),
-    ("kube-apiserver", &["API server", "API 服务器"]),
-    ("kube-controller-manager", &["controller manager", "控制器管理器"]),
-    ("kube-scheduler", &["scheduler", "调度器"]),
-    ("label", &["selector", "label selector", "标签", "选择算符", "标签选择算符"]),
-    ("load-balancer", &["负载均衡器"]),
-    ("namespace", &["名字空间"]),
-    ("network-policy", &["网络策略"]),
-    ("not-ready", &["未就绪"]),
-    ("oom-killed", &["OOM", "out of memory", "内存溢出"]),
-    ("persistent-volume-claim", &["claim", "volume", "PersistentVolume", "StorageClass", "卷", "持久卷", "持久卷申领", "存储类"]),
-    ("pod", &["容器组"]),
-    ("pod-disruption-budget", &["disruption budget", "干扰预算", "Pod 干扰预算"]),
-    ("probe", &["liveness probe", "readiness probe", "startup probe", "存活探针", "就绪探针", "启动探针"]),
-    ("quorum", &["majority", "多数派"]),
-    ("request", &["limit", "resources", "requests", "limits", "资源请求", "资源限制", "请求", "限制"]),
-    ("service", &["endpoint", "Endpoints", "EndpointSlice", "服务", "端点"]),
-    ("service-account", &["RBAC", "Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding", "服务账号", "角色"]),
-    ("stateful-set", &["有状态应用"]),
-    ("static-pod", &["mirror Pod", "镜像 Pod"]),
-    ("taint", &["toleration", "污点", "容忍度"]),
-];
+// `ARTICLES`, and `OTHER_NAMES` with the synonyms for each id.
+include!(concat!(env!("OUT_DIR"), "/articles.rs"));
 
 /// The synonyms for an article.
 pub fn other_names(id: &str) -> &'static [&'static str] {

@@ -12,8 +12,6 @@ mod common;
 mod etcd;
 mod kube_apiserver;
 mod kube_controller_manager;
-mod kube_proxy;
-mod kube_scheduler;
 mod kubelet;
 
 use crate::base::i18n::Text;
@@ -26,18 +24,21 @@ use crate::explain::flags::flag::{Flag, Opinion};
 use crate::explain::flags::table::Table;
 use crate::{phrase, text};
 
+// One `Table` for each YAML file in `flags/tables`, named after the file.
+include!(concat!(env!("OUT_DIR"), "/flags.rs"));
+
 /// Shown for a flag that is in no catalogue.
 pub const NO_NOTE: Text = text!("Porthole has no description for this flag.", "Porthole 没有收录这个参数的说明。");
 
 /// The catalogue of a component, by product id: its own flags come before shared ones and so override them.
 fn catalogue(component: &str) -> &'static [Table] {
     match component {
-        "kube-apiserver" => &[kube_apiserver::FLAGS, kube_apiserver::access::FLAGS, common::SERVING, common::ALL],
-        "kube-controller-manager" => &[kube_controller_manager::FLAGS, common::LEADER, common::SERVING, common::ALL],
-        "kube-scheduler" => &[kube_scheduler::FLAGS, common::LEADER, common::SERVING, common::ALL],
-        "etcd" => &[etcd::FLAGS],
-        "kube-proxy" => &[kube_proxy::FLAGS, common::ALL],
-        "kubelet" => &[kubelet::FLAGS, common::ALL],
+        "kube-apiserver" => &[KUBE_APISERVER, SERVING, COMMON],
+        "kube-controller-manager" => &[KUBE_CONTROLLER_MANAGER, LEADER_ELECTION, SERVING, COMMON],
+        "kube-scheduler" => &[KUBE_SCHEDULER, LEADER_ELECTION, SERVING, COMMON],
+        "etcd" => &[ETCD],
+        "kube-proxy" => &[KUBE_PROXY, COMMON],
+        "kubelet" => &[KUBELET, COMMON],
         _ => &[],
     }
 }

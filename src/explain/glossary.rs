@@ -1,6 +1,6 @@
 //! Explains words: kinds, states, conditions, reasons, exit codes and signals in kubectl's output, and terms of the documentation.
 //!
-//! Sources of `glossary.txt`: kubectl's printers (pkg/printers/internalversion), the kubelet's event reasons and container states
+//! Sources of `glossary.yaml`: kubectl's printers (pkg/printers/internalversion), the kubelet's event reasons and container states
 //! (pkg/kubelet/events, pkg/kubelet/images), the controllers' own reasons, and POSIX for exit codes and signals. Besides, for
 //! - `CrashLoopBackOff`: kubernetes/website feature-gates/KubeletCrashLoopBackOffMax.md, on by default since 1.35;
 //! - `Init:N/M`: kubernetes/website content/en/docs/concepts/workloads/pods/sidecar-containers.md;
@@ -16,7 +16,8 @@ use crate::text;
 #[doc(hidden)]
 pub use crate::compat::f09e732::explain_glossary::*;
 
-const TABLE: &str = include_str!("glossary.txt");
+/// The entries of `glossary.yaml`: category, words separated by commas, and definition.
+const ENTRIES: &[(TermKind, &str, Text)] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
 
 /// The category of a glossary word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,18 +40,6 @@ pub enum TermKind {
 
 impl TermKind {
     const ALL: [Self; 7] = [Self::Kind, Self::Status, Self::Condition, Self::Reason, Self::Exit, Self::Signal, Self::Term];
-
-    fn word(self) -> &'static str {
-        match self {
-            Self::Kind => "kind",
-            Self::Status => "status",
-            Self::Condition => "condition",
-            Self::Reason => "reason",
-            Self::Exit => "exit",
-            Self::Signal => "signal",
-            Self::Term => "term",
-        }
-    }
 
     /// The display name.
     pub const fn name(self) -> Text {
@@ -103,9 +92,8 @@ fn by_signal(code: &str) -> Option<Phrase> {
 }
 
 fn find(category: TermKind, word: &str) -> Option<Phrase> {
-    entries()
-        .find(|(entry, words, _)| *entry == category && words.split(", ").any(|it| it.eq_ignore_ascii_case(word)))
-        .map(|(.., phrase)| phrase)
+    let has_word = |words: &str| words.split(", ").any(|it| it.eq_ignore_ascii_case(word));
+    ENTRIES.iter().find(|(entry, words, _)| *entry == category && has_word(words)).map(|(.., meaning)| meaning.phrase())
 }
 
 /// Every meaning of a word, with its category.
@@ -115,15 +103,7 @@ pub fn meanings(word: &str) -> Vec<(TermKind, Phrase)> {
 
 /// The glossary entries: category, words and meaning.
 pub fn entries() -> impl Iterator<Item = (TermKind, &'static str, Phrase)> {
-    TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter_map(read)
-}
-
-fn read(line: &'static str) -> Option<(TermKind, &'static str, Phrase)> {
-    let mut parts = line.split(" | ");
-    let (category, words) = parts.next()?.split_once(' ')?;
-    let category = TermKind::ALL.into_iter().find(|it| it.word() == category)?;
-    let phrase = Phrase { en: parts.next()?.to_owned(), zh: parts.next()?.to_owned() };
-    parts.next().is_none().then_some((category, words, phrase))
+    ENTRIES.iter().map(|&(category, words, meaning)| (category, words, meaning.phrase()))
 }
 
 #[cfg(test)]
@@ -134,13 +114,12 @@ mod tests {
     use crate::explain::prose;
 
     #[test]
-    fn every_line_is_read_and_says_one_thing_in_two_languages() {
+    fn every_word_has_one_definition_in_both_languages() {
         let mut seen = BTreeSet::new();
-        for line in TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-            let (category, words, phrase) = read(line).expect(line);
+        for (category, words, phrase) in entries() {
             prose::check_sentences(words, &phrase.en, &phrase.zh);
             for word in words.split(", ") {
-                assert!(seen.insert((category.word(), word.to_ascii_lowercase())), "{word} is there twice");
+                assert!(seen.insert((category.name().en(), word.to_ascii_lowercase())), "{word} is there twice");
                 assert_eq!(term_meaning(category, word).as_ref(), Some(&phrase), "{word}");
             }
         }

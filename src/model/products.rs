@@ -1,4 +1,4 @@
-//! The catalogue of products, parsed once from the table in `products.txt`.
+//! The catalogue of products, from `products.yaml`, with indices that are built on first use.
 
 use std::sync::OnceLock;
 
@@ -9,8 +9,28 @@ use crate::model::product::Product;
 #[doc(hidden)]
 pub use crate::compat::f09e732::model_products::*;
 
-const TABLE: &str = include_str!("products.txt");
+const ROWS: &[Row] = include!(concat!(env!("OUT_DIR"), "/products.rs"));
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
+
+/// A [`Product`] as `build.rs` embeds it. Each list is one string, separated by spaces.
+struct Row {
+    id: &'static str,
+    name: &'static str,
+    role: Role,
+    placement: Placement,
+    prefixes: &'static str,
+    namespaces: &'static str,
+    images: &'static str,
+    cni: Option<&'static str>,
+}
+
+impl Row {
+    fn product(&self) -> Product {
+        let Self { id, name, role, placement, cni, .. } = *self;
+        let [prefixes, namespaces, images] = [self.prefixes, self.namespaces, self.images].map(|list| list.split_whitespace().collect());
+        Product { id, name, role, placement, prefixes, namespaces, images, cni }
+    }
+}
 
 /// The products with indices. Every pod is looked up and nothing is inserted later, so the indices are sorted vectors.
 struct Catalogue {
@@ -25,7 +45,7 @@ struct Catalogue {
 
 fn catalogue() -> &'static Catalogue {
     CATALOGUE.get_or_init(|| {
-        let products: Vec<Product> = lines().filter_map(read).collect();
+        let products: Vec<Product> = ROWS.iter().map(Row::product).collect();
         let index = |signs: fn(&Product) -> &[&'static str]| -> Map<&'static str, usize> {
             products.iter().enumerate().flat_map(|(at, product)| signs(product).iter().map(move |sign| (*sign, at))).collect()
         };
@@ -81,26 +101,6 @@ pub fn name(id: &str) -> &str {
     product(id).map_or(id, |it| it.name)
 }
 
-fn lines() -> impl Iterator<Item = &'static str> {
-    TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-/// Parses a line of the table. Fields at its end may be missing.
-fn read(line: &'static str) -> Option<Product> {
-    let mut fields = line.split('|').map(str::trim);
-    let (id, name) = (fields.next()?, fields.next()?);
-    let role = Role::parse(fields.next()?)?;
-    let placement = match fields.next()? {
-        "static" => Placement::Static,
-        "agent" => Placement::PerNode,
-        "service" => Placement::Replicas,
-        _ => return None,
-    };
-    let mut words = || fields.next().unwrap_or_default().split_whitespace().collect::<Vec<&'static str>>();
-    let (prefixes, namespaces, images) = (words(), words(), words());
-    Some(Product { id, name, role, placement, prefixes, namespaces, images, cni: words().first().copied() })
-}
-
 #[cfg(test)]
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};
@@ -108,13 +108,6 @@ mod tests {
     use super::*;
     fn kebab(id: &str) -> bool {
         !id.is_empty() && id.split('-').all(|part| !part.is_empty() && part.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit()))
-    }
-
-    #[test]
-    fn every_line_is_read() {
-        for line in lines() {
-            assert!(read(line).is_some(), "{line}");
-        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ use crate::support::source::{Source, sources};
 
 /// The layers of `src/`, lowest first, each with the layers that it may import. Every layer may also import `base`.
 const LAYERS: &[(&str, &str)] = &[
+    ("build", ""), // the modules of `build.rs`; not part of the library
     ("base", ""),
     ("redact", ""),
     ("ingest", "redact"),

@@ -8,7 +8,7 @@ const MARK: char = '\u{1f}';
 /// Ends a flag.
 const END: char = '\u{1e}';
 
-/// A catalogue of flags; made by `flags!`.
+/// A catalogue of flags; `build.rs` makes one from each file in the folder `tables`.
 #[derive(Clone, Copy, Debug)]
 pub struct Table {
     /// Names, defaults and meanings.
@@ -45,22 +45,3 @@ impl Table {
         }
     }
 }
-
-/// Builds a [`Table`]. Each flag has a name and a meaning, optionally followed by these calls in this order: `default`, if all current
-/// releases share one; `switch` for a boolean flag, with its default or `""`; `judged` to judge a value; `missed` to judge its absence.
-macro_rules! flags {
-    ($(
-        Flag::new($name:literal, text!($en:literal, $zh:literal $(,)?) $(,)?)
-            $(.default($default:literal))? $(.switch($switch:literal))? $(.judged($judge:expr $(,)?))? $(.missed($absence:expr $(,)?))?
-    ),* $(,)?) => {
-        $crate::explain::flags::table::Table {
-            text: concat!($(
-                $name, "\u{1f}" $(, "=", $default)? $(, "!", $switch)?, "\u{1f}", $crate::both!($en, $zh), "\u{1e}"
-            ),*),
-            judges: &[$($(($name, $judge),)?)*],
-            absences: &[$($(($name, $absence),)?)*],
-        }
-    };
-}
-
-pub(super) use flags;

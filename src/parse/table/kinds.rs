@@ -1,6 +1,8 @@
 //! Identifies the resource of a table by its columns.
 
-/// The columns of one resource. Their sources are in `columns.txt`.
+const PRINTED: &[Printed] = include!(concat!(env!("OUT_DIR"), "/columns.rs"));
+
+/// The columns of one resource. Their sources are in `columns.yaml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Printed {
     /// Plural resource name.
@@ -30,10 +32,7 @@ impl Printed {
 
 /// Every column set, newest release first.
 pub fn printed() -> impl Iterator<Item = Printed> {
-    include_str!("columns.txt").lines().filter(|line| !line.starts_with('#')).filter_map(|line| {
-        let mut parts = line.split('|');
-        Some(Printed { resource: parts.next()?, always: parts.next()?, wide: parts.next().unwrap_or_default() })
-    })
+    PRINTED.iter().copied()
 }
 
 /// Whether any table has that column.

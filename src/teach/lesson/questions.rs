@@ -1,6 +1,6 @@
 //! Homework questions that the pasted text can answer. Each seed gives a different set.
 //!
-//! Each kind of question consists of an entry in `questions.txt` and a function that finds a `Case` in the cluster. The function returns a
+//! Each kind of question consists of an entry in `questions.yaml` and a function that finds a `Case` in the cluster. The function returns a
 //! case only if the text supports exactly one answer.
 
 mod access;
@@ -14,17 +14,28 @@ mod pods;
 pub mod services;
 mod store;
 
-use crate::base::i18n::Phrase;
+use crate::base::i18n::{Phrase, Text};
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input, Values, seeded_hash};
 use crate::teach::lesson::parts::parts;
-use crate::teach::lesson::texts::Texts;
-use crate::teach::lesson::{Choice, Level, Question};
+use crate::teach::lesson::texts::{filled, filled_term, filled_with};
+use crate::teach::lesson::{Chapter, Choice, Level, Question};
 
-/// After the chapter, a header has the level, the further reading and an optional topic; a set has at most one question per topic. Line
-/// markers: `?` question, `+` correct choice, `-` wrong choice, `*` template for wrong choices from the cluster, `=` explanation. A wrong
-/// choice is followed by the misconception behind it.
-const TABLE: &str = include_str!("questions.txt");
+/// An entry of `questions.yaml`. `src/build/lesson.rs` describes the fields.
+struct QuestionTexts {
+    id: &'static str,
+    chapter: Chapter,
+    level: Level,
+    read_on: &'static str,
+    topic: &'static str,
+    ask: Text,
+    right: Text,
+    wrong_from_cluster: &'static [(Text, Text)],
+    wrong: &'static [(Text, Text)],
+    because: Text,
+}
+
+const TEXTS: &[QuestionTexts] = include!(concat!(env!("OUT_DIR"), "/questions.rs"));
 
 /// Maximum number of questions in a set.
 const MAX_QUESTIONS: usize = 15;
@@ -154,46 +165,40 @@ pub fn every_question(report: &Report, seed: u32) -> Vec<Question> {
 
 /// Builds a question of one kind and returns it with its topic; `None` unless the text supports exactly one answer.
 fn build_question(input: &Input<'_>, (kind, find): &(&'static str, FindCase)) -> Option<(Question, &'static str)> {
-    let (case, texts) = (find(input)?, Texts::of(TABLE, kind)?);
-    let none = Values::new();
+    let (case, texts) = (find(input)?, TEXTS.iter().find(|it| it.id == *kind)?);
     let choice = |(text, why): (Phrase, Phrase)| Choice { parts: parts(input.cluster, &text.en), text, why };
-    let right = texts.lines('+', &case, &none).pop().map(choice)?;
-    let supplied = case.others.iter().flat_map(|other| texts.lines('*', &case, other));
+    let right = choice((filled(texts.right, &case), Phrase::default()));
+    let wrong = |&(text, why): &(Text, Text), more: &Values| (filled_with(text, &case, more), filled_with(why, &case, more));
+    let supplied = case.others.iter().flat_map(|other| texts.wrong_from_cluster.iter().map(move |it| wrong(it, other)));
     let mut choices = vec![right.clone()];
-    for (text, why) in supplied.chain(texts.lines('-', &case, &none)) {
+    for (text, why) in supplied.chain(texts.wrong.iter().map(|it| wrong(it, &Values::new()))) {
         if choices.len() <= MAX_WRONG_CHOICES && choices.iter().all(|it| it.text.en != text.en && it.text.zh != text.zh) {
             choices.push(choice((text, why)));
         }
     }
     choices.sort_by(|a, b| a.text.cmp(&b.text));
-    let [level, read_on, topic] = texts.words;
     let question = Question {
         id: if case.of.is_empty() { (*kind).to_owned() } else { format!("{kind}/{}", case.of) },
         chapter: texts.chapter,
-        level: match level {
-            "read" => Level::Read,
-            "know" => Level::Know,
-            _ => Level::Conclude,
-        },
-        ask: texts.line('?', &case),
-        because: texts.line('=', &case),
+        level: texts.level,
+        ask: filled(texts.ask, &case),
+        because: filled(texts.because, &case),
         correct: choices.iter().position(|it| it.text == right.text)?,
-        read_on: Texts::fill(read_on, &case).en,
+        read_on: filled_term(texts.read_on, &case),
         evidence: case.evidence,
         choices,
     };
-    (question.choices.len() > 1 && !question.evidence.is_empty()).then_some((question, topic))
+    (question.choices.len() > 1 && !question.evidence.is_empty()).then_some((question, texts.topic))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::teach::lesson::texts::ids;
 
     #[test]
     fn each_kind_has_texts_and_each_text_a_kind() {
         let mut kinds: Vec<&str> = KINDS.iter().map(|(id, _)| *id).collect();
-        let mut texts: Vec<&str> = ids(TABLE).collect();
+        let mut texts: Vec<&str> = TEXTS.iter().map(|it| it.id).collect();
         kinds.sort_unstable();
         texts.sort_unstable();
         assert_eq!(kinds, texts);

@@ -9,7 +9,7 @@ mod service;
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
+use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::diagnose::finding;
 use crate::explain::article::Article;
@@ -21,14 +21,28 @@ use crate::model::part::PartId;
 use crate::model::products;
 use crate::phrase;
 use crate::report::Report;
-use crate::teach::lesson::case::{Case, Values};
+use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
-use crate::teach::lesson::texts::Texts;
-use crate::teach::lesson::{Covered, Notes, Rows, Step};
+use crate::teach::lesson::texts::filled;
+use crate::teach::lesson::{Chapter, Covered, Notes, Rows, Step};
 
 pub(super) use reading::TOGETHER;
 
-const TABLE: &str = include_str!("steps.txt");
+/// An entry of `steps.yaml`. `src/build/lesson.rs` describes the fields.
+struct StepTexts {
+    id: &'static str,
+    chapter: Chapter,
+    minutes: u32,
+    read_on: &'static [&'static str],
+    title: Option<Text>,
+    screen: &'static [Text],
+    ask: Text,
+    mistake: Option<Text>,
+    point_at: Option<Text>,
+    answer: Option<Text>,
+}
+
+const TEXTS: &[StepTexts] = include!(concat!(env!("OUT_DIR"), "/steps.rs"));
 
 /// Maximum number of evidence lines for one answer.
 const MAX_LINES: usize = 5;
@@ -63,25 +77,29 @@ pub fn steps(report: &Report) -> Vec<Step> {
     steps
 }
 
-/// Builds a step from its entry in `steps.txt`. The entry's answer, if any, is the first to be revealed.
+/// Builds a step from its entry in `steps.yaml`. The entry's answer, if any, is the first to be revealed.
 fn step(id: &str, case: Case, lit: Vec<PartId>) -> Option<Step> {
-    let texts = Texts::of(TABLE, id)?;
-    let [_, read_on @ ..] = texts.words;
-    let answer = texts.line('=', &case);
-    let minutes = texts.words.first().and_then(|it| it.parse().ok()).unwrap_or_default();
-    let notes = Notes { ask: texts.line('?', &case), mistake: texts.line('!', &case), point_at: texts.line('@', &case), minutes };
+    let texts = TEXTS.iter().find(|it| it.id == id)?;
+    let optional = |text: Option<Text>| text.map(|text| filled(text, &case)).unwrap_or_default();
+    let answer = optional(texts.answer);
+    let notes = Notes {
+        ask: filled(texts.ask, &case),
+        mistake: optional(texts.mistake),
+        point_at: optional(texts.point_at),
+        minutes: texts.minutes,
+    };
     Some(Step {
         id: id.to_owned(),
         chapter: texts.chapter,
-        title: texts.line('#', &case),
-        screen: texts.lines('>', &case, &Values::new()).into_iter().map(|(text, _)| text).collect(),
+        title: optional(texts.title),
+        screen: texts.screen.iter().map(|text| filled(*text, &case)).collect(),
         rows: Rows::default(),
         notes,
         lit,
         lost: Vec::new(),
         drawn: Vec::new(),
         covered: if answer.en.is_empty() { Vec::new() } else { vec![Covered::new(answer, case.evidence)] },
-        read_on: read_on.into_iter().filter(|it| !it.is_empty()).map(str::to_owned).collect(),
+        read_on: texts.read_on.iter().copied().map(str::to_owned).collect(),
         run: None,
     })
 }

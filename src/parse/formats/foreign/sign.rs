@@ -1,10 +1,4 @@
-//! Recognises other programs' output by the signatures in `signs.txt`.
-//!
-//! ```text
-//! docker ps||CONTAINER ID…IMAGE…COMMAND…CREATED…STATUS
-//! ```
-
-use std::sync::OnceLock;
+//! Recognises other programs' output by the signatures in `signs.yaml`.
 
 use memchr::memmem;
 
@@ -18,56 +12,47 @@ pub use crate::compat::f09e732::parse_formats_foreign_sign::*;
 pub struct Sign {
     /// The program with its subcommand: `docker ps`.
     pub program: &'static str,
-    /// `?`, `>` or `+`, explained in `signs.txt`.
-    marks: &'static str,
-    /// The text on the first line and on those below it.
-    text: &'static str,
+    /// A pattern for the first line, and for each line below it.
+    lines: &'static [&'static str],
     /// Its first character, to rule out most lines quickly.
     first: char,
-    /// How many lines it spans.
-    lines: usize,
+    /// Whether prose can begin like this too.
+    uncertain: bool,
+    through_blanks: bool,
+    /// Whether it never begins an output, but only continues one.
+    continuation_only: bool,
 }
 
 /// Every signature, in the order in which they are tried.
-fn signs() -> &'static [Sign] {
-    static SIGNS: OnceLock<Vec<Sign>> = OnceLock::new();
-    SIGNS.get_or_init(|| {
-        let sign = |line: &'static str| {
-            let (program, rest) = line.split_once('|')?;
-            let (marks, text) = rest.split_once('|')?;
-            Some(Sign { program, marks, text, first: text.chars().next()?, lines: text.split('↵').count() })
-        };
-        include_str!("signs.txt").lines().filter(|line| !line.starts_with("# ")).filter_map(sign).collect()
-    })
-}
+const SIGNS: &[Sign] = include!(concat!(env!("OUT_DIR"), "/signs.rs"));
 
 /// The signature that matches at the first line ahead.
 pub fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
     let first = bare(look.text(0)).chars().next()?;
     // The first character rules out nearly every signature.
     let may_match = |sign: &Sign| sign.first == first || matches!(sign.first, '…' | '~') || sign.first == '#' && first.is_ascii_digit();
-    signs().iter().find(|sign| may_match(sign) && !sign.marks.contains('+') && sign.matches_at(look)).copied()
+    SIGNS.iter().find(|sign| may_match(sign) && !sign.continuation_only && sign.matches_at(look)).copied()
 }
 
 impl Sign {
     /// Whether no other output begins like this.
     pub fn certain(self) -> bool {
-        !self.marks.contains('?')
+        !self.uncertain
     }
 
     /// Whether the output continues after blank lines.
     pub fn through_blanks(self) -> bool {
-        self.marks.contains('>')
+        self.through_blanks
     }
 
     /// Whether another signature of the same program matches at the first line ahead.
     pub fn continues(self, look: Lookahead<'_>) -> bool {
-        signs().iter().any(|sign| sign.program == self.program && sign.matches_at(look))
+        SIGNS.iter().any(|sign| sign.program == self.program && sign.matches_at(look))
     }
 
     fn matches_at(self, look: Lookahead<'_>) -> bool {
         // The last line first: on the first line, some signatures match anything.
-        self.text.rsplit('↵').zip((0..self.lines).rev()).all(|(sign, at)| matches_sign(sign, look.text(at)))
+        self.lines.iter().enumerate().rev().all(|(at, sign)| matches_sign(sign, look.text(at)))
     }
 }
 
@@ -134,11 +119,9 @@ mod tests {
     }
 
     #[test]
-    fn every_line_of_the_table_is_a_sign() {
-        let lines = include_str!("signs.txt").lines().filter(|line| !line.starts_with("# ")).count();
-        assert_eq!(signs().len(), lines);
-        for sign in signs() {
-            assert!(!sign.program.is_empty() && sign.text.len() >= 4 && sign.marks.chars().all(|c| "?>+".contains(c)), "{sign:?}");
+    fn no_signature_is_too_short() {
+        for sign in SIGNS {
+            assert!(sign.lines.concat().len() >= 4, "{sign:?}");
         }
     }
 }

@@ -1,0 +1,78 @@
+//! Converts the tables that recognise products, the output of other programs, and kubectl's tables. Each YAML file describes its keys.
+
+use serde::Deserialize;
+
+use super::code::{File, Result, joined, required, variant};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Product {
+    id: String,
+    name: String,
+    role: String,
+    placement: String,
+    #[serde(default)]
+    prefixes: Vec<String>,
+    #[serde(default)]
+    namespaces: Vec<String>,
+    #[serde(default)]
+    images: Vec<String>,
+    cni: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Sign {
+    program: String,
+    lines: Vec<String>,
+    #[serde(default)]
+    uncertain: bool,
+    #[serde(default)]
+    through_blanks: bool,
+    #[serde(default)]
+    continuation_only: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Table {
+    resource: String,
+    columns: Vec<String>,
+    #[serde(default)]
+    wide: Vec<String>,
+}
+
+/// A slice of `model::products::Row`.
+pub(crate) fn products(file: &File) -> Result {
+    file.rows(|it: &Product| {
+        let (id, name, cni) = (required("id", &it.id)?, required("name", &it.name)?, &it.cni);
+        let (role, placement) = (variant(&it.role), variant(&it.placement));
+        let (prefixes, namespaces, images) = (joined(&it.prefixes, " ")?, joined(&it.namespaces, " ")?, joined(&it.images, " ")?);
+        Ok(format!(
+            "Row {{ id: {id}, name: {name}, role: Role::{role}, placement: Placement::{placement}, prefixes: {prefixes}, \
+             namespaces: {namespaces}, images: {images}, cni: {cni:?} }}"
+        ))
+    })
+}
+
+/// A slice of `Sign`.
+pub(crate) fn signs(file: &File) -> Result {
+    file.rows(|it: &Sign| {
+        let Sign { lines, uncertain, through_blanks, continuation_only, .. } = it;
+        let program = required("program", &it.program)?;
+        let first = lines.first().and_then(|line| line.chars().next()).ok_or_else(|| format!("{program} has no first line"))?;
+        Ok(format!(
+            "Sign {{ program: {program}, lines: &{lines:?}, first: {first:?}, uncertain: {uncertain}, \
+             through_blanks: {through_blanks}, continuation_only: {continuation_only} }}"
+        ))
+    })
+}
+
+/// A slice of `Printed`.
+pub(crate) fn columns(file: &File) -> Result {
+    file.rows(|it: &Table| {
+        required("columns", &it.columns.concat())?;
+        let (resource, always, wide) = (required("resource", &it.resource)?, joined(&it.columns, ",")?, joined(&it.wide, ",")?);
+        Ok(format!("Printed {{ resource: {resource}, always: {always}, wide: {wide} }}"))
+    })
+}

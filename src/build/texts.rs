@@ -1,0 +1,50 @@
+//! The texts of the rules and stages → Rust that names each text and its slots. `NAME.yaml` has the texts of the `NAME.rs` beside it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Deserialize;
+
+use super::code::{File, Result};
+
+/// The `en` and `zh` blocks of a catalogue entry, with keys of the author's choice.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Texts {
+    en: BTreeMap<String, String>,
+    zh: BTreeMap<String, String>,
+}
+
+/// One module for each file: `rules/crashloop.yaml` becomes `rules_crashloop`.
+pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
+    let mut code = String::new();
+    for File { path, text } in files {
+        let stem = path.strip_prefix(folder)?.with_extension("");
+        let name: Vec<_> = stem.iter().map(|part| part.to_string_lossy()).collect();
+        let items = items(text).map_err(|error| format!("{}: {error}", path.display()))?;
+        code += &format!("pub(crate) mod {} {{\n{items}}}\n", name.join("_"));
+    }
+    Ok(code)
+}
+
+/// For each text, a constant and a struct of the same name with one field for each slot. `say!` fills in the struct, so a missing or
+/// surplus value does not compile, and an unused constant is a warning.
+fn items(yaml: &str) -> Result<String> {
+    // Unlike a `BTreeMap`, a `Value` refuses a key that appears twice.
+    let Texts { en, mut zh } = serde_yaml_ng::from_value(serde_yaml_ng::from_str(yaml)?)?;
+    let mut code = String::new();
+    for (key, english) in &en {
+        let chinese = zh.remove(key).ok_or_else(|| format!("`{key}` has no Chinese text"))?;
+        if slots(english) != slots(&chinese) {
+            return Err(format!("the two languages of `{key}` use different values").into());
+        }
+        let fields: Vec<String> = slots(english).iter().map(|slot| format!("pub {slot}: ()")).collect();
+        code += &format!("pub(crate) const {key}: crate::base::i18n::Text = crate::text!({english:?}, {chinese:?});\n");
+        code += &format!("#[allow(dead_code)] pub(crate) struct {key} {{ {} }}\n", fields.join(", "));
+    }
+    zh.keys().next().map_or(Ok(code), |key| Err(format!("`{key}` has no English text").into()))
+}
+
+fn slots(template: &str) -> BTreeSet<&str> {
+    let names = template.split('{').skip(1).filter_map(|part| Some(part.split_once('}')?.0));
+    names.filter(|name| !name.is_empty() && name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')).collect()
+}

@@ -1,0 +1,274 @@
+# Every product that is recognised, one on each line. The keys are the fields of `Product` in product.rs.
+# `role` is a variant of `Role`. `placement` is static (named after its node), per-node (one on every node) or replicas (a few).
+# Sources: the recognition tables given to the project (rules.md, section 3), and the products' own manifests.
+# A prefix has to be specific: a user's application must not match it by chance. Names that are ordinary words
+# (loki, vault, jenkins) are therefore given with the suffixes of their charts, and by image.
+
+# The control plane.
+- {id: kube-apiserver, name: kube-apiserver, role: ApiServer, placement: static, prefixes: [kube-apiserver], images: [kube-apiserver, hyperkube]}
+- {id: etcd, name: etcd, role: Etcd, placement: static, prefixes: [etcd], images: [etcd]}
+- {id: kube-controller-manager, name: kube-controller-manager, role: ControllerManager, placement: static, prefixes: [kube-controller-manager], images: [kube-controller-manager]}
+- {id: kube-scheduler, name: kube-scheduler, role: Scheduler, placement: static, prefixes: [kube-scheduler, openshift-kube-scheduler], images: [kube-scheduler]}
+- {id: cloud-controller-manager, name: cloud-controller-manager, role: CloudControllerManager, placement: replicas, prefixes: [cloud-controller-manager, aws-cloud-controller-manager, openstack-cloud-controller-manager, vsphere-cloud-controller-manager, azure-cloud-controller-manager, hcloud-cloud-controller-manager, digitalocean-cloud-controller-manager, oci-cloud-controller-manager, cloud-node-manager], images: [cloud-controller-manager, azure-cloud-node-manager, openstack-cloud-controller-manager, hcloud-cloud-controller-manager]}
+- {id: etcd-operator, name: etcd operator, role: Management, placement: replicas, prefixes: [etcd-operator, etcd-druid], namespaces: [openshift-etcd-operator], images: [etcd-operator, etcd-druid]}
+- {id: etcd-backup, name: etcd backup, role: AddOn, placement: replicas, prefixes: [etcd-backup, etcd-defrag, etcd-snapshot]}
+- {id: openshift-guard, name: OpenShift guard pods, role: Management, placement: replicas, prefixes: [etcd-guard, etcd-quorum-guard, kube-apiserver-guard, kube-controller-manager-guard, openshift-kube-scheduler-guard]}
+
+# Cluster DNS, kube-proxy, metrics and what scales or tends nodes.
+- {id: kube-proxy, name: kube-proxy, role: KubeProxy, placement: per-node, prefixes: [kube-proxy], images: [kube-proxy, kube-proxy-amd64]}
+- {id: coredns, name: CoreDNS, role: Dns, placement: replicas, prefixes: [coredns, rke2-coredns-rke2-coredns], images: [coredns]}
+- {id: coredns-autoscaler, name: CoreDNS autoscaler, role: Dns, placement: replicas, prefixes: [coredns-autoscaler, dns-autoscaler, kube-dns-autoscaler, rke2-coredns-rke2-coredns-autoscaler], images: [cluster-proportional-autoscaler, cluster-proportional-autoscaler-amd64]}
+- {id: kube-dns, name: kube-dns, role: Dns, placement: replicas, prefixes: [kube-dns], images: [k8s-dns-kube-dns, k8s-dns-kube-dns-amd64]}
+- {id: node-local-dns, name: NodeLocal DNSCache, role: Dns, placement: per-node, prefixes: [node-local-dns, nodelocaldns], images: [k8s-dns-node-cache]}
+- {id: openshift-dns, name: OpenShift DNS, role: Dns, placement: per-node, prefixes: [dns-default], namespaces: [openshift-dns]}
+- {id: metrics-server, name: metrics-server, role: Metrics, placement: replicas, prefixes: [metrics-server, rke2-metrics-server], images: [metrics-server, metrics-server-amd64]}
+- {id: prometheus-adapter, name: Prometheus Adapter, role: Metrics, placement: replicas, prefixes: [prometheus-adapter], images: [prometheus-adapter, k8s-prometheus-adapter]}
+- {id: keda, name: KEDA, role: Autoscaling, placement: replicas, prefixes: [keda-operator, keda-admission-webhooks, keda-metrics-apiserver], namespaces: [keda], images: [keda, keda-metrics-apiserver]}
+- {id: cluster-autoscaler, name: Cluster Autoscaler, role: Autoscaling, placement: replicas, prefixes: [cluster-autoscaler], images: [cluster-autoscaler]}
+- {id: karpenter, name: Karpenter, role: Autoscaling, placement: replicas, prefixes: [karpenter], namespaces: [karpenter], images: [karpenter]}
+- {id: vertical-pod-autoscaler, name: Vertical Pod Autoscaler, role: Autoscaling, placement: replicas, prefixes: [vpa-recommender, vpa-updater, vpa-admission-controller], images: [vpa-recommender, vpa-updater, vpa-admission-controller]}
+- {id: descheduler, name: Descheduler, role: Autoscaling, placement: replicas, prefixes: [descheduler], images: [descheduler]}
+- {id: kubelet-csr-approver, name: kubelet-csr-approver, role: Security, placement: replicas, prefixes: [kubelet-csr-approver], images: [kubelet-csr-approver]}
+- {id: node-feature-discovery, name: Node Feature Discovery, role: AddOn, placement: per-node, prefixes: [node-feature-discovery, nfd-worker, nfd-master, nfd-gc], namespaces: [node-feature-discovery], images: [node-feature-discovery]}
+- {id: node-problem-detector, name: Node Problem Detector, role: Monitoring, placement: per-node, prefixes: [node-problem-detector], images: [node-problem-detector]}
+- {id: nvidia-device-plugin, name: NVIDIA device plugin, role: AddOn, placement: per-node, prefixes: [nvidia-device-plugin, nvidia-device-plugin-daemonset], images: [k8s-device-plugin]}
+- {id: nvidia-gpu-operator, name: NVIDIA GPU Operator, role: AddOn, placement: replicas, prefixes: [gpu-operator, nvidia-operator-validator, nvidia-container-toolkit-daemonset, nvidia-driver-daemonset, nvidia-dcgm-exporter, nvidia-dcgm, gpu-feature-discovery, nvidia-cuda-validator, nvidia-mig-manager], namespaces: [gpu-operator], images: [gpu-operator]}
+- {id: amd-device-plugin, name: AMD GPU device plugin, role: AddOn, placement: per-node, prefixes: [amdgpu-device-plugin-daemonset]}
+- {id: ascend-device-plugin, name: Ascend device plugin, role: AddOn, placement: per-node, prefixes: [ascend-device-plugin], images: [ascend-k8sdeviceplugin]}
+- {id: kured, name: Kured, role: Autoscaling, placement: per-node, prefixes: [kured], namespaces: [kured], images: [kured]}
+- {id: velero, name: Velero, role: Storage, placement: replicas, prefixes: [velero], namespaces: [velero], images: [velero]}
+- {id: reloader, name: Reloader, role: AddOn, placement: replicas, prefixes: [reloader-reloader, stakater-reloader], images: [reloader]}
+- {id: konnectivity-agent, name: Konnectivity agent, role: Management, placement: per-node, prefixes: [konnectivity-agent, konnectivity-agent-autoscaler], images: [apiserver-network-proxy-agent]}
+- {id: konnectivity-server, name: Konnectivity server, role: Management, placement: static, prefixes: [konnectivity-server]}
+- {id: goldpinger, name: Goldpinger, role: Monitoring, placement: per-node, prefixes: [goldpinger], images: [goldpinger]}
+- {id: kube-vip-cloud-provider, name: kube-vip cloud provider, role: LoadBalancer, placement: replicas, prefixes: [kube-vip-cloud-provider], images: [kube-vip-cloud-provider]}
+
+# Pod networks: the agents on every node, and what installs or steers them.
+- {id: calico, name: Calico, role: Cni, placement: per-node, prefixes: [calico-node], images: [calico-node, mirrored-calico-node], cni: calico}
+- {id: calico-kube-controllers, name: Calico kube-controllers, role: CniController, placement: replicas, prefixes: [calico-kube-controllers, calico-policy-controller], images: [kube-controllers, mirrored-calico-kube-controllers], cni: calico}
+- {id: calico-typha, name: Calico Typha, role: CniController, placement: replicas, prefixes: [calico-typha, calico-typha-horizontal-autoscaler], images: [typha, mirrored-calico-typha], cni: calico}
+- {id: calico-apiserver, name: Calico API server, role: CniController, placement: replicas, prefixes: [calico-apiserver], namespaces: [calico-apiserver], cni: calico}
+- {id: calico-etcd, name: Calico etcd, role: CniController, placement: replicas, prefixes: [calico-etcd], cni: calico}
+- {id: calico-add-ons, name: Calico add-ons, role: CniController, placement: replicas, prefixes: [csi-node-driver, calico-windows-upgrade], namespaces: [calico-system], cni: calico}
+- {id: tigera-operator, name: Tigera operator, role: CniController, placement: replicas, prefixes: [tigera-operator], namespaces: [tigera-operator], cni: calico}
+- {id: canal, name: Canal, role: Cni, placement: per-node, prefixes: [canal, rke2-canal], cni: canal}
+- {id: flannel, name: Flannel, role: Cni, placement: per-node, prefixes: [kube-flannel, kube-flannel-ds], namespaces: [kube-flannel], images: [flannel, mirrored-flannelcni-flannel, mirrored-flannel-flannel], cni: flannel}
+- {id: cilium, name: Cilium, role: Cni, placement: per-node, prefixes: [cilium, rke2-cilium], images: [cilium, cilium-ci], cni: cilium}
+- {id: cilium-operator, name: Cilium operator, role: CniController, placement: replicas, prefixes: [cilium-operator, rke2-cilium-operator], images: [operator-generic, cilium-operator], cni: cilium}
+- {id: cilium-envoy, name: Cilium Envoy, role: CniController, placement: per-node, prefixes: [cilium-envoy], images: [cilium-envoy], cni: cilium}
+- {id: cilium-node-init, name: Cilium node init, role: CniController, placement: per-node, prefixes: [cilium-node-init, cilium-pre-flight-check], cni: cilium}
+- {id: cilium-clustermesh, name: Cilium Cluster Mesh, role: CniController, placement: replicas, prefixes: [clustermesh-apiserver], images: [clustermesh-apiserver], cni: cilium}
+- {id: hubble, name: Hubble, role: Monitoring, placement: replicas, prefixes: [hubble-relay, hubble-ui, hubble-generate-certs], images: [hubble-relay, hubble-ui], cni: cilium}
+- {id: weave-net, name: Weave Net, role: Cni, placement: per-node, prefixes: [weave-net], images: [weave-kube], cni: weave-net}
+- {id: antrea, name: Antrea, role: Cni, placement: per-node, prefixes: [antrea-agent, antrea-node-init], images: [antrea-agent, antrea-agent-ubuntu, antrea-ubuntu], cni: antrea}
+- {id: antrea-controller, name: Antrea controller, role: CniController, placement: replicas, prefixes: [antrea-controller], images: [antrea-controller, antrea-controller-ubuntu], cni: antrea}
+- {id: kube-ovn, name: Kube-OVN, role: Cni, placement: per-node, prefixes: [kube-ovn-cni], cni: kube-ovn}
+- {id: kube-ovn-controller, name: Kube-OVN controllers, role: CniController, placement: replicas, prefixes: [kube-ovn-controller, kube-ovn-monitor, kube-ovn-webhook, ovn-central], cni: kube-ovn}
+- {id: kube-ovn-node, name: Kube-OVN node services, role: CniController, placement: per-node, prefixes: [ovs-ovn, kube-ovn-pinger], cni: kube-ovn}
+- {id: kube-router, name: kube-router, role: Cni, placement: per-node, prefixes: [kube-router], images: [kube-router], cni: kube-router}
+- {id: ovn-kubernetes, name: OVN-Kubernetes, role: Cni, placement: per-node, prefixes: [ovnkube-node], cni: ovn-kubernetes}
+- {id: ovn-kubernetes-control-plane, name: OVN-Kubernetes control plane, role: CniController, placement: replicas, prefixes: [ovnkube-control-plane, ovnkube-master, ovnkube-db], namespaces: [openshift-ovn-kubernetes], cni: ovn-kubernetes}
+- {id: openshift-sdn, name: OpenShift SDN, role: Cni, placement: per-node, namespaces: [openshift-sdn], cni: openshift-sdn}
+- {id: aws-vpc-cni, name: Amazon VPC CNI, role: Cni, placement: per-node, prefixes: [aws-node], images: [amazon-k8s-cni], cni: aws-vpc-cni}
+- {id: azure-cni, name: Azure CNI, role: Cni, placement: per-node, prefixes: [azure-cns, azure-cni, azure-cni-networkmonitor], images: [azure-cns], cni: azure-cni}
+- {id: azure-npm, name: Azure network policy manager, role: CniController, placement: per-node, prefixes: [azure-npm], images: [azure-npm], cni: azure-cni}
+- {id: ip-masq-agent, name: IP masquerade agent, role: CniController, placement: per-node, prefixes: [ip-masq-agent, azure-ip-masq-agent], images: [ip-masq-agent, ip-masq-agent-v2]}
+- {id: gke-dataplane-v2, name: GKE Dataplane V2, role: Cni, placement: per-node, prefixes: [anetd], cni: gke-dataplane-v2}
+- {id: gke-netd, name: GKE netd, role: Cni, placement: per-node, prefixes: [netd], images: [netd], cni: gke}
+- {id: gke-metadata-server, name: GKE metadata server, role: Security, placement: per-node, prefixes: [gke-metadata-server], images: [gke-metadata-server]}
+- {id: multus, name: Multus, role: CniController, placement: per-node, prefixes: [kube-multus, kube-multus-ds, multus, rke2-multus], namespaces: [openshift-multus], images: [multus-cni]}
+- {id: whereabouts, name: Whereabouts, role: CniController, placement: per-node, prefixes: [whereabouts], images: [whereabouts]}
+- {id: sriov-network, name: SR-IOV networking, role: CniController, placement: per-node, prefixes: [sriov-cni, sriov-device-plugin, sriov-network-config-daemon, sriov-network-operator, kube-sriov-device-plugin, kube-sriov-cni], images: [sriov-cni, sriov-network-device-plugin, sriov-network-operator]}
+- {id: spiderpool, name: Spiderpool, role: Cni, placement: per-node, prefixes: [spiderpool-agent], images: [spiderpool-agent], cni: spiderpool}
+- {id: spiderpool-controller, name: Spiderpool controller, role: CniController, placement: replicas, prefixes: [spiderpool-controller], images: [spiderpool-controller], cni: spiderpool}
+- {id: terway, name: Terway, role: Cni, placement: per-node, prefixes: [terway, terway-eniip, terway-eni], images: [terway], cni: terway}
+- {id: terway-controlplane, name: Terway control plane, role: CniController, placement: replicas, prefixes: [terway-controlplane], images: [terway-controlplane], cni: terway}
+- {id: tke-cni, name: TKE CNI, role: Cni, placement: per-node, prefixes: [tke-cni-agent, tke-bridge-agent, tke-eni-agent], images: [tke-cni-agent, tke-bridge-agent], cni: tke-cni}
+- {id: tke-eni-ipamd, name: TKE ENI IPAM, role: CniController, placement: replicas, prefixes: [tke-eni-ipamd, tke-eni-ip-scheduler], cni: tke-cni}
+- {id: canal-cce, name: CCE container network, role: Cni, placement: per-node, prefixes: [yangtse-agent, canal-agent], cni: cce}
+- {id: kindnet, name: kindnet, role: Cni, placement: per-node, prefixes: [kindnet], images: [kindnetd], cni: kindnet}
+- {id: kilo, name: Kilo, role: Cni, placement: per-node, prefixes: [kilo], images: [kilo], cni: kilo}
+- {id: romana, name: Romana, role: Cni, placement: per-node, prefixes: [romana-agent], cni: romana}
+- {id: contiv, name: Contiv, role: Cni, placement: per-node, prefixes: [contiv-netplugin, contiv-vswitch], cni: contiv}
+- {id: nsx, name: VMware NSX, role: Cni, placement: per-node, prefixes: [nsx-node-agent], cni: nsx}
+- {id: nsx-ncp, name: VMware NSX Container Plugin, role: CniController, placement: replicas, prefixes: [nsx-ncp, nsx-ncp-bootstrap], namespaces: [nsx-system], cni: nsx}
+- {id: contrail, name: Contrail, role: Cni, placement: per-node, prefixes: [contrail-agent, contrail-vrouter], cni: contrail}
+- {id: hybridnet, name: Hybridnet, role: Cni, placement: per-node, prefixes: [hybridnet-daemon], images: [hybridnet], cni: hybridnet}
+- {id: hybridnet-manager, name: Hybridnet manager, role: CniController, placement: replicas, prefixes: [hybridnet-manager, hybridnet-webhook], cni: hybridnet}
+
+# Volumes: CSI drivers, provisioners and storage clusters.
+- {id: open-local, name: open-local, role: Storage, placement: per-node, prefixes: [open-local-agent]}
+- {id: open-local-controller, name: open-local controller, role: Storage, placement: replicas, prefixes: [open-local-controller, open-local-init-job]}
+- {id: open-local-scheduler-extender, name: open-local scheduler extender, role: Storage, placement: replicas, prefixes: [open-local-scheduler-extender]}
+- {id: aws-ebs-csi, name: Amazon EBS CSI driver, role: Storage, placement: replicas, prefixes: [ebs-csi-controller, ebs-csi-node], images: [aws-ebs-csi-driver]}
+- {id: aws-efs-csi, name: Amazon EFS CSI driver, role: Storage, placement: replicas, prefixes: [efs-csi-controller, efs-csi-node], images: [aws-efs-csi-driver]}
+- {id: aws-fsx-csi, name: Amazon FSx CSI driver, role: Storage, placement: replicas, prefixes: [fsx-csi-controller, fsx-csi-node, fsx-openzfs-csi-controller, fsx-openzfs-csi-node], images: [aws-fsx-csi-driver]}
+- {id: azure-disk-csi, name: Azure Disk CSI driver, role: Storage, placement: per-node, prefixes: [csi-azuredisk-node, csi-azuredisk-controller], images: [azuredisk-csi]}
+- {id: azure-file-csi, name: Azure File CSI driver, role: Storage, placement: per-node, prefixes: [csi-azurefile-node, csi-azurefile-controller], images: [azurefile-csi]}
+- {id: gce-pd-csi, name: GCE Persistent Disk CSI driver, role: Storage, placement: per-node, prefixes: [pdcsi-node, csi-gce-pd-node, csi-gce-pd-controller], images: [gcp-compute-persistent-disk-csi-driver]}
+- {id: gcp-filestore-csi, name: Filestore CSI driver, role: Storage, placement: per-node, prefixes: [filestore-node, filestore-lock-release-controller, gcp-filestore-csi-node, gcp-filestore-csi-controller], images: [gcp-filestore-csi-driver]}
+- {id: vsphere-csi, name: vSphere CSI driver, role: Storage, placement: replicas, prefixes: [vsphere-csi-controller, vsphere-csi-node], namespaces: [vmware-system-csi]}
+- {id: cinder-csi, name: OpenStack Cinder CSI driver, role: Storage, placement: replicas, prefixes: [csi-cinder-controllerplugin, csi-cinder-nodeplugin, openstack-cinder-csi-controllerplugin, openstack-cinder-csi-nodeplugin], images: [cinder-csi-plugin]}
+- {id: nfs-csi, name: NFS CSI driver, role: Storage, placement: replicas, prefixes: [csi-nfs-controller, csi-nfs-node], images: [nfsplugin]}
+- {id: smb-csi, name: SMB CSI driver, role: Storage, placement: replicas, prefixes: [csi-smb-controller, csi-smb-node], images: [smbplugin]}
+- {id: nfs-provisioner, name: NFS provisioner, role: Storage, placement: replicas, prefixes: [nfs-client-provisioner, nfs-subdir-external-provisioner, nfs-provisioner, nfs-server-provisioner], images: [nfs-client-provisioner, nfs-subdir-external-provisioner]}
+- {id: local-path-provisioner, name: Local Path Provisioner, role: Storage, placement: replicas, prefixes: [local-path-provisioner], namespaces: [local-path-storage], images: [local-path-provisioner]}
+- {id: hostpath-provisioner, name: hostPath provisioner, role: Storage, placement: replicas, prefixes: [storage-provisioner, hostpath-provisioner, csi-hostpathplugin, csi-hostpath-attacher, csi-hostpath-resizer], images: [storage-provisioner, hostpath-provisioner]}
+- {id: local-volume-provisioner, name: Local static provisioner, role: Storage, placement: per-node, prefixes: [local-volume-provisioner, local-static-provisioner], images: [local-volume-provisioner]}
+- {id: longhorn, name: Longhorn, role: Storage, placement: replicas, prefixes: [longhorn-manager, longhorn-driver-deployer, longhorn-ui, longhorn-csi-plugin, longhorn-admission-webhook, longhorn-conversion-webhook, longhorn-recovery-backend, engine-image-ei], namespaces: [longhorn-system], images: [longhorn-manager, longhorn-ui, longhorn-engine, longhorn-instance-manager]}
+- {id: rook-ceph, name: Rook Ceph, role: Storage, placement: replicas, prefixes: [rook-ceph, rook-ceph-operator, rook-ceph-mon, rook-ceph-mgr, rook-ceph-osd, rook-ceph-mds, rook-ceph-rgw, rook-ceph-tools, rook-discover], namespaces: [rook-ceph, rook-ceph-external], images: [ceph]}
+- {id: ceph-csi, name: Ceph CSI, role: Storage, placement: per-node, prefixes: [csi-rbdplugin, csi-cephfsplugin, csi-rbdplugin-provisioner, csi-cephfsplugin-provisioner, ceph-csi-rbd, ceph-csi-cephfs], namespaces: [ceph-csi, ceph-csi-rbd, ceph-csi-cephfs], images: [cephcsi]}
+- {id: openebs, name: OpenEBS, role: Storage, placement: replicas, prefixes: [openebs, openebs-localpv-provisioner, openebs-ndm, openebs-zfs-localpv, openebs-lvm-localpv, maya-apiserver], namespaces: [openebs], images: [node-disk-manager, provisioner-localpv]}
+- {id: mayastor, name: OpenEBS Mayastor, role: Storage, placement: replicas, prefixes: [openebs-io-engine, openebs-csi-node, openebs-agent-core, mayastor, mayastor-io-engine, mayastor-csi-node, mayastor-agent-core], namespaces: [mayastor], images: [mayastor-io-engine]}
+- {id: portworx, name: Portworx, role: Storage, placement: per-node, prefixes: [portworx, portworx-api, portworx-operator, px-cluster, px-csi-ext, px-telemetry-phonehome], namespaces: [portworx], images: [px-enterprise, oci-monitor]}
+- {id: stork, name: Stork, role: Storage, placement: replicas, prefixes: [stork, stork-scheduler], images: [stork]}
+- {id: linstor, name: LINSTOR (Piraeus), role: Storage, placement: replicas, prefixes: [linstor-controller, linstor-satellite, linstor-csi-controller, linstor-csi-node, piraeus-operator, piraeus-op, piraeus-ha-controller, ha-controller], namespaces: [piraeus-datastore, piraeus-system], images: [piraeus-server, piraeus-operator]}
+- {id: topolvm, name: TopoLVM, role: Storage, placement: per-node, prefixes: [topolvm-node, topolvm-controller, topolvm-lvmd, topolvm-scheduler], namespaces: [topolvm-system], images: [topolvm, topolvm-with-sidecar]}
+- {id: glusterfs, name: GlusterFS, role: Storage, placement: per-node, prefixes: [glusterfs, heketi, deploy-heketi], namespaces: [glusterfs], images: [gluster-centos, heketi]}
+- {id: juicefs-csi, name: JuiceFS CSI driver, role: Storage, placement: per-node, prefixes: [juicefs-csi-node, juicefs-csi-controller, juicefs-csi-dashboard], images: [juicefs-csi-driver]}
+- {id: seaweedfs, name: SeaweedFS, role: Storage, placement: replicas, prefixes: [seaweedfs-master, seaweedfs-volume, seaweedfs-filer, seaweedfs-s3, seaweedfs-csi-driver], images: [seaweedfs]}
+- {id: minio, name: MinIO, role: Storage, placement: replicas, prefixes: [minio-operator], namespaces: [minio-operator], images: [minio, minio-operator]}
+- {id: democratic-csi, name: democratic-csi, role: Storage, placement: replicas, prefixes: [democratic-csi, zfs-nfs-democratic-csi, zfs-iscsi-democratic-csi], namespaces: [democratic-csi], images: [democratic-csi]}
+- {id: trident, name: NetApp Trident, role: Storage, placement: replicas, prefixes: [trident-controller, trident-node-linux, trident-operator, trident-csi], namespaces: [trident], images: [trident, trident-operator]}
+- {id: synology-csi, name: Synology CSI driver, role: Storage, placement: replicas, prefixes: [synology-csi-controller, synology-csi-node, synology-csi-snapshotter], namespaces: [synology-csi], images: [synology-csi]}
+- {id: snapshot-controller, name: Volume snapshot controller, role: Storage, placement: replicas, prefixes: [snapshot-controller, snapshot-validation-webhook, csi-snapshot-controller, rke2-snapshot-controller], images: [snapshot-controller]}
+- {id: alibaba-cloud-csi, name: Alibaba Cloud CSI driver, role: Storage, placement: per-node, prefixes: [csi-plugin, csi-provisioner]}
+- {id: huawei-everest, name: Everest CSI driver, role: Storage, placement: per-node, prefixes: [everest-csi-driver, everest-csi-controller], images: [everest-csi-driver]}
+- {id: tencent-cbs-csi, name: Tencent CBS CSI driver, role: Storage, placement: per-node, prefixes: [csi-cbs-node, csi-cbs-controller], images: [csi-tencentcloud-cbs]}
+- {id: csi-proxy, name: CSI Proxy, role: Storage, placement: per-node, prefixes: [csi-proxy], images: [csi-proxy]}
+- {id: secrets-store-csi, name: Secrets Store CSI driver, role: Security, placement: per-node, prefixes: [csi-secrets-store, csi-secrets-store-secrets-store-csi-driver, secrets-store-csi-driver]}
+
+# Ingress and gateway controllers, load balancers and virtual addresses.
+- {id: ingress-nginx, name: ingress-nginx, role: Ingress, placement: replicas, prefixes: [ingress-nginx, ingress-nginx-controller, ingress-nginx-admission, nginx-ingress-controller, rke2-ingress-nginx, rke2-ingress-nginx-controller], namespaces: [ingress-nginx], images: [nginx-ingress-controller]}
+- {id: nginx-ingress, name: NGINX Ingress Controller (F5), role: Ingress, placement: replicas, prefixes: [nginx-ingress], namespaces: [nginx-ingress], images: [nginx-ingress, nginx-plus-ingress]}
+- {id: nginx-gateway-fabric, name: NGINX Gateway Fabric, role: Ingress, placement: replicas, prefixes: [nginx-gateway, nginx-gateway-fabric, ngf-nginx-gateway-fabric], namespaces: [nginx-gateway], images: [nginx-gateway-fabric]}
+- {id: traefik, name: Traefik, role: Ingress, placement: replicas, prefixes: [traefik, helm-install-traefik, helm-install-traefik-crd], namespaces: [traefik], images: [traefik, mirrored-library-traefik]}
+- {id: klipper-lb, name: ServiceLB (klipper-lb), role: LoadBalancer, placement: per-node, prefixes: [svclb], images: [klipper-lb]}
+- {id: haproxy-ingress, name: HAProxy Ingress, role: Ingress, placement: replicas, prefixes: [haproxy-ingress, haproxy-kubernetes-ingress, kubernetes-ingress], namespaces: [haproxy-controller], images: [haproxy-ingress, kubernetes-ingress]}
+- {id: kong, name: Kong, role: Ingress, placement: replicas, prefixes: [kong-kong, kong-controller, kong-gateway, ingress-kong, proxy-kong], namespaces: [kong], images: [kong, kong-gateway, kubernetes-ingress-controller]}
+- {id: contour, name: Contour, role: Ingress, placement: replicas, prefixes: [contour-contour, contour-envoy, contour-certgen], namespaces: [projectcontour], images: [contour]}
+- {id: emissary, name: Emissary (Ambassador), role: Ingress, placement: replicas, prefixes: [emissary-ingress, ambassador, edge-stack], namespaces: [emissary, emissary-system, ambassador], images: [emissary, ambassador]}
+- {id: envoy-gateway, name: Envoy Gateway, role: Ingress, placement: replicas, prefixes: [envoy-gateway], namespaces: [envoy-gateway-system]}
+- {id: apisix, name: APISIX, role: Ingress, placement: replicas, prefixes: [apisix, apisix-ingress-controller, apisix-dashboard], namespaces: [apisix, ingress-apisix], images: [apisix, apisix-ingress-controller]}
+- {id: higress, name: Higress, role: Ingress, placement: replicas, prefixes: [higress-gateway, higress-controller, higress-console], namespaces: [higress-system], images: [higress]}
+- {id: openshift-router, name: OpenShift router, role: Ingress, placement: replicas, prefixes: [router-default], namespaces: [openshift-ingress]}
+- {id: aws-load-balancer-controller, name: AWS Load Balancer Controller, role: LoadBalancer, placement: replicas, prefixes: [aws-load-balancer-controller], images: [aws-load-balancer-controller]}
+- {id: gke-ingress, name: GKE ingress backend, role: Ingress, placement: replicas, prefixes: [l7-default-backend, l7-lb-controller], images: [ingress-gce-404-server-with-metrics]}
+- {id: azure-application-gateway, name: Application Gateway ingress, role: Ingress, placement: replicas, prefixes: [ingress-appgw-deployment, ingress-azure], images: [kubernetes-ingress-appgw]}
+- {id: metallb, name: MetalLB, role: LoadBalancer, placement: per-node, prefixes: [metallb-speaker, metallb-controller], namespaces: [metallb-system]}
+- {id: kube-vip, name: kube-vip, role: LoadBalancer, placement: per-node, prefixes: [kube-vip, kube-vip-ds], images: [kube-vip]}
+- {id: keepalived, name: Keepalived, role: LoadBalancer, placement: static, prefixes: [keepalived], images: [keepalived]}
+- {id: haproxy, name: HAProxy, role: LoadBalancer, placement: static, prefixes: [haproxy]}
+- {id: sealos-lvscare, name: lvscare (sealos), role: LoadBalancer, placement: per-node, prefixes: [kube-sealos-lvscare, kube-lvscare], images: [lvscare]}
+- {id: kubespray-nginx-proxy, name: nginx proxy (kubespray), role: LoadBalancer, placement: static, prefixes: [nginx-proxy]}
+- {id: openelb, name: OpenELB, role: LoadBalancer, placement: per-node, prefixes: [openelb-manager, openelb-speaker, openelb-controller, porter-manager], namespaces: [openelb-system], images: [openelb]}
+- {id: purelb, name: PureLB, role: LoadBalancer, placement: per-node, prefixes: [lbnodeagent], namespaces: [purelb], images: [purelb-lbnodeagent, purelb-allocator]}
+- {id: external-dns, name: ExternalDNS, role: Dns, placement: replicas, prefixes: [external-dns], namespaces: [external-dns], images: [external-dns]}
+
+# Service meshes.
+- {id: istiod, name: Istio, role: Mesh, placement: replicas, prefixes: [istiod, istio-pilot, istio-operator, istio-citadel, istio-galley], namespaces: [istio-system, istio-operator]}
+- {id: istio-gateway, name: Istio gateways, role: Ingress, placement: replicas, prefixes: [istio-ingressgateway, istio-egressgateway, istio-gateway], namespaces: [istio-ingress, istio-egress]}
+- {id: istio-cni, name: Istio CNI agent, role: Mesh, placement: per-node, prefixes: [istio-cni-node]}
+- {id: ztunnel, name: Istio ztunnel, role: Mesh, placement: per-node, prefixes: [ztunnel], images: [ztunnel]}
+- {id: kiali, name: Kiali, role: Mesh, placement: replicas, prefixes: [kiali], images: [kiali, kiali-operator]}
+- {id: linkerd, name: Linkerd, role: Mesh, placement: replicas, prefixes: [linkerd-destination, linkerd-identity, linkerd-proxy-injector, linkerd-controller, linkerd-heartbeat, linkerd-cni, linkerd-sp-validator, linkerd-policy], namespaces: [linkerd, linkerd-viz, linkerd-cni, linkerd-jaeger]}
+- {id: consul, name: Consul, role: Mesh, placement: replicas, prefixes: [consul-server, consul-client, consul-connect-injector, consul-consul, consul-controller, consul-mesh-gateway, consul-webhook-cert-manager], namespaces: [consul], images: [consul, consul-k8s-control-plane]}
+- {id: kuma, name: Kuma, role: Mesh, placement: replicas, prefixes: [kuma-control-plane, kuma-ingress, kuma-egress], namespaces: [kuma-system, kong-mesh-system], images: [kuma-cp]}
+- {id: osm, name: Open Service Mesh, role: Mesh, placement: replicas, prefixes: [osm-controller, osm-injector, osm-bootstrap], namespaces: [osm-system], images: [osm-controller]}
+- {id: traefik-mesh, name: Traefik Mesh, role: Mesh, placement: replicas, prefixes: [traefik-mesh-controller, traefik-mesh-proxy], namespaces: [traefik-mesh]}
+- {id: dapr, name: Dapr, role: AddOn, placement: replicas, prefixes: [dapr-operator, dapr-sentry, dapr-placement, dapr-placement-server, dapr-sidecar-injector, dapr-dashboard], namespaces: [dapr-system], images: [daprd]}
+
+# Monitoring, tracing and logging.
+- {id: cadvisor, name: cAdvisor, role: Monitoring, placement: per-node, prefixes: [cadvisor], namespaces: [cadvisor], images: [cadvisor]}
+- {id: prometheus, name: Prometheus, role: Monitoring, placement: replicas, prefixes: [prometheus, prometheus-server, prometheus-k8s], namespaces: [openshift-monitoring, openshift-user-workload-monitoring], images: [prometheus]}
+- {id: prometheus-operator, name: Prometheus Operator, role: Monitoring, placement: replicas, prefixes: [prometheus-operator, kube-prometheus-stack-operator], images: [prometheus-operator]}
+- {id: kube-prometheus-stack, name: kube-prometheus-stack, role: Monitoring, placement: replicas, prefixes: [kube-prometheus-stack, prometheus-kube-prometheus-stack]}
+- {id: prometheus-pushgateway, name: Prometheus Pushgateway, role: Monitoring, placement: replicas, prefixes: [prometheus-pushgateway, pushgateway], images: [pushgateway]}
+- {id: prometheus-blackbox-exporter, name: Blackbox exporter, role: Monitoring, placement: replicas, prefixes: [blackbox-exporter, prometheus-blackbox-exporter], images: [blackbox-exporter]}
+- {id: alertmanager, name: Alertmanager, role: Monitoring, placement: replicas, prefixes: [alertmanager, prometheus-alertmanager], images: [alertmanager]}
+- {id: grafana, name: Grafana, role: Monitoring, placement: replicas, prefixes: [grafana, kube-prometheus-stack-grafana, prometheus-grafana], images: [grafana]}
+- {id: kube-state-metrics, name: kube-state-metrics, role: Monitoring, placement: replicas, prefixes: [kube-state-metrics, prometheus-kube-state-metrics, kube-prometheus-stack-kube-state-metrics], images: [kube-state-metrics]}
+- {id: node-exporter, name: node_exporter, role: Monitoring, placement: per-node, prefixes: [node-exporter, prometheus-node-exporter, prometheus-prometheus-node-exporter, kube-prometheus-stack-prometheus-node-exporter], images: [node-exporter]}
+- {id: thanos, name: Thanos, role: Monitoring, placement: replicas, prefixes: [thanos-query, thanos-store, thanos-storegateway, thanos-compact, thanos-compactor, thanos-receive, thanos-ruler, thanos-bucketweb], images: [thanos]}
+- {id: victoria-metrics, name: VictoriaMetrics, role: Monitoring, placement: replicas, prefixes: [vmagent, vmsingle, vmstorage, vmselect, vminsert, vmalert, vmalertmanager, victoria-metrics, victoria-metrics-operator, vm-operator], images: [victoria-metrics, vmagent, vmstorage, vmselect, vminsert, vmalert]}
+- {id: nightingale, name: Nightingale, role: Monitoring, placement: replicas, prefixes: [nightingale-center, categraf], images: [nightingale, categraf]}
+- {id: loki, name: Grafana Loki, role: Logging, placement: replicas, prefixes: [loki-0, loki-gateway, loki-write, loki-read, loki-backend, loki-distributor, loki-ingester, loki-querier, loki-canary, loki-stack], images: [loki]}
+- {id: promtail, name: Promtail, role: Logging, placement: per-node, prefixes: [promtail, loki-promtail, loki-stack-promtail], images: [promtail]}
+- {id: grafana-alloy, name: Grafana Alloy, role: Monitoring, placement: per-node, prefixes: [grafana-alloy, alloy-logs, alloy-metrics, alloy-receiver, alloy-singleton], images: [alloy]}
+- {id: tempo, name: Grafana Tempo, role: Monitoring, placement: replicas, prefixes: [tempo-0, tempo-distributor, tempo-ingester, tempo-querier, tempo-query-frontend, tempo-compactor], images: [tempo]}
+- {id: jaeger, name: Jaeger, role: Monitoring, placement: replicas, prefixes: [jaeger-operator, jaeger-query, jaeger-collector, jaeger-agent, jaeger-all-in-one], images: [jaeger-operator, jaeger-query, jaeger-collector, jaeger-agent]}
+- {id: opentelemetry-collector, name: OpenTelemetry Collector, role: Monitoring, placement: replicas, prefixes: [otel-collector, opentelemetry-collector, opentelemetry-operator, opentelemetry-operator-controller-manager, otel-agent, otel-gateway], namespaces: [opentelemetry-operator-system], images: [opentelemetry-collector, opentelemetry-collector-contrib, opentelemetry-operator]}
+- {id: skywalking, name: SkyWalking, role: Monitoring, placement: replicas, prefixes: [skywalking-oap, skywalking-ui], images: [skywalking-oap-server, skywalking-ui]}
+- {id: fluentd, name: Fluentd, role: Logging, placement: per-node, prefixes: [fluentd, fluentd-elasticsearch, fluentd-es, fluentd-gcp], images: [fluentd, fluentd-kubernetes-daemonset]}
+- {id: fluent-bit, name: Fluent Bit, role: Logging, placement: per-node, prefixes: [fluent-bit, fluentbit], images: [fluent-bit, aws-for-fluent-bit]}
+- {id: filebeat, name: Filebeat, role: Logging, placement: per-node, prefixes: [filebeat, filebeat-filebeat], images: [filebeat]}
+- {id: vector, name: Vector, role: Logging, placement: per-node, prefixes: [vector-agent, vector-aggregator]}
+- {id: logtail, name: Logtail (SLS), role: Logging, placement: per-node, prefixes: [logtail-ds, alibaba-log-controller], images: [logtail]}
+- {id: elasticsearch, name: Elasticsearch, role: Logging, placement: replicas, prefixes: [elasticsearch-master, elasticsearch-data, elasticsearch-logging, elastic-operator], namespaces: [elastic-system], images: [elasticsearch, eck-operator]}
+- {id: kibana, name: Kibana, role: Logging, placement: replicas, prefixes: [kibana-kibana, kibana-logging], images: [kibana]}
+- {id: opensearch, name: OpenSearch, role: Logging, placement: replicas, prefixes: [opensearch-cluster-master, opensearch-dashboards, opensearch-operator], images: [opensearch, opensearch-dashboards]}
+- {id: datadog, name: Datadog, role: Monitoring, placement: per-node, prefixes: [datadog, datadog-agent, datadog-cluster-agent, datadog-operator], namespaces: [datadog]}
+- {id: newrelic, name: New Relic, role: Monitoring, placement: per-node, prefixes: [newrelic-bundle, newrelic-infrastructure, newrelic-logging, nri-bundle], namespaces: [newrelic], images: [newrelic-infrastructure]}
+- {id: dynatrace, name: Dynatrace, role: Monitoring, placement: per-node, prefixes: [dynatrace-operator, dynatrace-oneagent, dynatrace-webhook], namespaces: [dynatrace], images: [dynatrace-operator]}
+- {id: splunk, name: Splunk, role: Logging, placement: per-node, prefixes: [splunk-otel-collector, splunk-otel-collector-agent, splunk-kubernetes-logging], namespaces: [splunk], images: [splunk-otel-collector]}
+- {id: zabbix, name: Zabbix, role: Monitoring, placement: per-node, prefixes: [zabbix-agent, zabbix-proxy, zabbix-server, zabbix-web], namespaces: [zabbix], images: [zabbix-agent, zabbix-agent2]}
+- {id: netdata, name: Netdata, role: Monitoring, placement: per-node, prefixes: [netdata-child, netdata-parent, netdata-k8s-state], namespaces: [netdata], images: [netdata]}
+- {id: kubecost, name: Kubecost, role: Monitoring, placement: replicas, prefixes: [kubecost-cost-analyzer, kubecost-prometheus-server], namespaces: [kubecost]}
+- {id: opencost, name: OpenCost, role: Monitoring, placement: replicas, prefixes: [opencost], namespaces: [opencost], images: [opencost]}
+- {id: k8sgpt, name: K8sGPT, role: Monitoring, placement: replicas, prefixes: [k8sgpt-operator-controller-manager], namespaces: [k8sgpt-operator-system], images: [k8sgpt]}
+
+# `GitOps` and CI.
+- {id: argocd, name: Argo CD, role: Delivery, placement: replicas, prefixes: [argocd-server, argocd-application-controller, argocd-repo-server, argocd-dex-server, argocd-redis, argocd-notifications-controller, argocd-applicationset-controller, argocd-image-updater], namespaces: [argocd, argo-cd, openshift-gitops], images: [argocd]}
+- {id: argo-workflows, name: Argo Workflows, role: Delivery, placement: replicas, prefixes: [argo-workflows-server, argo-workflows-workflow-controller, workflow-controller], namespaces: [argo], images: [workflow-controller, argocli]}
+- {id: argo-rollouts, name: Argo Rollouts, role: Delivery, placement: replicas, prefixes: [argo-rollouts], namespaces: [argo-rollouts], images: [argo-rollouts]}
+- {id: flux, name: Flux, role: Delivery, placement: replicas, prefixes: [source-controller, kustomize-controller, helm-controller, notification-controller, image-reflector-controller, image-automation-controller, helm-operator], namespaces: [flux-system], images: [source-controller, kustomize-controller, helm-controller, notification-controller]}
+- {id: fleet, name: Fleet, role: Delivery, placement: replicas, prefixes: [fleet-agent, fleet-controller, gitjob], namespaces: [cattle-fleet-system, cattle-fleet-local-system, fleet-system], images: [fleet, fleet-agent]}
+- {id: tekton, name: Tekton, role: Delivery, placement: replicas, prefixes: [tekton-pipelines-controller, tekton-pipelines-webhook, tekton-dashboard, tekton-triggers-controller, tekton-triggers-webhook, tekton-events-controller, tekton-operator, tekton-operator-webhook], namespaces: [tekton-pipelines, tekton-operator, openshift-pipelines]}
+- {id: jenkins, name: Jenkins, role: Delivery, placement: replicas, prefixes: [jenkins-0, jenkins-operator], images: [jenkins]}
+- {id: gitlab-runner, name: GitLab Runner, role: Delivery, placement: replicas, prefixes: [gitlab-runner], namespaces: [gitlab-runner], images: [gitlab-runner]}
+- {id: gitlab-agent, name: GitLab agent, role: Delivery, placement: replicas, prefixes: [gitlab-agent], namespaces: [gitlab-agent], images: [agentk]}
+- {id: actions-runner-controller, name: Actions Runner Controller, role: Delivery, placement: replicas, prefixes: [actions-runner-controller, arc-gha-rs-controller], namespaces: [arc-systems, actions-runner-system], images: [gha-runner-scale-set-controller, actions-runner-controller]}
+- {id: harbor, name: Harbor, role: Delivery, placement: replicas, prefixes: [harbor-core, harbor-registry, harbor-jobservice, harbor-portal, harbor-database, harbor-redis, harbor-trivy, harbor-nginx], namespaces: [harbor], images: [harbor-core, harbor-jobservice, harbor-portal, registry-photon]}
+
+# Policy, certificates, secrets and runtime security.
+- {id: cert-manager, name: cert-manager, role: Security, placement: replicas, prefixes: [cert-manager, cert-manager-cainjector, cert-manager-webhook, cert-manager-startupapicheck], namespaces: [cert-manager], images: [cert-manager-controller, cert-manager-cainjector, cert-manager-webhook]}
+- {id: trust-manager, name: trust-manager, role: Security, placement: replicas, prefixes: [trust-manager], images: [trust-manager]}
+- {id: kyverno, name: Kyverno, role: Security, placement: replicas, prefixes: [kyverno, kyverno-admission-controller, kyverno-background-controller, kyverno-cleanup-controller, kyverno-reports-controller], namespaces: [kyverno], images: [kyverno]}
+- {id: gatekeeper, name: Gatekeeper, role: Security, placement: replicas, prefixes: [gatekeeper-controller-manager, gatekeeper-audit], namespaces: [gatekeeper-system], images: [gatekeeper]}
+- {id: kubewarden, name: Kubewarden, role: Security, placement: replicas, prefixes: [kubewarden-controller, policy-server-default], namespaces: [kubewarden], images: [kubewarden-controller]}
+- {id: falco, name: Falco, role: Security, placement: per-node, prefixes: [falco, falco-falcosidekick, falcosidekick], namespaces: [falco], images: [falco, falco-no-driver, falcosidekick]}
+- {id: trivy-operator, name: Trivy Operator, role: Security, placement: replicas, prefixes: [trivy-operator], namespaces: [trivy-system], images: [trivy-operator]}
+- {id: neuvector, name: NeuVector, role: Security, placement: per-node, prefixes: [neuvector-controller-pod, neuvector-enforcer-pod, neuvector-manager-pod, neuvector-scanner-pod, neuvector-updater-pod], namespaces: [neuvector, cattle-neuvector-system]}
+- {id: tetragon, name: Tetragon, role: Security, placement: per-node, prefixes: [tetragon, tetragon-operator], images: [tetragon, tetragon-operator]}
+- {id: kubescape, name: Kubescape, role: Security, placement: replicas, prefixes: [kubescape], namespaces: [kubescape], images: [kubescape]}
+- {id: sealed-secrets, name: Sealed Secrets, role: Security, placement: replicas, prefixes: [sealed-secrets, sealed-secrets-controller], namespaces: [sealed-secrets], images: [sealed-secrets-controller]}
+- {id: external-secrets, name: External Secrets Operator, role: Security, placement: replicas, prefixes: [external-secrets, external-secrets-webhook, external-secrets-cert-controller], namespaces: [external-secrets], images: [external-secrets]}
+- {id: vault, name: HashiCorp Vault, role: Security, placement: replicas, prefixes: [vault-0, vault-1, vault-2, vault-agent-injector, vault-secrets-operator, vault-csi-provisioner], namespaces: [vault], images: [vault, vault-k8s]}
+- {id: dex, name: Dex, role: Security, placement: replicas, prefixes: [dex-server], namespaces: [dex], images: [dex]}
+- {id: oauth2-proxy, name: OAuth2 Proxy, role: Security, placement: replicas, prefixes: [oauth2-proxy], images: [oauth2-proxy]}
+- {id: spire, name: SPIRE, role: Security, placement: per-node, prefixes: [spire-agent, spire-server], namespaces: [spire, spire-server, spire-system], images: [spire-agent, spire-server]}
+- {id: kube-bench, name: kube-bench, role: Security, placement: per-node, prefixes: [kube-bench], images: [kube-bench]}
+
+# Dashboards, management planes and platforms.
+- {id: kubernetes-dashboard, name: Kubernetes Dashboard, role: Management, placement: replicas, prefixes: [kubernetes-dashboard, dashboard-metrics-scraper, kubernetes-dashboard-api, kubernetes-dashboard-web, kubernetes-dashboard-auth, kubernetes-dashboard-kong], namespaces: [kubernetes-dashboard]}
+- {id: headlamp, name: Headlamp, role: Management, placement: replicas, prefixes: [headlamp], namespaces: [headlamp], images: [headlamp]}
+- {id: rancher, name: Rancher, role: Management, placement: replicas, prefixes: [rancher, rancher-webhook, cattle-cluster-agent, cattle-node-agent, system-upgrade-controller], namespaces: [cattle-system], images: [rancher, rancher-agent, rancher-webhook]}
+- {id: kubesphere, name: KubeSphere, role: Management, placement: replicas, prefixes: [ks-apiserver, ks-console, ks-controller-manager, ks-installer], namespaces: [kubesphere-system, kubesphere-controls-system, kubesphere-monitoring-system], images: [ks-apiserver, ks-console, ks-controller-manager]}
+- {id: helm-controller, name: Helm install jobs (k3s), role: Management, placement: replicas, prefixes: [helm-install], images: [klipper-helm]}
+- {id: crossplane, name: Crossplane, role: Management, placement: replicas, prefixes: [crossplane, crossplane-rbac-manager], namespaces: [crossplane-system], images: [crossplane]}
+- {id: cluster-api, name: Cluster API, role: Management, placement: replicas, prefixes: [capi-controller-manager, capi-kubeadm-bootstrap-controller-manager, capi-kubeadm-control-plane-controller-manager, capd-controller-manager, capa-controller-manager, capv-controller-manager, capz-controller-manager, capo-controller-manager], namespaces: [capi-system, capi-kubeadm-bootstrap-system, capi-kubeadm-control-plane-system, capd-system, capa-system, capv-system, capz-system, capo-system], images: [cluster-api-controller]}
+- {id: kubevirt, name: KubeVirt, role: Management, placement: replicas, prefixes: [virt-operator, virt-api, virt-controller, virt-handler, virt-exportproxy], namespaces: [kubevirt, openshift-cnv], images: [virt-operator, virt-api, virt-controller, virt-handler, virt-launcher]}
+- {id: containerized-data-importer, name: Containerized Data Importer, role: Storage, placement: replicas, prefixes: [cdi-operator, cdi-apiserver, cdi-deployment, cdi-uploadproxy], namespaces: [cdi], images: [cdi-operator, cdi-controller]}
+- {id: harvester, name: Harvester, role: Management, placement: replicas, prefixes: [harvester, harvester-webhook, harvester-node-manager, harvester-network-controller], namespaces: [harvester-system], images: [harvester]}
+- {id: knative, name: Knative, role: AddOn, placement: replicas, prefixes: [knative-operator, net-istio-controller, net-kourier-controller, 3scale-kourier-gateway], namespaces: [knative-serving, knative-eventing, knative-operator, kourier-system]}
+- {id: kubeflow, name: Kubeflow, role: AddOn, placement: replicas, prefixes: [ml-pipeline], namespaces: [kubeflow]}
+- {id: karmada, name: Karmada, role: Management, placement: replicas, prefixes: [karmada-apiserver, karmada-controller-manager, karmada-scheduler, karmada-webhook, karmada-agent, karmada-aggregated-apiserver], namespaces: [karmada-system], images: [karmada-controller-manager, karmada-scheduler, karmada-agent]}
+- {id: open-cluster-management, name: Open Cluster Management, role: Management, placement: replicas, prefixes: [klusterlet, cluster-manager, klusterlet-work-agent, klusterlet-registration-agent], namespaces: [open-cluster-management, open-cluster-management-agent, open-cluster-management-hub]}
+- {id: kubeedge, name: KubeEdge, role: Management, placement: per-node, prefixes: [cloudcore, edge-eclipse-mosquitto], namespaces: [kubeedge], images: [cloudcore]}
+- {id: openkruise, name: OpenKruise, role: Management, placement: per-node, prefixes: [kruise-controller-manager, kruise-daemon], namespaces: [kruise-system], images: [kruise-manager]}
+- {id: volcano, name: Volcano, role: Autoscaling, placement: replicas, prefixes: [volcano-scheduler, volcano-controllers, volcano-admission], namespaces: [volcano-system], images: [vc-scheduler, vc-controller-manager]}
+- {id: kueue, name: Kueue, role: Autoscaling, placement: replicas, prefixes: [kueue-controller-manager], namespaces: [kueue-system], images: [kueue]}
+- {id: operator-lifecycle-manager, name: Operator Lifecycle Manager, role: Management, placement: replicas, prefixes: [olm-operator, catalog-operator, packageserver], namespaces: [olm, openshift-operator-lifecycle-manager], images: [olm]}
+- {id: kubeadm-upgrade, name: kubeadm upgrade jobs, role: Management, placement: replicas, prefixes: [upgrade-health-check]}
+- {id: docker-desktop, name: Docker Desktop controller, role: Management, placement: replicas, prefixes: [vpnkit-controller], images: [desktop-vpnkit-controller]}
+- {id: kubeproxy-windows, name: kube-proxy for Windows, role: KubeProxy, placement: per-node, prefixes: [kube-proxy-windows]}

@@ -1,0 +1,193 @@
+# How the output of other programs starts. The first signature that matches wins.
+#
+# lines:             a pattern for the start of each line, after blanks and bars. `…` is any text, `#` a number and `~` a ruled line.
+# uncertain:         prose can start like this too.
+# through_blanks:    the output continues after blank lines.
+# continuation_only: never starts an output, but continues one of the same program.
+
+# Containers.
+- {program: docker ps, lines: ["CONTAINER ID…IMAGE…COMMAND…CREATED…STATUS"]}
+- {program: docker ps, lines: ["… ago  …Up …k8s_"]}
+- {program: docker ps, lines: ["… ago  …Exited (#) …k8s_"]}
+- {program: docker ps, lines: ["… ago …Restarting (#) "]}
+- {program: docker ps, lines: ["… ago Up …k8s_"], uncertain: true}
+- {program: docker ps, lines: ["… ago Exited (#) …k8s_"], uncertain: true}
+- {program: docker images, lines: ["REPOSITORY…TAG…IMAGE ID"]}
+- {program: docker images, lines: ["IMAGE…ID…DISK USAGE"]}
+- {program: docker info, lines: ["Client:…", "Context:"], through_blanks: true}
+- {program: docker version, lines: ["Client:…", "Version:"], through_blanks: true}
+- {program: docker pull, lines: ["Using default tag: latest"]}
+- {program: docker build, lines: ["[+] Building "], through_blanks: true}
+- {program: crictl pods, lines: ["POD ID…CREATED…STATE…NAME…NAMESPACE"]}
+- {program: crictl ps, lines: ["CONTAINER…IMAGE…CREATED…STATE…NAME"]}
+- {program: crictl ps, lines: ["… ago  …Running  …"]}
+- {program: crictl ps, lines: ["… ago  …Exited  …"]}
+- {program: crictl ps, lines: ["… ago Running … #"], uncertain: true}
+- {program: crictl ps, lines: ["… ago Exited … #"], uncertain: true}
+- {program: crictl images, lines: ["IMAGE…TAG…IMAGE ID…SIZE"]}
+- {program: ctr images list, lines: ["REF…TYPE…DIGEST…SIZE"]}
+
+# Packages, pipelines, infrastructure.
+- {program: helm list, lines: ["NAME…NAMESPACE…REVISION…UPDATED…STATUS…CHART"]}
+- {program: helm list, lines: ["NAME…REVISION…UPDATED…STATUS…CHART"]}
+- {program: helm history, lines: ["REVISION…UPDATED…STATUS…CHART"]}
+- {program: helm search, lines: ["NAME…CHART VERSION…APP VERSION"]}
+- {program: helm, lines: ["NAME: …", "LAST DEPLOYED: "]}
+- {program: helm, lines: ["LAST DEPLOYED: "]}
+- {program: helm, lines: ["NOTES:"], uncertain: true, through_blanks: true}
+- {program: helm, lines: ["RESOURCES:"], continuation_only: true}
+- {program: helm, lines: ["==> "], continuation_only: true}
+- {program: helm, lines: [Release "…has been upgraded]}
+- {program: helm, lines: [release "…deleted]}
+- {program: helm, lines: [release "…uninstalled]}
+- {program: helm version, lines: ["version.BuildInfo{"]}
+- {program: argocd app list, lines: ["NAME…CLUSTER…NAMESPACE…PROJECT…STATUS…HEALTH"]}
+- {program: argocd app get, lines: ["Name: …", "Project: …", "Server: "], through_blanks: true}
+- {program: flux get, lines: ["NAME…REVISION…SUSPENDED…READY…MESSAGE"]}
+- {program: flux get, lines: ["NAMESPACE…NAME…REVISION…SUSPENDED…READY…MESSAGE"]}
+- {program: terraform, lines: ["Terraform will perform the following actions"], through_blanks: true}
+- {program: terraform, lines: ["Terraform used the selected providers"], through_blanks: true}
+- {program: terraform, lines: ["Initializing the backend..."], through_blanks: true}
+- {program: terraform, lines: ["Plan: # to add, # to change, # to destroy"]}
+- {program: terraform, lines: ["Apply complete! Resources: "]}
+- {program: terraform, lines: ["…: Refreshing state... [id="]}
+- {program: git, lines: ["On branch "], uncertain: true}
+- {program: git, lines: ["Cloning into '"]}
+- {program: git, lines: ["commit …", "Author: "], through_blanks: true}
+- {program: git, lines: ["diff --git "], through_blanks: true}
+- {program: git, lines: ["fatal: not a git repository"]}
+- {program: npm, lines: ["npm ERR! "], through_blanks: true}
+
+# Clusters.
+- {program: minikube start, lines: ["😄…minikube v"], through_blanks: true}
+- {program: minikube start, lines: ["* minikube v…on "], through_blanks: true}
+- {program: minikube start, lines: ["✨…Using the …driver"], through_blanks: true}
+- {program: minikube status, lines: ["…", "type: Control Plane", "host: "]}
+- {program: minikube status, lines: ["…", "type: Worker", "host: "], continuation_only: true}
+- {program: minikube profile list, lines: ["~", "Profile…Driver"]}
+- {program: minikube profile list, lines: ["~", "PROFILE…DRIVER"]}
+- {program: kind create cluster, lines: [Creating cluster "]}
+- {program: k3s --version, lines: ["k3s version v"]}
+- {program: kubeadm, lines: ["[init] Using Kubernetes version"], through_blanks: true}
+- {program: kubeadm, lines: ["[preflight] "], through_blanks: true}
+- {program: kubeadm, lines: ["[upgrade/"], through_blanks: true}
+- {program: kubeadm, lines: ["[reset] "], through_blanks: true}
+- {program: kubeadm, lines: ["[join] "], through_blanks: true}
+- {program: kubeadm, lines: ["[certs] "], through_blanks: true}
+- {program: kubeadm, lines: ["[discovery] "], through_blanks: true}
+- {program: kubeadm, lines: ["[kubelet-start] "], through_blanks: true}
+- {program: kubeadm, lines: ["[kubelet-check] "], through_blanks: true}
+- {program: kubeadm, lines: ["[api-check] "], through_blanks: true}
+- {program: kubeadm, lines: ["[control-plane] "], through_blanks: true}
+- {program: kubeadm, lines: ["[control-plane-check] "], through_blanks: true}
+- {program: kubeadm, lines: ["[wait-control-plane] "], through_blanks: true}
+- {program: kubeadm, lines: ["[ERROR "], through_blanks: true}
+- {program: kubeadm, lines: ["error execution phase "], through_blanks: true}
+- {program: kubeadm, lines: ["Unfortunately, an error has occurred:"], through_blanks: true}
+- {program: kubeadm, lines: ["ERROR: failed to create cluster: failed to init node"], through_blanks: true}
+- {program: kubeadm, lines: ["Your Kubernetes control-plane has initialized"], through_blanks: true}
+- {program: kubeadm, lines: ["This node has joined the cluster"], through_blanks: true}
+- {program: kubeadm certs check-expiration, lines: ["[check-expiration] "]}
+- {program: kubeadm certs check-expiration, lines: ["CERTIFICATE…EXPIRES…RESIDUAL TIME"]}
+- {program: kubeadm version, lines: ["kubeadm version: "]}
+- {program: eksctl, lines: ["[ℹ]"]}
+- {program: eksctl, lines: ["#-#-#…[ℹ]"]}
+- {program: eksctl, lines: ["NAME…REGION…EKSCTL CREATED"]}
+- {program: gcloud, lines: ["NAME…LOCATION…MASTER_VERSION"]}
+- {program: gcloud, lines: ["NAME…ZONE…MACHINE_TYPE"]}
+- {program: az, lines: ["Name…Location…ResourceGroup"]}
+
+# Network and storage of clusters.
+- {program: etcdctl, lines: ["~", "ENDPOINT…ID…VERSION"]}
+- {program: etcdctl, lines: ["~", "ENDPOINT…HEALTH"]}
+- {program: etcdctl, lines: ["~", "ID…STATUS…NAME…PEER ADDRS"]}
+- {program: etcdctl, lines: ["…, started, …, http"]}
+- {program: etcdctl, lines: ["…, unstarted, , http"]}
+- {program: etcdctl, lines: ["…:2379, …, 3.#.#, …B, "]}
+- {program: etcdctl, lines: ["http…, 3.#.#, …B, "]}
+- {program: etcdctl, lines: ["…:2379 is …healthy: "]}
+- {program: etcdctl, lines: ["http… is …healthy: …proposal"]}
+- {program: etcdctl, lines: ["Failed to get the status of endpoint "]}
+- {program: etcdctl, lines: ["member …is healthy: got healthy result"]}
+- {program: calicoctl node status, lines: ["Calico process is "]}
+- {program: calicoctl node status, lines: ["IPv4 BGP status"], continuation_only: true}
+- {program: calicoctl node status, lines: ["IPv6 BGP status"], continuation_only: true}
+- {program: calicoctl version, lines: ["Client Version: …", "Git commit: "]}
+- {program: cilium status, lines: ["/¯¯\\"], through_blanks: true}
+- {program: cilium status, lines: ["KVStore: …", "Kubernetes: "], through_blanks: true}
+- {program: istioctl proxy-status, lines: ["NAME…CLUSTER…CDS…LDS…EDS"]}
+- {program: istioctl proxy-status, lines: ["NAME…CDS…LDS…EDS…RDS"]}
+
+# Machines.
+- {program: systemctl status, lines: ["●…", "Loaded: "]}
+- {program: systemctl status, lines: ["○…", "Loaded: "]}
+- {program: systemctl status, lines: ["×…", "Loaded: "]}
+- {program: systemctl status, lines: ["↻…", "Loaded: "]}
+- {program: systemctl status, lines: ["* …", "Loaded: "]}
+- {program: systemctl status, lines: ["….service - …", "Loaded: "]}
+- {program: systemctl, lines: ["UNIT…LOAD…ACTIVE…SUB"]}
+- {program: systemctl, lines: ["….service …loaded …failed"]}
+- {program: systemctl, lines: ["….service …loaded …activ"]}
+- {program: systemctl, lines: ["Unit …could not be found"]}
+- {program: df, lines: ["Filesystem…Use%"]}
+- {program: df, lines: ["Filesystem…Avail"]}
+- {program: df, lines: ["Filesystem…1K-blocks"]}
+- {program: df, lines: ["文件系统…容量…已用"]}
+- {program: lsblk, lines: ["NAME…MAJ:MIN…RM"]}
+- {program: free, lines: ["total…used…free…shared"]}
+- {program: top, lines: ["top - …load average: "], through_blanks: true}
+- {program: top, lines: ["PID…USER…PR…NI…VIRT"]}
+- {program: top, lines: ["Mem: …used, …free"], through_blanks: true}
+- {program: ps, lines: ["USER…PID…%CPU…%MEM"]}
+- {program: ps, lines: ["UID…PID…PPID"]}
+- {program: ps, lines: ["PID…TTY…TIME…CMD"]}
+- {program: ps, lines: ["PID…USER…TIME…COMMAND"]}
+- {program: uptime, lines: ["#:#…up …user…load average: "]}
+- {program: ip addr, lines: ["#: …: <…> mtu "]}
+- {program: ip route, lines: ["default via …dev "]}
+- {program: ip route, lines: ["#.#.…dev …proto …scope link"]}
+- {program: ifconfig, lines: ["…: flags=#<"], through_blanks: true}
+- {program: ifconfig, lines: ["…Link encap:"], through_blanks: true}
+- {program: route, lines: ["Kernel IP routing table"]}
+- {program: netstat, lines: ["Active Internet connections"]}
+- {program: netstat, lines: ["Proto…Recv-Q…Send-Q"]}
+- {program: ss, lines: ["State…Recv-Q…Send-Q"]}
+- {program: ss, lines: ["Netid…State…Recv-Q"]}
+- {program: ls, lines: ["total #", "drwx"]}
+- {program: ls, lines: ["total #", "-rw"]}
+- {program: uname, lines: ["Linux …GNU/Linux"]}
+- {program: os-release, lines: ["PRETTY_NAME="]}
+- {program: nvidia-smi, lines: ["~", "NVIDIA-SMI"], through_blanks: true}
+- {program: nvidia-smi, lines: ["…", "~", "NVIDIA-SMI"], through_blanks: true}
+- {program: iptables, lines: ["Chain …(policy "], through_blanks: true}
+- {program: iptables, lines: ["Chain …references)"], through_blanks: true}
+- {program: iptables-save, lines: ["-A KUBE-"]}
+- {program: ipvsadm, lines: ["IP Virtual Server version"]}
+- {program: openssl, lines: ["Certificate:", "Data:"], through_blanks: true}
+- {program: ssh, lines: ["Last login: "]}
+- {program: script, lines: ["Script started on "]}
+- {program: script, lines: ["Script done on "]}
+
+# Network tools.
+- {program: ping, lines: ["PING …data bytes"]}
+- {program: ping, lines: ["PING …bytes of data"]}
+- {program: ping, lines: ["# bytes from …time="]}
+- {program: ping, lines: ["From …icmp_seq="]}
+- {program: ping, lines: ["ping: "], uncertain: true}
+- {program: ping, lines: ["--- …ping statistics"], continuation_only: true}
+- {program: nslookup, lines: ["Server: …", "Address"]}
+- {program: nslookup, lines: [";; connection timed out; no servers"]}
+- {program: nslookup, lines: ["** server can't find "]}
+- {program: nslookup, lines: ["nslookup: can't resolve "]}
+- {program: nslookup, lines: ["Name: …", "Address"], continuation_only: true}
+- {program: dig, lines: ["; <<>> DiG "], through_blanks: true}
+- {program: dig, lines: [";; ->>HEADER<<-"], through_blanks: true}
+- {program: curl, lines: ["* Trying "], through_blanks: true}
+- {program: curl, lines: ["*   Trying "], through_blanks: true}
+- {program: curl, lines: ["* About to connect() to "], through_blanks: true}
+- {program: curl, lines: ["* Connected to …port "]}
+- {program: curl, lines: ["% Total …% Received"]}
+- {program: curl, lines: ["curl: (#"]}
+- {program: curl, lines: ["HTTP/1.1 #"], through_blanks: true}
+- {program: curl, lines: ["HTTP/2 #"], through_blanks: true}
+- {program: nc, lines: ["Connection to …succeeded!"]}

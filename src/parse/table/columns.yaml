@@ -1,0 +1,151 @@
+# The columns that `kubectl get` prints for each resource, newest release first. `wide` lists the additional columns of `-o wide` or of
+# some objects.
+
+# Source: the printers of kube-apiserver 1.36.
+- {resource: pods, columns: [NAME, READY, STATUS, RESTARTS, AGE], wide: [IP, NODE, NOMINATED NODE, READINESS GATES]}
+- {resource: podtemplates, columns: [NAME, CONTAINERS, IMAGES, POD LABELS]}
+- {resource: poddisruptionbudgets, columns: [NAME, MIN AVAILABLE, MAX UNAVAILABLE, ALLOWED DISRUPTIONS, AGE]}
+- {resource: replicasets, columns: [NAME, DESIRED, CURRENT, READY, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: replicationcontrollers, columns: [NAME, DESIRED, CURRENT, READY, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: daemonsets, columns: [NAME, DESIRED, CURRENT, READY, UP-TO-DATE, AVAILABLE, NODE SELECTOR, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: jobs, columns: [NAME, STATUS, COMPLETIONS, DURATION, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: cronjobs, columns: [NAME, SCHEDULE, TIMEZONE, SUSPEND, ACTIVE, LAST SCHEDULE, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: services, columns: [NAME, TYPE, CLUSTER-IP, EXTERNAL-IP, PORT(S), AGE], wide: [SELECTOR]}
+- {resource: ingresses, columns: [NAME, CLASS, HOSTS, ADDRESS, PORTS, AGE]}
+- {resource: ingressclasses, columns: [NAME, CONTROLLER, PARAMETERS, AGE]}
+- {resource: statefulsets, columns: [NAME, READY, AGE], wide: [CONTAINERS, IMAGES]}
+- {resource: endpoints, columns: [NAME, ENDPOINTS, AGE]}
+- {resource: nodes, columns: [NAME, STATUS, ROLES, AGE, VERSION], wide: [INTERNAL-IP, EXTERNAL-IP, OS-IMAGE, KERNEL-VERSION, CONTAINER-RUNTIME]}
+- {resource: events, columns: [LAST SEEN, TYPE, REASON, OBJECT, MESSAGE], wide: [SUBOBJECT, SOURCE, FIRST SEEN, COUNT, NAME]}
+- {resource: namespaces, columns: [NAME, STATUS, AGE]}
+- {resource: secrets, columns: [NAME, TYPE, DATA, AGE]}
+- {resource: serviceaccounts, columns: [NAME, AGE]}
+- {resource: persistentvolumes, columns: [NAME, CAPACITY, ACCESS MODES, RECLAIM POLICY, STATUS, CLAIM, STORAGECLASS, VOLUMEATTRIBUTESCLASS, REASON, AGE], wide: [VOLUMEMODE]}
+- {resource: persistentvolumeclaims, columns: [NAME, STATUS, VOLUME, CAPACITY, ACCESS MODES, STORAGECLASS, VOLUMEATTRIBUTESCLASS, AGE], wide: [VOLUMEMODE]}
+- {resource: componentstatuses, columns: [NAME, STATUS, MESSAGE, ERROR]}
+- {resource: deployments, columns: [NAME, READY, UP-TO-DATE, AVAILABLE, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: horizontalpodautoscalers, columns: [NAME, REFERENCE, TARGETS, MINPODS, MAXPODS, REPLICAS, AGE]}
+- {resource: configmaps, columns: [NAME, DATA, AGE]}
+- {resource: rolebindings, columns: [NAME, ROLE, AGE], wide: [USERS, GROUPS, SERVICEACCOUNTS]}
+- {resource: clusterrolebindings, columns: [NAME, ROLE, AGE], wide: [USERS, GROUPS, SERVICEACCOUNTS]}
+- {resource: certificatesigningrequests, columns: [NAME, AGE, SIGNERNAME, REQUESTOR, REQUESTEDDURATION, CONDITION]}
+- {resource: clustertrustbundles, columns: [NAME, SIGNERNAME]}
+- {resource: podcertificaterequests, columns: [NAME, PODNAME, SERVICEACCOUNTNAME, NODENAME, SIGNERNAME, STATE, UNVERIFIEDUSERANNOTATIONS]}
+- {resource: leases, columns: [NAME, HOLDER, AGE]}
+- {resource: leasecandidates, columns: [NAME, LEASENAME, BINARYVERSION, EMULATIONVERSION, AGE]}
+- {resource: storageclasses, columns: [NAME, PROVISIONER, RECLAIMPOLICY, VOLUMEBINDINGMODE, ALLOWVOLUMEEXPANSION, AGE]}
+- {resource: volumeattributesclasses, columns: [NAME, DRIVERNAME, AGE]}
+- {resource: controllerrevisions, columns: [NAME, CONTROLLER, REVISION, AGE]}
+- {resource: resourcequotas, columns: [NAME, REQUEST, LIMIT, AGE]}
+- {resource: priorityclasses, columns: [NAME, VALUE, GLOBAL-DEFAULT, AGE, PREEMPTIONPOLICY]}
+- {resource: runtimeclasses, columns: [NAME, HANDLER, AGE]}
+- {resource: volumeattachments, columns: [NAME, ATTACHER, PV, NODE, ATTACHED, AGE]}
+- {resource: endpointslices, columns: [NAME, ADDRESSTYPE, PORTS, ENDPOINTS, AGE]}
+- {resource: csinodes, columns: [NAME, DRIVERS, AGE]}
+- {resource: csidrivers, columns: [NAME, ATTACHREQUIRED, PODINFOONMOUNT, STORAGECAPACITY], wide: [TOKENREQUESTS, REQUIRESREPUBLISH, MODES, AGE]}
+- {resource: csistoragecapacities, columns: [NAME, STORAGECLASSNAME, CAPACITY]}
+- {resource: mutatingwebhookconfigurations, columns: [NAME, WEBHOOKS, AGE]}
+- {resource: validatingwebhookconfigurations, columns: [NAME, WEBHOOKS, AGE]}
+- {resource: flowschemas, columns: [NAME, PRIORITYLEVEL, MATCHINGPRECEDENCE, DISTINGUISHERMETHOD, AGE, MISSINGPL]}
+- {resource: prioritylevelconfigurations, columns: [NAME, TYPE, NOMINALCONCURRENCYSHARES, QUEUES, HANDSIZE, QUEUELENGTHLIMIT, AGE]}
+- {resource: storageversions, columns: [NAME, COMMONENCODINGVERSION, STORAGEVERSIONS, AGE]}
+- {resource: deviceclasses, columns: [NAME, AGE]}
+- {resource: resourceclaims, columns: [NAME, STATE, AGE]}
+- {resource: resourceclaimtemplates, columns: [NAME, AGE]}
+- {resource: resourceslices, columns: [NAME, NODE, DRIVER, POOL, AGE]}
+- {resource: resourcepoolstatusrequests, columns: [NAME, DRIVER, TOTAL, AVAILABLE, ALLOCATED, UNAVAILABLE, ERRORS, POOLS, STATUS, COMPLETED]}
+- {resource: devicetaintrules, columns: [NAME, KEY, VALUE, EFFECT, TIMEADDED, AGE]}
+- {resource: servicecidrs, columns: [NAME, CIDRS, AGE]}
+- {resource: ipaddresses, columns: [NAME, PARENTREF]}
+- {resource: storageversionmigrations, columns: [NAME, RESOURCE, STATUS]}
+- {resource: workloads, columns: [NAME, AGE]}
+- {resource: podgroups, columns: [NAME, POLICY, WORKLOAD, STATUS, AGE]}
+
+# The extension API server, aggregated APIs and metrics.
+- {resource: networkpolicies, columns: [NAME, POD-SELECTOR, AGE]}
+- {resource: customresourcedefinitions, columns: [NAME, CREATED AT]}
+- {resource: roles, columns: [NAME, CREATED AT]}
+- {resource: clusterroles, columns: [NAME, CREATED AT]}
+- {resource: limitranges, columns: [NAME, CREATED AT]}
+- {resource: apiservices, columns: [NAME, SERVICE, AVAILABLE, AGE]}
+- {resource: pods, columns: [NAME, CPU(cores), MEMORY(bytes)]}
+- {resource: pods, columns: [POD, NAME, CPU(cores), MEMORY(bytes)]}
+- {resource: nodes, columns: [NAME, CPU(cores), CPU%, MEMORY(bytes), MEMORY%]}
+- {resource: nodes, columns: [NAME, CPU(cores), CPU(%), MEMORY(bytes), MEMORY(%)]}
+
+# Screens of k9s.
+- {resource: pods, columns: [NAME, PF, READY, RESTARTS, STATUS], wide: [CPU, MEM, "%CPU/R", "%CPU/L", "%MEM/R", "%MEM/L", IP, NODE, AGE]}
+- {resource: pods, columns: [NAME, PF, READY, STATUS, RESTARTS], wide: [CPU, MEM, "%CPU/R", "%CPU/L", "%MEM/R", "%MEM/L", IP, NODE, AGE]}
+- {resource: nodes, columns: [NAME, STATUS, ROLES], wide: [ARCH, TAINTS, VERSION, OS-IMAGE, KERNEL, INTERNAL-IP, EXTERNAL-IP, PODS, CPU, MEM, "%CPU", "%MEM", CPU/A, MEM/A, AGE]}
+
+# Older releases.
+- {resource: pods, columns: [NAME, READY, STATUS, RESTARTS, AGE], wide: [IP, NODE]}
+- {resource: pods, columns: [NAME, READY, REASON, RESTARTS, AGE]}
+- {resource: nodes, columns: [NAME, LABELS, STATUS, AGE]}
+- {resource: nodes, columns: [NAME, STATUS, AGE], wide: [VERSION, EXTERNAL-IP, OS-IMAGE, KERNEL-VERSION]}
+- {resource: nodes, columns: [NAME, STATUS, AGE, VERSION]}
+- {resource: nodes, columns: [NAME, STATUS, VERSION, INTERNAL-IP]}
+- {resource: replicasets, columns: [NAME, DESIRED, CURRENT, AGE]}
+- {resource: replicationcontrollers, columns: [NAME, DESIRED, CURRENT, AGE], wide: [CONTAINER(S), IMAGE(S), SELECTOR]}
+- {resource: replicationcontrollers, columns: [CONTROLLER, CONTAINER(S), IMAGE(S), SELECTOR, REPLICAS], wide: [AGE]}
+- {resource: statefulsets, columns: [NAME, DESIRED, CURRENT, AGE]}
+- {resource: petsets, columns: [NAME, DESIRED, CURRENT, AGE]}
+- {resource: deployments, columns: [NAME, DESIRED, CURRENT, UP-TO-DATE, AVAILABLE, AGE], wide: [CONTAINER(S), IMAGE(S), SELECTOR]}
+- {resource: daemonsets, columns: [NAME, DESIRED, CURRENT, READY, NODE-SELECTOR, AGE], wide: [CONTAINER(S), IMAGE(S), SELECTOR]}
+- {resource: daemonsets, columns: [NAME, DESIRED, CURRENT, NODE-SELECTOR, AGE]}
+- {resource: daemonsets, columns: [NAME, DESIRED, CURRENT, READY, UP-TO-DATE, AVAILABLE, NODE-SELECTOR, AGE]}
+- {resource: daemonsets, columns: [NAME, CONTAINER(S), IMAGE(S), SELECTOR, NODE-SELECTOR]}
+- {resource: jobs, columns: [NAME, COMPLETIONS, DURATION, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: jobs, columns: [NAME, DESIRED, SUCCESSFUL, AGE]}
+- {resource: cronjobs, columns: [NAME, SCHEDULE, SUSPEND, ACTIVE, LAST SCHEDULE, AGE], wide: [CONTAINERS, IMAGES, SELECTOR]}
+- {resource: cronjobs, columns: [NAME, SCHEDULE, SUSPEND, ACTIVE, LAST-SCHEDULE]}
+- {resource: services, columns: [NAME, CLUSTER-IP, EXTERNAL-IP, PORT(S), AGE], wide: [SELECTOR]}
+- {resource: services, columns: [NAME, CLUSTER_IP, EXTERNAL_IP, PORT(S), SELECTOR, AGE]}
+- {resource: services, columns: [NAME, LABELS, SELECTOR, IP(S), PORT(S)]}
+- {resource: ingresses, columns: [NAME, HOSTS, ADDRESS, PORTS, AGE]}
+- {resource: ingresses, columns: [NAME, RULE, BACKEND, ADDRESS]}
+- {resource: horizontalpodautoscalers, columns: [NAME, REFERENCE, TARGETS, MINPODS, MAXPODS, AGE]}
+- {resource: horizontalpodautoscalers, columns: [NAME, REFERENCE, TARGET, CURRENT, MINPODS, MAXPODS, AGE]}
+- {resource: persistentvolumes, columns: [NAME, CAPACITY, ACCESS MODES, RECLAIM POLICY, STATUS, CLAIM, STORAGECLASS, REASON, AGE], wide: [VOLUMEMODE]}
+- {resource: persistentvolumes, columns: [NAME, CAPACITY, ACCESSMODES, RECLAIMPOLICY, STATUS, CLAIM, REASON, AGE], wide: [STORAGECLASS]}
+- {resource: persistentvolumes, columns: [NAME, CAPACITY, ACCESSMODES, STATUS, CLAIM, REASON, AGE]}
+- {resource: persistentvolumes, columns: [NAME, LABELS, CAPACITY, ACCESSMODES, STATUS, CLAIM, REASON], wide: [AGE]}
+- {resource: persistentvolumeclaims, columns: [NAME, STATUS, VOLUME, CAPACITY, ACCESS MODES, STORAGECLASS, AGE], wide: [VOLUMEMODE]}
+- {resource: persistentvolumeclaims, columns: [NAME, STATUS, VOLUME, CAPACITY, ACCESSMODES, AGE], wide: [STORAGECLASS]}
+- {resource: persistentvolumeclaims, columns: [NAME, LABELS, STATUS, VOLUME], wide: [CAPACITY, ACCESSMODES, AGE]}
+- {resource: storageclasses, columns: [NAME, TYPE], wide: [AGE]}
+- {resource: storageclasses, columns: [NAME, PROVISIONER, AGE]}
+- {resource: events, columns: [LAST SEEN, TYPE, REASON, KIND, MESSAGE]}
+- {resource: events, columns: [LAST SEEN, FIRST SEEN, COUNT, NAME, KIND, SUBOBJECT, TYPE, REASON, SOURCE, MESSAGE]}
+- {resource: events, columns: [LASTSEEN, FIRSTSEEN, COUNT, NAME, KIND, SUBOBJECT, TYPE, REASON, SOURCE, MESSAGE]}
+- {resource: events, columns: [FIRSTSEEN, LASTSEEN, COUNT, NAME, KIND, SUBOBJECT, REASON, SOURCE, MESSAGE], wide: [TYPE]}
+- {resource: serviceaccounts, columns: [NAME, SECRETS, AGE]}
+- {resource: secrets, columns: [NAME, TYPE, DATA], wide: [AGE]}
+- {resource: certificatesigningrequests, columns: [NAME, AGE, REQUESTOR, CONDITION]}
+- {resource: certificatesigningrequests, columns: [NAME, AGE, SIGNERNAME, REQUESTOR, CONDITION]}
+- {resource: volumeattachments, columns: [NAME, CREATED AT]}
+- {resource: csidrivers, columns: [NAME, CREATED AT]}
+- {resource: csinodes, columns: [NAME, CREATED AT]}
+- {resource: priorityclasses, columns: [NAME, VALUE, GLOBAL-DEFAULT, AGE]}
+- {resource: mutatingwebhookconfigurations, columns: [NAME, CREATED AT]}
+- {resource: validatingwebhookconfigurations, columns: [NAME, CREATED AT]}
+- {resource: rolebindings, columns: [NAME, AGE], wide: [ROLE, USERS, GROUPS, SERVICEACCOUNTS]}
+- {resource: clusterrolebindings, columns: [NAME, AGE], wide: [ROLE, USERS, GROUPS, SERVICEACCOUNTS]}
+- {resource: resourcequotas, columns: [NAME, CREATED AT]}
+- {resource: resourcequotas, columns: [NAME, AGE, REQUEST, LIMIT]}
+- {resource: podsecuritypolicies, columns: [NAME, PRIV, CAPS, SELINUX, RUNASUSER, FSGROUP, SUPGROUP, READONLYROOTFS, VOLUMES]}
+
+# Custom resources of distributions and networks.
+- {resource: clusteroperators, columns: [NAME, VERSION, AVAILABLE, PROGRESSING, DEGRADED, SINCE], wide: [MESSAGE]}
+- {resource: clusterversions, columns: [NAME, VERSION, AVAILABLE, PROGRESSING, SINCE, STATUS]}
+- {resource: machineconfigpools, columns: [NAME, CONFIG, UPDATED, UPDATING, DEGRADED, MACHINECOUNT, READYMACHINECOUNT, UPDATEDMACHINECOUNT, DEGRADEDMACHINECOUNT, AGE]}
+- {resource: installplans, columns: [NAME, CSV, APPROVAL, APPROVED]}
+- {resource: routes, columns: [NAME, HOST/PORT, PATH, SERVICES, PORT, TERMINATION, WILDCARD]}
+- {resource: deploymentconfigs, columns: [NAME, REVISION, DESIRED, CURRENT, TRIGGERED BY]}
+- {resource: imagestreams, columns: [NAME, IMAGE REPOSITORY, TAGS, UPDATED]}
+- {resource: projects, columns: [NAME, DISPLAY NAME, STATUS]}
+- {resource: tigerastatuses, columns: [NAME, AVAILABLE, PROGRESSING, DEGRADED, SINCE]}
+- {resource: certificates, columns: [NAME, READY, SECRET, AGE]}
+- {resource: gateways, columns: [NAME, CLASS, ADDRESS, PROGRAMMED, AGE]}
+- {resource: gatewayclasses, columns: [NAME, CONTROLLER, ACCEPTED, AGE]}
+- {resource: httproutes, columns: [NAME, HOSTNAMES, AGE]}
