@@ -72,7 +72,7 @@ docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet -- rules --format markdown --lang en > target/rules.md
 	@mv target/rules.md docs/rules.md
 
-licences: ## regenerates the third-party notices in licences/
+licences: ## regenerates the third-party notices in packaging/licences/
 	@node scripts/licences.mjs
 
 api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout or its swagger.json, RELEASE=1.37.0)

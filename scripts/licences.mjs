@@ -1,4 +1,4 @@
-// Writes licences/page.md and licences/program.md: the notices of all software included in the page and the terminal program.
+// Writes page.md and program.md in packaging/licences/: the notices of all software included in the page and the terminal program.
 // Run it when dependencies or the Rust release change; builds and tests only read these lists.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -10,9 +10,9 @@ import { dirname, join } from 'node:path';
  */
 
 const LISTS = [
-  { file: 'licences/page.md', features: 'web', targets: ['wasm32-unknown-unknown'] },
+  { file: 'packaging/licences/page.md', features: 'web', targets: ['wasm32-unknown-unknown'] },
   {
-    file: 'licences/program.md',
+    file: 'packaging/licences/program.md',
     features: 'cli',
     targets: ['x86_64-unknown-linux-musl', 'x86_64-unknown-linux-gnu', 'x86_64-apple-darwin', 'x86_64-pc-windows-msvc'],
   },
@@ -70,7 +70,7 @@ function crates(manifest, features, targets, env) {
   // Crates used only while compiling are not part of the result. A crate with a path is our own, or the standard library's.
   const tree = run('cargo', ['tree', '--edges=normal,no-proc-macro', '--prefix=none', '--format={p}', ...what], env);
   const linked = new Set(tree.split('\n').flatMap((it) => (it.includes('/') ? [] : it.replace(' v', ' ').replace(' (*)', ''))));
-  const about = run('cargo', ['about', 'generate', '--offline', '--fail', '--format=json', '--config=licences/about.toml', ...what], env);
+  const about = run('cargo', ['about', 'generate', '--offline', '--fail', '--format=json', '--config=packaging/licences/about.toml', ...what], env);
   if (!about) process.exit(1);
   /** @type {{ id: string, text: string, used_by: { crate: { name: string, version: string, authors: string[], manifest_path: string } }[] }[]} */
   const licences = JSON.parse(about).licenses;

@@ -20,8 +20,8 @@ fn linked(feature: &str, target: &[&str]) -> BTreeSet<String> {
 #[test]
 fn every_crate_that_is_linked_is_listed() {
     for (file, list, crates) in [
-        ("licences/page.md", PAGE, linked("web", &["--target", "wasm32-unknown-unknown"])),
-        ("licences/program.md", PROGRAM, linked("cli", &[])),
+        ("packaging/licences/page.md", PAGE, linked("web", &["--target", "wasm32-unknown-unknown"])),
+        ("packaging/licences/program.md", PROGRAM, linked("cli", &[])),
     ] {
         assert!(crates.iter().any(|it| it.starts_with("memchr ")), "`cargo tree` lists dependencies: {crates:?}");
         let names = lines(list).filter_map(|line| if let Line::Crates(names) = line { names.split(": ").next() } else { None });

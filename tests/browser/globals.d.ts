@@ -1,5 +1,5 @@
 // What the tests put into the page.
-/// <reference path="../../boot/globals.d.ts" />
+/// <reference path="../../packaging/boot/globals.d.ts" />
 
 declare var axe: typeof import('axe-core').default;
 declare var goOn: (value?: unknown) => void;

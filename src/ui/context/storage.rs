@@ -1,4 +1,4 @@
-//! Bindings to the browser storage in `boot/keep.js`. Only masked text may be stored.
+//! Bindings to the browser storage in `packaging/boot/keep.js`. Only masked text may be stored.
 
 use js_sys::Promise;
 use wasm_bindgen::JsValue;

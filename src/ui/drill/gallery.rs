@@ -27,7 +27,7 @@ thread_local! {
     static STORIES: OnceCell<Rc<[Story]>> = const { OnceCell::new() };
 }
 
-/// The lesson, and the stories that `pack/src/gallery.rs` joined.
+/// The lesson, and the stories that `packaging/pack/src/gallery.rs` joined.
 fn unpacked() -> Rc<[Story]> {
     lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
 }

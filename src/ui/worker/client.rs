@@ -1,4 +1,4 @@
-//! The page's side of the worker: starts it, posts requests and matches responses to them. `boot/worker.js` describes the envelope.
+//! The page's side of the worker: starts it, posts requests and matches responses to them. `packaging/boot/worker.js` describes the envelope.
 
 mod reading;
 mod requests;

@@ -1,4 +1,4 @@
-//! The worker's entry point, which `boot/worker.js` calls for every request.
+//! The worker's entry point, which `packaging/boot/worker.js` calls for every request.
 
 use std::cell::RefCell;
 

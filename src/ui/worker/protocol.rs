@@ -1,7 +1,7 @@
 //! The messages between the page and its worker, encoded with postcard. Both sides run the same build, so the format has no version.
 //!
 //! Inputs and storable texts can be very large. They travel next to the encoded message, so that the browser can transfer them instead of
-//! copying them; `boot/worker.js` describes the envelope.
+//! copying them; `packaging/boot/worker.js` describes the envelope.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

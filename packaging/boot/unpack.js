@@ -1,4 +1,4 @@
-// Reads the data that pack/src/embed.rs put into the page: the WebAssembly module and the gallery.
+// Reads the data that packaging/pack/src/embed.rs put into the page: the WebAssembly module and the gallery.
 
 function fromBase64(text) {
   'use strict';

@@ -40,16 +40,16 @@ impl Parts {
     /// Reads the parts from the project and from Trunk's staging folder.
     pub fn read(project: &Path, staging: &Path, compress: bool) -> io::Result<Self> {
         let (template, reloader) = split_reloader(&text(&staging.join("index.html"))?);
-        let boot = ["unpack", "boot", "export", "keep"].iter().map(|name| text(&project.join(format!("boot/{name}.js"))));
+        let boot = ["unpack", "boot", "export", "keep"].iter().map(|name| text(&project.join(format!("packaging/boot/{name}.js"))));
         Ok(Self {
             template,
             reloader,
-            style: text(&project.join("boot/boot.css"))? + &style::bundle(&project.join("styles/main.css"))?,
+            style: text(&project.join("packaging/boot/boot.css"))? + &style::bundle(&project.join("styles/main.css"))?,
             glue: text(&staging.join(GLUE))?,
             boot: boot.collect::<io::Result<_>>()?,
-            worker: text(&project.join("boot/worker.js"))?,
-            install: text(&project.join("site/install.js"))?,
-            notice: text(&project.join("site/notice.html"))?,
+            worker: text(&project.join("packaging/boot/worker.js"))?,
+            install: text(&project.join("packaging/site/install.js"))?,
+            notice: text(&project.join("packaging/site/notice.html"))?,
             wasm: Embedded::new(&fs::read(staging.join(MODULE))?, compress)?,
             gallery: Embedded::new(gallery::join(&project.join("gallery"))?.as_bytes(), compress)?,
         })

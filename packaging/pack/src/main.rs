@@ -42,7 +42,7 @@ fn pack() -> io::Result<()> {
     if release {
         let file = assemble(&parts, Variant::File)?;
         fs::write(staging.join("porthole.html"), &file)?;
-        site::write(&project.join("site"), &assemble(&parts, Variant::Site)?, &staging.join("site"))?;
+        site::write(&project.join("packaging/site"), &assemble(&parts, Variant::Site)?, &staging.join("site"))?;
         println!("porthole.html: {} bytes, of which {} are WebAssembly", file.len(), parts.wasm.base64.len());
     }
     fs::remove_file(staging.join(GLUE))?;

@@ -1,4 +1,4 @@
-//! Binary data as an HTML element. `boot/unpack.js` reads it back.
+//! Binary data as an HTML element. `packaging/boot/unpack.js` reads it back.
 
 use std::io::{self, Write};
 
