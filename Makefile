@@ -78,7 +78,7 @@ licences: ## regenerates the third-party notices in packaging/licences/
 api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout or its swagger.json, RELEASE=1.37.0)
 	@node scripts/api-fields.mjs "$(SCHEMA)" "$(RELEASE)"
 
-drains: ## records real runs of kubectl drain in tests/drains/, in about 15 minutes (CASES="3 17" for some only)
+drains: ## records real runs of kubectl drain in tests/simulation/drains/, in about 15 minutes (CASES="3 17" for some only)
 	@scripts/tools.sh drains
 	@PATH="$(CURDIR)/.tools/kubernetes:$$PATH" node scripts/drains/make.mjs $(CASES)
 

@@ -22,7 +22,7 @@ RUSTFLAGS=$flags nice cargo build --manifest-path fuzz/Cargo.toml --target-dir f
 failed=()
 for target in "${targets[@]}"; do
   mkdir -p "fuzz/corpus/$target" "fuzz/artifacts/$target"
-  seeds=(tests/corpus/seed tests/formats tests/logs tests/rules)
+  seeds=(tests/corpus/seed tests/input/formats tests/input/logs tests/rules)
   if [[ $target == archive ]]; then
     seeds=()
     for format in tar tar.gz zip; do git archive -o "fuzz/corpus/archive/seed.$format" HEAD:tests/rules/crashloop fires-one.txt fires-init.txt; done

@@ -1,4 +1,4 @@
-// Records real drains in tests/drains/: node scripts/drains/make.mjs [number…]
+// Records real drains in tests/simulation/drains/: node scripts/drains/make.mjs [number…]
 //
 // One set of Kubernetes servers on 127.0.0.1 plays all cases in turn. `make drains` installs the servers and puts them on PATH.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { drain, snapshot } from './record.mjs';
 const RANDOM_CASES = 13;
 /** In seconds. A case is played again with the next timeout if its drain was still making progress. */
 const TIMEOUTS = [19, 39, 79];
-const FOLDER = fileURLToPath(new URL('../../tests/drains', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../tests/simulation/drains', import.meta.url));
 
 /**
  * @param {import('../gallery/servers.mjs').Servers} servers

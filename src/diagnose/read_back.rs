@@ -2,7 +2,7 @@
 
 use crate::diagnose::command::{Call, Command};
 
-/// Prefixes of the commands whose output is always understood. `tests/answers` has sample outputs for each.
+/// Prefixes of the commands whose output is always understood. `tests/diagnosis/answers` has sample outputs for each.
 const READ: &[&str] = &[
     "crictl logs ",
     "df -",

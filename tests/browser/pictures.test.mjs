@@ -1,6 +1,6 @@
 // Compares a screenshot of each main diagram with a recorded one, coarsely.
 //
-// The snapshots of tests/scene*.rs cover positions. This test catches rendering faults: a missing theme colour, a CSS rule that no longer
+// The snapshots of tests/diagrams/ cover positions. This test catches rendering faults: a missing theme colour, a CSS rule that no longer
 // applies, or missing shapes. Screenshots are averaged over squares of 16 pixels, so that another font or Chromium version does not matter.
 // After an intended change, run `INSTA_UPDATE=always node --test tests/browser/pictures.test.mjs` and check tests/browser/pictures/.
 import assert from 'node:assert/strict';

@@ -143,7 +143,7 @@ test('a Porthole file and a pasted link open like any text', async (t) => {
 
 test('the shared text can be reviewed, and masked text is in neither link nor file', async (t) => {
   const { page } = await openPage(t);
-  await paste(page, await readFile(new URL('../masks/unrecognised.txt', import.meta.url), 'utf8'));
+  await paste(page, await readFile(new URL('../sharing/masks/unrecognised.txt', import.meta.url), 'utf8'));
   await share(page);
   const shows = (/** @type {string} */ text) =>
     page.waitForFunction((it) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(it), text);

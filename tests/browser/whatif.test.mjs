@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { part, press } from './lesson.mjs';
 
-const shop = (await readFile(new URL('../whatif/a-shop.txt', import.meta.url), 'utf8')).split('\n### ')[0];
+const shop = (await readFile(new URL('../simulation/whatif/a-shop.txt', import.meta.url), 'utf8')).split('\n### ')[0];
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
 const marks = (page) => page.locator('.dg-changes text').allTextContents();

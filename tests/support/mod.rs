@@ -15,6 +15,12 @@ use std::path::Path;
 use porthole::diagnose::finding::Finding;
 use porthole::report::Report;
 use porthole::session::Session;
+use proptest::test_runner::{Config, FileFailurePersistence};
+
+/// Makes proptest replay the seeds in the `.proptest-regressions` file beside the test. By default it looks outside `tests/`.
+pub fn with_recorded_seeds(config: Config) -> Config {
+    Config { failure_persistence: Some(Box::new(FileFailurePersistence::WithSource("proptest-regressions"))), ..config }
+}
 
 /// The four outputs of the lesson, by file name.
 pub fn seed() -> Vec<(String, Vec<u8>)> {

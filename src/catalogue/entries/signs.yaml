@@ -1,4 +1,4 @@
-# Lines of logs that only rules make something of: no word for the reader, so neither id nor samples (tests/logs/signatures.txt has them).
+# Lines of logs that only rules make something of: no word for the reader, so neither id nor samples (tests/input/logs/signatures.txt has them).
 
 - signal: kubeadm-cert-expired
   programs: kubeadm

@@ -1,0 +1,18 @@
+//! From a cluster to its findings: rules, the catalogue, incidents, verdicts and advice.
+
+mod advice;
+mod answers;
+mod bundles;
+mod catalogue_entries;
+mod compare;
+mod first_answers;
+mod fix_diffs;
+mod forms;
+mod impact;
+mod incidents;
+mod later_pastes;
+mod laws;
+mod next_steps;
+mod rules;
+mod suggested_commands;
+mod verdicts;

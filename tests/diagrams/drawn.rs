@@ -1,0 +1,8 @@
+//! Helpers for the tests of diagrams.
+
+pub mod clusters;
+pub mod edges;
+pub mod invariants;
+pub mod many;
+pub mod pasted;
+pub mod print;

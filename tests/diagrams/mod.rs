@@ -1,0 +1,12 @@
+//! The layout of each diagram, and the view of an incident.
+
+mod diagram;
+mod drawn;
+mod incident_view;
+mod map;
+mod map_rules;
+mod scene_architecture;
+mod scene_nodes;
+mod scene_timeline;
+mod scene_traffic;
+mod scene_workloads;

@@ -1,0 +1,14 @@
+//! From bytes to a cluster: archives, formats, damaged pastes and arbitrary input.
+
+mod bad_input;
+mod calls;
+mod collection;
+mod formats;
+mod logs;
+pub mod mangled;
+mod recorded_outputs;
+mod robustness;
+mod table_columns;
+mod tree;
+mod truncated_input;
+mod unpack;

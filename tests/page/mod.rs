@@ -1,0 +1,5 @@
+//! The parts of the page that need no browser. `tests/browser/` has the rest.
+
+mod saved_inputs;
+mod table_view;
+mod worker;

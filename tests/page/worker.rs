@@ -1,0 +1,177 @@
+//! The worker: its answers reach the page unchanged, and depend only on the inputs that it has read.
+
+use crate::support::seed::{SEED, report};
+
+use porthole::base::i18n::Lang;
+use porthole::explain::explanation::Explanation;
+use porthole::explain::panel::explain;
+use porthole::layout::diagram::{DiagramRequest, draw};
+use porthole::layout::layout;
+use porthole::layout::request::{LayoutRequest, Picture};
+use porthole::layout::scene::Scene;
+use porthole::parse::correction::{CorrectedFields, Correction};
+use porthole::teach::lesson::{Question, questions};
+use porthole::ui::route::part_word;
+use porthole::ui::worker::handler::Handler;
+use porthole::ui::worker::protocol::{AnalysisOptions, Request, Response, decode, encode};
+use porthole::ui::worker::report_summary::ReportSummary;
+use porthole::ui::worker::state::{WorkerState, sample};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+fn round_trip<T: DeserializeOwned>(value: &impl Serialize) -> T {
+    decode(&encode(value).expect("encoded")).expect("decoded")
+}
+
+fn call(handler: &mut Handler, request: &Request) -> Response<'static> {
+    let answer = handler.handle(&encode(request).expect("encoded"), None).expect("answered");
+    decode(&answer.response).expect("decoded")
+}
+
+fn add(handler: &mut Handler, name: &str, text: &str) {
+    let request = encode(&Request::Add { name: name.to_owned() }).expect("encoded");
+    handler.handle(&request, Some(Box::new(text.as_bytes().to_vec()))).expect("added");
+}
+
+const NODES: &str = "$ kubectl get nodes\nNAME    STATUS   ROLES    AGE   VERSION\nadded   Ready    <none>   1d    v1.25.16\n";
+
+/// A worker that has the seed inputs, not yet analysed.
+fn seeded_worker() -> WorkerState {
+    let mut worker = WorkerState::default();
+    for name in SEED {
+        let path = format!("{}/tests/corpus/seed/{name}.txt", env!("CARGO_MANIFEST_DIR"));
+        worker.add(name, Box::new(std::fs::read(path).expect("the seed is part of the repository")));
+    }
+    worker
+}
+
+#[test]
+fn the_summary_and_the_scene_round_trip() {
+    let report = report(&SEED);
+    let (summary, scene): (ReportSummary<'static>, Scene) = round_trip(&seeded_worker().analyze(AnalysisOptions::default()));
+    assert_eq!((&*summary.sources, &*summary.diagnosis), (&*report.sources, &report.diagnosis));
+    assert_eq!((summary.facts.len(), summary.empty, summary.understood()), (9, false, true));
+    assert_eq!(scene, layout(&report, &LayoutRequest::default()));
+}
+
+#[test]
+fn cached_scenes_equal_fresh_ones() {
+    let (report, mut worker) = (report(&SEED), seeded_worker());
+    worker.analyze(AnalysisOptions::default());
+    for (width, height, incident) in [(1400, 800, Some(0)), (390, 600, Some(0)), (390, 600, None), (1400, 800, Some(0))] {
+        let request = DiagramRequest { width, height, incident, ..DiagramRequest::default() };
+        assert_eq!(worker.diagram(&request), Some(draw(&report, &request)), "{request:?}");
+    }
+    let [nodes, workloads] = [Picture::Nodes, Picture::Workloads].map(|picture| LayoutRequest { picture, ..LayoutRequest::default() });
+    let mut handler = Handler::new(worker);
+    for request in [&nodes, &workloads, &nodes] {
+        assert_eq!(call(&mut handler, &Request::Scene(request.clone())), Response::Scene(layout(&report, request)), "{request:?}");
+    }
+    add(&mut handler, "more", NODES);
+    call(&mut handler, &Request::Analyze(AnalysisOptions::default()));
+    let mut fresh = seeded_worker();
+    fresh.add("more", Box::new(NODES.as_bytes().to_vec()));
+    fresh.analyze(AnalysisOptions::default());
+    let expected = Response::Scene(fresh.scene(&nodes).expect("analysed"));
+    assert_eq!(call(&mut handler, &Request::Scene(nodes)), expected, "nothing is kept of the earlier report");
+}
+
+#[test]
+fn an_invalid_request_is_an_error() {
+    let mut handler = Handler::default();
+    let analyze = encode(&Request::Analyze(AnalysisOptions::default())).expect("encoded");
+    let without_input = encode(&Request::Add { name: "a.txt".to_owned() }).expect("encoded");
+    let (truncated, padded) = (analyze[..analyze.len() - 1].to_vec(), [analyze.as_slice(), &[0]].concat());
+    for request in [Vec::new(), vec![0x7f], truncated, padded, without_input] {
+        assert!(handler.handle(&request, None).is_err(), "{request:?}");
+    }
+    assert_eq!(call(&mut handler, &Request::Reset), Response::Done);
+}
+
+#[test]
+fn requests_that_need_a_report_fail_without_one() {
+    for request in [Request::Scene(LayoutRequest::default()), Request::Steps, Request::Report { as_json: false, lang: Lang::Zh }] {
+        assert_eq!(round_trip::<Request>(&request), request);
+        assert_eq!(call(&mut Handler::default(), &request), Response::NoReport, "{request:?}");
+    }
+}
+
+#[test]
+fn a_storable_text_is_attached_to_the_response() {
+    let mut handler = Handler::default();
+    add(&mut handler, "nodes", NODES);
+    call(&mut handler, &Request::Analyze(AnalysisOptions::default()));
+    let request = encode(&Request::Storable { input: 0, beside: false }).expect("encoded");
+    let text = handler.handle(&request, None).expect("answered").attachment.expect("attached");
+    assert_eq!(String::from_utf8_lossy(&text).trim_end(), NODES.trim_end());
+}
+
+#[test]
+fn every_drawn_part_has_an_explanation_that_round_trips() {
+    let report = report(&SEED);
+    let mut worker = seeded_worker();
+    let scene = worker.analyze(AnalysisOptions::default()).1;
+    for part in scene.parts {
+        let explanation: Explanation = round_trip(&worker.explain(&part_word(&part.id)).expect("it was read"));
+        assert_eq!(explanation, explain(&report, &part.id), "{:?}", part.id);
+        assert_eq!(explanation.part, part.id, "the page matches the answer to the selection by this id");
+    }
+    let lesson: Vec<Question> = round_trip(&worker.lesson(0).expect("it was read"));
+    assert_eq!(lesson, questions(&report, 0));
+}
+
+#[test]
+fn there_are_no_answers_without_an_analysis() {
+    let mut worker = seeded_worker();
+    assert_eq!((worker.explain("quorum"), worker.lesson(0)), (None, None));
+    worker.analyze(AnalysisOptions::default());
+    assert_eq!(worker.explain("no/such/part/at/all"), None);
+    assert!(worker.explain("quorum").is_some() && worker.lesson(0).is_some() && !worker.lines(0, 1, 3).is_empty());
+    worker.clear();
+    assert_eq!((worker.explain("quorum"), worker.lesson(0), worker.lines(0, 1, 3)), (None, None, Vec::new()));
+    let (summary, _) = worker.analyze(AnalysisOptions::default());
+    assert!(summary.empty && !summary.understood() && summary.facts.is_empty());
+}
+
+#[test]
+fn a_long_line_is_cut_for_the_screen() {
+    let mut worker = WorkerState::default();
+    worker.add("one line", Box::new("节".repeat(5_000).into_bytes()));
+    worker.analyze(AnalysisOptions::default());
+    let lines = worker.lines(0, 1, 2);
+    assert_eq!(lines.iter().map(|line| line.chars().count()).collect::<Vec<_>>(), [4_001]);
+}
+
+#[test]
+fn options_round_trip_and_change_the_summary() {
+    let mut worker = WorkerState::default();
+    let nodes = |name: &str, count: usize| {
+        let row = |n| format!("{name}-{n}   Ready    <none>   9d    v1.33.1\n");
+        let rows: Vec<String> = (1..=count).map(row).collect();
+        format!("NAME     STATUS   ROLES    AGE   VERSION\n{}", rows.concat())
+    };
+    worker.add("a.txt", Box::new(nodes("red", 3).into_bytes()));
+    worker.add("b.txt", Box::new(nodes("blue", 2).into_bytes()));
+    let names = |summary: &ReportSummary<'_>| summary.clusters.iter().map(|it| it.en.clone()).collect::<Vec<_>>();
+    let nodes = |summary: &ReportSummary<'_>| summary.facts.first().map(|fact| fact.value.en.clone());
+    let both = ["the cluster containing red-1 (3 nodes)", "the cluster containing blue-1 (2 nodes)"];
+    for (cluster, shown, workers) in [(0, 0, 3), (1, 1, 2), (0, 0, 3), (7, 0, 3)] {
+        let options: AnalysisOptions = round_trip(&AnalysisOptions { cluster, ..AnalysisOptions::default() });
+        let (summary, _) = worker.analyze(options);
+        assert_eq!((names(&summary), summary.shown), (both.map(str::to_owned).to_vec(), shown));
+        assert_eq!(nodes(&summary), Some(format!("0 control plane, {workers} workers")));
+    }
+    let told = CorrectedFields { ignored: true, ..CorrectedFields::default() };
+    let options =
+        AnalysisOptions { corrections: vec![Correction { source: "a.txt".to_owned(), line: 1, told }], ..AnalysisOptions::default() };
+    assert_eq!(names(&worker.analyze(round_trip(&options)).0), ["the cluster containing blue-1 (2 nodes)"]);
+}
+
+#[test]
+fn a_diagram_needs_inputs_but_a_sample_does_not() {
+    let request = DiagramRequest::default();
+    assert!(WorkerState::default().diagram(&request).is_none());
+    let (headline, scene) = sample(include_str!("../rules/etcd-member-missing/fires-pods-only.txt"), &request);
+    assert!(headline.en.contains("etcd"), "{}", headline.en);
+    assert!(!scene.parts.is_empty());
+}

@@ -1,0 +1,323 @@
+//! Shared links and files are short, and give the same report when they are opened.
+
+use porthole::diagnose::dismissal::Dismissal;
+use porthole::diagnose::finding::Finding;
+use porthole::link::contents::NAME;
+use porthole::link::notes::Notes;
+use porthole::link::{COMFORTABLE, ShareInput, for_file, for_link};
+use porthole::model::object_ref::ObjectRef;
+use porthole::parse::correction::{CorrectedFields, Correction};
+use porthole::redact::aliases::HideOptions;
+use porthole::report::Report;
+use porthole::session::Session;
+
+pub type Inputs = Vec<(String, Vec<u8>)>;
+
+/// Normalises a quoted line so that a field looks the same in YAML and JSON. If both were pasted, either may be quoted.
+fn plain(line: &str) -> String {
+    line.trim().trim_end_matches(',').replace('"', "")
+}
+
+/// The findings and incidents as text, with their evidence lines if `quoted` is set.
+fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
+    let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&session.line_text(it.span).2)).collect::<Vec<_>>();
+    let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
+    let findings = report
+        .diagnosis
+        .findings
+        .iter()
+        .map(|it| format!("{} {:?} {:?} {}: {} {:?}", it.rule, it.severity, it.confidence, it.subject, it.title.en, quotes(it)));
+    findings.chain(report.diagnosis.incidents.iter().map(|it| format!("{it:?}"))).collect()
+}
+
+pub fn opened(shared: &ShareInput) -> (Session, Report) {
+    let notes = Notes::read(&shared.parcel.notes, NAME);
+    let mut session = Session::default();
+    session.add(NAME, format!("https://porthole.test/#d={}", shared.parcel.link()).into_bytes());
+    session.correct(notes.corrections);
+    session.dismiss(notes.dismissals);
+    let report = session.analyze();
+    (session, report)
+}
+
+pub fn read(inputs: &Inputs) -> (Session, Report) {
+    let mut session = crate::support::session(inputs);
+    let report = session.analyze();
+    (session, report)
+}
+
+/// The recorded clusters, and the fixtures of rules and incidents that contain a fault.
+fn cases() -> Vec<(String, Inputs)> {
+    let mut cases: Vec<(String, Inputs)> = vec![("the lesson".to_owned(), crate::support::seed())];
+    for (name, bytes) in crate::support::corpus("real") {
+        let folder = name.rsplit_once('/').map_or("", |it| it.0).to_owned();
+        match cases.last_mut().filter(|it| it.0 == folder && !folder.ends_with("mangled") && !folder.contains("errors")) {
+            Some(case) => case.1.push((name, bytes)),
+            None => cases.push((folder, vec![(name, bytes)])),
+        }
+    }
+    for folder in ["diagnosis/incidents", "rules"] {
+        let files = crate::support::corpus(&format!("../{folder}")).into_iter().filter(|it| !it.0.contains("silent-"));
+        // A fault inside a masked value cannot travel in a link.
+        let files = files.filter(|it| !it.0.contains("-in-masked-value"));
+        cases.extend(files.map(|file| (file.0.clone(), vec![file])));
+    }
+    cases
+}
+
+#[test]
+fn a_link_gives_the_same_report() {
+    let (mut differ, mut changes) = (Vec::new(), Vec::new());
+    let cases = cases();
+    assert!(cases.len() > 300, "{}", cases.len());
+    for (name, inputs) in &cases {
+        let (session, report) = read(inputs);
+        let shared = for_file(&session, &report, &Notes::default(), HideOptions::default());
+        let (again, same) = opened(&shared);
+        let further = for_file(&again, &same, &Notes::default(), HideOptions::default());
+        if further.parcel.texts != shared.parcel.texts {
+            changes.push(name);
+        }
+        // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
+        let quoted = !name.ends_with("mangled");
+        let (before, after) = (describe(&session, &report, quoted), describe(&again, &same, quoted));
+        if before != after {
+            let only = |these: &[String], those: &[String], sign| {
+                these.iter().filter(|it| !those.contains(it)).fold(String::new(), |diff, it| format!("{diff}    {sign} {it}\n"))
+            };
+            differ.push(format!("{name}\n{}{}", only(&before, &after, '-'), only(&after, &before, '+')));
+        }
+    }
+    assert!(changes.is_empty(), "handed on again, these are others: {changes:?}");
+    assert!(differ.is_empty(), "{} of {} differ\n{}", differ.len(), cases.len(), differ.join(""));
+}
+
+/// A seeded generator of name suffixes, in the alphabet that Kubernetes uses.
+pub struct Names(pub u64);
+
+impl Names {
+    pub fn word(&mut self, letters: usize) -> String {
+        const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+        let mut letter = || {
+            // Knuth's MMIX generator: the high bits are the good ones.
+            self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            char::from(LETTERS[(self.0 >> 33) as usize % LETTERS.len()])
+        };
+        (0..letters).map(|_| letter()).collect()
+    }
+
+    pub fn number(&mut self, below: u64) -> u64 {
+        self.word(1);
+        (self.0 >> 33) % below
+    }
+}
+
+/// Rows as kubectl prints them, after their command.
+pub fn aligned(command: &str, rows: &[Vec<String>]) -> Vec<u8> {
+    let columns = rows[0].len();
+    let widths: Vec<usize> = (0..columns).map(|at| rows.iter().map(|row| row[at].len()).max().unwrap_or_default() + 3).collect();
+    let line = |row: &Vec<String>| {
+        let cells: Vec<String> = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        cells.concat()
+    };
+    let lines: String = rows.iter().map(|row| line(row).trim_end().to_owned() + "\n").collect();
+    format!("$ {command}\n{lines}").into_bytes()
+}
+
+/// A cluster of 20 nodes and 300 pods, with various faults in eleven workloads.
+fn company() -> Inputs {
+    let mut names = Names(7);
+    let nodes: Vec<String> =
+        (0..20).map(|at| if at < 3 { format!("cp-{}", at + 1) } else { format!("worker-{}", names.word(6)) }).collect();
+    let mut table = vec![
+        "NAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE KERNEL-VERSION CONTAINER-RUNTIME"
+            .split(' ')
+            .map(str::to_owned)
+            .collect::<Vec<_>>(),
+    ];
+    for (at, node) in nodes.iter().enumerate() {
+        let status = if at == 9 { "NotReady" } else { "Ready" };
+        let role = if at < 3 { "control-plane" } else { "<none>" };
+        let cells = [
+            node,
+            status,
+            role,
+            "214d",
+            "v1.31.4",
+            &format!("10.8.0.{}", 10 + at),
+            "<none>",
+            "Ubuntu 22.04.4 LTS",
+            "5.15.0-105-generic",
+            "containerd://1.7.24",
+        ];
+        table.push(cells.map(str::to_owned).to_vec());
+    }
+    let troubles = [
+        "CrashLoopBackOff",
+        "ImagePullBackOff",
+        "Pending",
+        "CreateContainerConfigError",
+        "ErrImagePull",
+        "OOMKilled",
+        "CrashLoopBackOff",
+        "CrashLoopBackOff",
+        "ImagePullBackOff",
+        "CrashLoopBackOff",
+        "ErrImagePull",
+    ];
+    let mut pods = vec!["NAMESPACE NAME READY STATUS RESTARTS AGE IP NODE".split(' ').map(str::to_owned).collect::<Vec<_>>()];
+    let mut pod = |names: &mut Names, namespace: &str, name: String, status: &str, node: &str| {
+        let (ready, restarts) = if status == "Running" {
+            ("1/1", names.number(4).to_string())
+        } else {
+            ("0/1", format!("{} (2m ago)", 20 + names.number(200)))
+        };
+        let ip = format!("10.244.{}.{}", names.number(20), names.number(250));
+        pods.push(
+            [namespace, &name, ready, status, &restarts, &format!("{}d", 1 + names.number(200)), &ip, node].map(str::to_owned).to_vec(),
+        );
+    };
+    for node in &nodes {
+        for agent in ["calico-node", "kube-proxy", "node-exporter"] {
+            let name = format!("{agent}-{}", names.word(5));
+            pod(&mut names, "kube-system", name, "Running", node);
+        }
+    }
+    for node in &nodes[..3] {
+        for part in ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
+            pod(&mut names, "kube-system", format!("{part}-{node}"), "Running", node);
+        }
+    }
+    for workload in 0..76 {
+        let set = format!(
+            "{}-{}",
+            ["orders", "billing", "search", "profile", "mailer", "stock", "prices", "images"][workload % 8],
+            names.word(10)
+        );
+        for _ in 0..3 {
+            let (name, node) = (format!("{set}-{}", names.word(5)), nodes[3 + usize::try_from(names.number(17)).expect("small")].clone());
+            let status = troubles.get(workload).copied().unwrap_or("Running");
+            pod(&mut names, ["shop", "payments", "internal", "data"][workload % 4], name, status, &node);
+        }
+    }
+    vec![
+        ("nodes.txt".to_owned(), aligned("kubectl get nodes -o wide", &table)),
+        ("pods.txt".to_owned(), aligned("kubectl get pods -A -o wide", &pods)),
+    ]
+}
+
+#[test]
+fn a_link_for_three_hundred_pods_fits_a_chat_message() {
+    let (session, report) = read(&company());
+    let pods = report.cluster.pods.len();
+    assert!(
+        (300..=301).contains(&pods) && report.diagnosis.incidents.len() >= 8,
+        "{pods} pods, {} incidents",
+        report.diagnosis.incidents.len()
+    );
+    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
+    let link = shared.parcel.link();
+    assert!(link.len() <= COMFORTABLE, "{} characters", link.len());
+    let (again, same) = opened(&shared);
+    assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
+}
+
+#[test]
+fn dismissals_and_corrections_are_shared() {
+    let mut inputs = crate::support::seed();
+    inputs.push((
+        "more.txt".to_owned(),
+        b"NAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   9          3d\n".to_vec(),
+    ));
+    let mut session = crate::support::session(&inputs);
+    let subject = session.analyze().diagnosis.findings.iter().find(|it| it.rule == "crashloop").expect("web-1 crashes").subject.clone();
+    let fields = CorrectedFields { namespace: Some("shop".to_owned()), ..CorrectedFields::default() };
+    let notes = Notes {
+        corrections: vec![Correction { source: "more.txt".to_owned(), line: 1, told: fields.clone() }],
+        dismissals: vec![Dismissal {
+            rule: "crashloop".to_owned(),
+            subject: Some(ObjectRef { namespace: Some("shop".to_owned()), ..subject }),
+            reason: "known\tsince May".to_owned(),
+        }],
+        ..Notes::default()
+    };
+    session.correct(notes.corrections.clone());
+    session.dismiss(notes.dismissals.clone());
+    let report = session.analyze();
+    assert_eq!(report.diagnosis.dismissed.len(), 1, "{:?}", report.diagnosis.findings.iter().map(|it| &it.subject).collect::<Vec<_>>());
+    let shared = for_link(&session, &report, &notes, HideOptions::default());
+    let arrived = Notes::read(&shared.parcel.notes, NAME);
+    assert_eq!((arrived.version.as_str(), arrived.corrections.len()), (env!("CARGO_PKG_VERSION"), 1));
+    let (again, same) = opened(&shared);
+    assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
+    assert_eq!(same.diagnosis.dismissed.first().map(|it| it.by.reason.as_str()), Some("known since May"));
+}
+
+#[test]
+fn the_lesson_fits_a_qr_code() {
+    let (session, report) = read(&crate::support::seed());
+    let link = for_link(&session, &report, &Notes::default(), HideOptions::default()).parcel.link();
+    // Leaves room for the page's address.
+    assert!(link.len() <= 1_120, "{} characters", link.len());
+}
+
+#[test]
+fn no_secret_is_shared() {
+    // Every planted secret contains this.
+    const MARK: &str = "leak";
+    let folder = std::path::Path::new("tests/sharing/secrets");
+    for entry in std::fs::read_dir(folder).expect("planted secrets") {
+        let path = entry.expect("a file").path();
+        if path.ends_with("silent.txt") {
+            continue;
+        }
+        let bytes = std::fs::read(&path).expect("a text");
+        let (session, report) = read(&vec![("paste".to_owned(), bytes)]);
+        for shared in [
+            for_file(&session, &report, &Notes::default(), HideOptions::default()),
+            for_link(&session, &report, &Notes::default(), HideOptions::default()),
+        ] {
+            for text in &shared.parcel.texts {
+                let leak = text.text.lines().find(|line| line.to_ascii_lowercase().contains(MARK));
+                assert_eq!(leak, None, "{}", path.display());
+            }
+        }
+    }
+}
+
+#[test]
+fn hiding_names_does_not_change_the_findings() {
+    let everything = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
+    for (name, inputs) in [("the lesson", crate::support::seed()), ("three hundred pods", company())] {
+        let (session, report) = read(&inputs);
+        let shared = for_link(&session, &report, &Notes::default(), everything);
+        let texts: String = shared.parcel.texts.iter().map(|it| it.text.as_str()).collect();
+        for node in report.cluster.nodes.keys() {
+            assert!(!texts.contains(node.as_str()), "{name}: {node}");
+        }
+        assert!(
+            shared.replaced.iter().any(|it| report.cluster.nodes.contains_key(&it.was) && it.count > 1),
+            "{name}: {:?}",
+            shared.replaced
+        );
+        let (_, same) = opened(&shared);
+        let kinds = |report: &Report| {
+            let mut all: Vec<_> =
+                report.diagnosis.findings.iter().map(|it| (it.rule.clone(), it.severity, it.confidence, it.subject.kind.clone())).collect();
+            all.sort();
+            all
+        };
+        assert_eq!(kinds(&same), kinds(&report), "{name}");
+        assert_eq!(same.diagnosis.incidents.len(), report.diagnosis.incidents.len(), "{name}");
+    }
+}
+
+#[test]
+fn hiding_hosts_replaces_those_in_variables() {
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: redis:7\n    env:\n    \
+        - name: CACHE_ADDR\n      value: redis.acme-corp.net:6379\n";
+    let (session, report) = read(&vec![("pod.yaml".to_owned(), pod.as_bytes().to_vec())]);
+    let shared = for_file(&session, &report, &Notes::default(), HideOptions { hosts: true, ..HideOptions::default() });
+    let text = format!("{:?}", shared.parcel.texts);
+    assert!(text.contains("host-1.example:6379") && text.contains("image: redis:7") && !text.contains("acme-corp"), "{text}");
+}

@@ -1,0 +1,11 @@
+//! What leaves the user's machine: links, exports, and the masking of secrets in them.
+
+mod escaping;
+mod export;
+mod export_diagrams;
+mod export_summary;
+mod link;
+mod link_format;
+mod link_large;
+mod redact;
+mod redact_outputs;

@@ -1,0 +1,196 @@
+//! No output contains a planted secret, and masking does not change the diagnosis.
+
+use std::path::Path;
+
+use porthole::base::i18n::Lang;
+use porthole::base::kind::Kind;
+use porthole::diagnose::dismissal::Dismissal;
+use porthole::export::captions::caption_text;
+use porthole::export::compose::compose;
+use porthole::export::drawio::drawio;
+use porthole::export::line::Line;
+use porthole::export::mermaid::mermaid;
+use porthole::export::text::text;
+use porthole::ingest::link_format::Payload;
+use porthole::layout::layout;
+use porthole::layout::request::{LayoutRequest, Picture};
+use porthole::layout::table::RowsRequest;
+use porthole::redact;
+use porthole::redact::aliases::{Aliases, HideOptions, Names};
+use porthole::redact::masks::Masks;
+use porthole::session::Session;
+use porthole::teach::drill::Drill;
+use porthole::ui::route::part_word;
+use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::wire::encode;
+
+/// Files of a folder below `tests/`, in order.
+fn files(folder: &str) -> Vec<(String, String)> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder);
+    let mut paths: Vec<_> = std::fs::read_dir(folder).expect("the folder").map(|it| it.expect("an entry").path()).collect();
+    paths.sort();
+    let read =
+        |path: &std::path::PathBuf| Some((path.file_name()?.to_string_lossy().into_owned(), crate::support::fixture::fixture(path).0));
+    paths.iter().filter_map(read).collect()
+}
+
+/// The context of the first planted secret in an output, if there is one.
+fn leak(way: &str, out: &[u8]) -> Option<String> {
+    let out = String::from_utf8_lossy(out);
+    let at = out.to_ascii_lowercase().find("leak")?;
+    let around = |at: usize| out.floor_char_boundary(at.min(out.len()));
+    Some(format!("{way}: …{}…", out.get(around(at.saturating_sub(80))..around(at + 20)).unwrap_or_default()))
+}
+
+/// Everything that the page shares, unpacked.
+fn shared(worker: &WorkerState) -> Vec<(&'static str, String)> {
+    let hide = HideOptions::default();
+    let unpacked = |whole| format!("{:?}", Payload::of_link(&worker.share(whole, hide).unwrap().payload).unwrap());
+    let drill = format!("{:?}", Drill::of_link(&worker.make_drill("").unwrap().payload).unwrap());
+    let mut all = vec![("link", unpacked(false)), ("file", unpacked(true)), ("review", worker.file_text(hide).unwrap()), ("drill", drill)];
+    for lang in Lang::ALL {
+        all.push(("JSON", worker.report(true, lang).unwrap()));
+        all.push(("Markdown", worker.report(false, lang).unwrap()));
+        all.push(("summary", worker.summary(0, lang, hide, "").unwrap()));
+    }
+    all
+}
+
+#[test]
+fn text_that_the_user_masks_is_in_no_output() {
+    let mut worker = WorkerState::default();
+    worker.add("leakcorp.txt", Box::new(include_bytes!("masks/unrecognised.txt").to_vec()));
+    let subject = worker.analyze(AnalysisOptions::default()).0.diagnosis.findings[0].subject.clone();
+    let dismissal = Dismissal { rule: "none".to_owned(), subject: Some(subject), reason: "leakcorp knows".to_owned() };
+    worker.analyze(AnalysisOptions { dismissals: vec![dismissal], ..AnalysisOptions::default() });
+    let mut masks = Masks::default();
+    masks.add("leakcorp\nLEAK_*open<sesame>\nabsent");
+    worker.set_masks(masks);
+    assert_eq!(worker.mask_counts(), [3, 1, 0]);
+    for (way, text) in shared(&worker) {
+        assert_eq!(leak(way, text.as_bytes()), None);
+        assert!(way == "drill" || text.contains("masked1-api"), "{way} names the pod: {text}");
+    }
+    worker.set_masks(Masks::default());
+    assert!(worker.file_text(HideOptions::default()).unwrap().contains("LEAK_*open<sesame>"));
+}
+
+#[test]
+fn no_output_contains_a_planted_secret() {
+    let mut leaks = Vec::new();
+    for (name, planted) in files("sharing/secrets").into_iter().filter(|(name, _)| !name.starts_with("silent")) {
+        let mut out: Vec<(String, Vec<u8>)> = Vec::new();
+        let mut session = Session::default();
+        session.add("paste", planted.clone().into_bytes());
+        let report = session.analyze();
+        assert!(session.tallies().iter().any(|it| !it.is_empty()), "{name}: the page can warn");
+        // Diagrams, tables, files and links are all made from these two.
+        out.push(("report".to_owned(), format!("{report:#?}").into_bytes()));
+        out.push(("lines".to_owned(), session.lines(0, 1, u32::MAX).join("\n").into_bytes()));
+        let quote = |span| {
+            let (source, number, text) = session.line_text(span);
+            Line { source, number, text }
+        };
+        for lang in Lang::ALL {
+            out.push(("text".to_owned(), format!("{:?}", text(&compose(&report, lang, &quote), lang, 100)).into_bytes()));
+            for picture in [Picture::Architecture, Picture::Nodes, Picture::Traffic, Picture::Workloads, Picture::Timeline] {
+                let scene = layout(&report, &LayoutRequest { picture, ..LayoutRequest::default() });
+                let say = |caption: &_| caption_text(caption, lang);
+                out.push((format!("{picture:?} mermaid"), mermaid(&scene, &say, lang).into_bytes()));
+                out.push((format!("{picture:?} draw.io"), drawio(&scene, &say, lang).into_bytes()));
+            }
+        }
+        let mut worker = WorkerState::default();
+        worker.add("paste", Box::new(planted.into_bytes()));
+        let (result, scene) = worker.analyze(AnalysisOptions::default());
+        out.push(("summary and scene".to_owned(), encode(&(result, scene.clone()))));
+        out.extend(shared(&worker).into_iter().map(|(way, text)| (way.to_owned(), text.into_bytes())));
+        out.push(("lesson".to_owned(), format!("{:?} {:?}", worker.steps(), worker.lesson(0)).into_bytes()));
+        for part in &scene.parts {
+            out.push((format!("explanation of {:?}", part.id), encode(&worker.explain(&part_word(&part.id)))));
+        }
+        for kind in Kind::BUILT_IN {
+            let request = RowsRequest { kind: Some(kind.clone()), to: 400, ..RowsRequest::default() };
+            out.push((format!("rows of {kind:?}"), encode(&worker.rows(&request))));
+        }
+        leaks.extend(out.iter().filter_map(|(way, out)| leak(&format!("{name}, {way}"), out)));
+    }
+    assert!(leaks.is_empty(), "\n{}\n", leaks.join("\n"));
+}
+
+/// The findings as lines, without their evidence.
+fn findings(text: &str) -> Vec<String> {
+    crate::support::read(text).diagnosis.findings.iter().map(crate::support::line).collect()
+}
+
+#[test]
+fn masking_does_not_change_the_findings() {
+    let rules = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/rules")).expect("the folder");
+    let mut folders: Vec<String> = rules.filter_map(|it| Some(format!("rules/{}", it.ok()?.file_name().to_string_lossy()))).collect();
+    folders.push("sharing/secrets".to_owned());
+    let mut differ = Vec::new();
+    let mut compared = 0;
+    for folder in folders {
+        for (name, text) in files(&folder) {
+            let masked = redact::mask_text(&text);
+            // A fault inside a masked value is lost with that value.
+            if masked.hits.is_empty() || name.contains("-in-masked-value") {
+                continue;
+            }
+            let before = findings(&text);
+            compared += before.len();
+            if findings(&masked.text) != before {
+                differ.push(format!("{folder}/{name}: {:?}", masked.hits));
+            }
+        }
+    }
+    assert!(compared > 2, "{compared} findings are too few to tell");
+    assert!(differ.is_empty(), "\n{}\n", differ.join("\n"));
+}
+
+/// Names and bytes.
+type Inputs = Vec<(String, Vec<u8>)>;
+
+/// Analyses the inputs together, and returns the findings as lines and the names in the cluster.
+fn findings_and_names(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Names) {
+    let report = crate::support::session(inputs).analyze();
+    (report.diagnosis.findings.iter().map(crate::support::line).collect(), Names::of(&report.cluster))
+}
+
+#[test]
+fn aliases_do_not_change_the_findings() {
+    let hide = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
+    let mut cases: Vec<(String, Inputs)> = vec![("seed".to_owned(), crate::support::seed())];
+    for folder in ["rules", "diagnosis/incidents", "corpus/real"] {
+        let mut paths: Vec<_> = walk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder));
+        paths.sort();
+        cases.extend(
+            paths.iter().map(|path| (path.display().to_string(), vec![("paste".to_owned(), crate::support::fixture::bytes(path))])),
+        );
+    }
+    let (mut differ, mut replaced) = (Vec::new(), 0);
+    // Aliases apply to decoded text, so skip archives and UTF-16.
+    for (name, inputs) in cases.into_iter().filter(|(_, inputs)| inputs.iter().all(|(_, bytes)| !bytes.contains(&0))) {
+        let (before, names) = findings_and_names(&inputs);
+        let mut aliases = Aliases::new(hide, names);
+        let hidden: Inputs =
+            inputs.iter().map(|(name, bytes)| (name.clone(), aliases.text(&String::from_utf8_lossy(bytes)).into_bytes())).collect();
+        replaced += aliases.replaced().len();
+        let mut after = findings_and_names(&hidden).0;
+        let mut expected: Vec<String> = before.iter().map(|it| aliases.text(it)).collect();
+        after.sort();
+        expected.sort();
+        if after != expected {
+            let gone: Vec<&String> = expected.iter().filter(|it| !after.contains(it)).collect();
+            let new: Vec<&String> = after.iter().filter(|it| !expected.contains(it)).collect();
+            differ.push(format!("{name}\n  gone {gone:#?}\n  new {new:#?}"));
+        }
+    }
+    assert!(replaced > 100, "{replaced} names are too few to tell");
+    assert!(differ.is_empty(), "{} differ\n{}\n", differ.len(), differ.join("\n"));
+}
+
+fn walk(folder: &Path) -> Vec<std::path::PathBuf> {
+    let entries = std::fs::read_dir(folder).expect("the folder").map(|it| it.expect("an entry").path());
+    entries.flat_map(|path| if path.is_dir() { walk(&path) } else { vec![path] }).collect()
+}

@@ -1,0 +1,5 @@
+//! Predictions: what-if, drains and reachability.
+
+mod drains;
+mod reach;
+mod whatif;

@@ -1,0 +1,10 @@
+//! Explanations, lessons, drills and the gallery.
+
+mod drill;
+mod examples;
+mod explain_overview;
+mod explain_panel;
+mod gallery;
+mod lesson;
+mod lesson_cluster;
+mod search;
