@@ -21,6 +21,26 @@ pub fn without_generated(name: &str, of_pod: bool) -> &str {
     without(name, 8, 10)
 }
 
+/// Whether a name ends in the five characters that `generateName` adds.
+pub(crate) fn has_random_end(name: &str) -> bool {
+    name.rsplit_once('-').is_some_and(|(_, end)| is_generated(end, 5..=5))
+}
+
+/// The StatefulSet that a pod's name suggests: `db` for `db-0`. A longer number is more likely a year or a port.
+pub(crate) fn without_ordinal(pod: &str) -> Option<&str> {
+    without_number(pod, 1..=3)
+}
+
+/// The CronJob that a Job's name suggests: `backup` for `backup-29923320`. The number is the scheduled minute since 1970.
+pub(crate) fn without_minute(job: &str) -> Option<&str> {
+    without_number(job, 8..=10)
+}
+
+fn without_number(name: &str, lengths: RangeInclusive<usize>) -> Option<&str> {
+    let (rest, last) = name.rsplit_once('-')?;
+    (lengths.contains(&last.len()) && last.bytes().all(|it| it.is_ascii_digit())).then_some(rest)
+}
+
 /// Whether `text` contains the lowercase `word`, ignoring case. Does not allocate for ASCII.
 pub fn contains_word(text: &str, word: &str) -> bool {
     if !text.is_ascii() {

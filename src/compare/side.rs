@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::{SourceId, Span};
+use crate::base::strings::without_minute;
 use crate::compare::kin::Judged;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
@@ -143,9 +144,9 @@ impl<'a> Side<'a> {
     /// The key of objects that a controller creates one after the other.
     pub fn family_key(&self, id: &'a ObjectRef) -> Key<'a> {
         let name = match id.kind {
-            Kind::Pod => without_run(&strip_generated_suffix(&id.name, true)).to_owned(),
+            Kind::Pod => without_minute(id.workload().1).unwrap_or(id.workload().1).to_owned(),
             Kind::ReplicaSet => strip_generated_suffix(&id.name, false),
-            Kind::Job => without_run(&id.name).to_owned(),
+            Kind::Job => without_minute(&id.name).unwrap_or(&id.name).to_owned(),
             _ => id.name.clone(),
         };
         (&id.kind, self.namespace(id), name)
@@ -189,10 +190,4 @@ impl<'a> Side<'a> {
     pub fn describes(&self, object: AnyObject<'a>) -> bool {
         object.sightings().iter().filter_map(|it| self.block(*it)).any(|it| matches!(it.format.as_str(), "describe" | "objects"))
     }
-}
-
-/// Strips the timestamp that a `CronJob` appends to the names of its Jobs.
-fn without_run(name: &str) -> &str {
-    let run = |it: &str| (8..=10).contains(&it.len()) && it.bytes().all(|byte| byte.is_ascii_digit());
-    name.rsplit_once('-').filter(|(_, last)| run(last)).map_or(name, |(rest, _)| rest)
 }

@@ -11,6 +11,8 @@ pub mod grid;
 pub mod pools;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod routes;
+#[deprecated(note = "use `model::query::workload::workload_name`, which keeps the ordinal of a pod without a known owner")]
+pub mod workload;
 
 use crate::base::order::{self, Map, Set};
 use crate::layout::architecture::flow::two_line_width;

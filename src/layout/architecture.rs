@@ -8,10 +8,9 @@ pub mod nodes;
 pub mod placement;
 pub mod plan;
 pub mod talks;
-pub mod workload;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::architecture::{bands, columns, grid, pools, routes, tile_width};
+pub use crate::compat::architecture::{bands, columns, grid, pools, routes, tile_width, workload};
 #[doc(hidden)]
 pub use crate::layout::diagram::layout;

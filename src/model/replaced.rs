@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use crate::base::strings::without_minute;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -54,6 +55,5 @@ impl Cluster {
 /// The name of a pod's workload. The runs of a `CronJob` differ in the minute of their schedule.
 fn family_of(id: &ObjectRef) -> &str {
     let (_, name) = id.workload();
-    let is_minute = |part: &str| part.len() >= 8 && part.bytes().all(|it| it.is_ascii_digit());
-    name.rsplit_once('-').filter(|(_, last)| is_minute(last) && name != id.name).map_or(name, |(cron_job, _)| cron_job)
+    without_minute(name).filter(|_| name != id.name).unwrap_or(name)
 }

@@ -27,11 +27,6 @@ pub fn is_name(text: &str) -> bool {
         && text.chars().all(|c| alphanumeric(c) || matches!(c, '-' | '.'))
 }
 
-/// Whether a name ends in the five characters that `generateName` adds. Source: apimachinery, `pkg/util/rand`.
-pub(crate) fn has_random_end(name: &str) -> bool {
-    name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 5 && end.chars().all(|c| "bcdfghjklmnpqrstvwxz2456789".contains(c)))
-}
-
 /// Scheme, host and port of a URL: `https://k8s.example.internal:8443/api/v1`.
 pub fn url(text: &str) -> Option<(&str, &str, Option<u16>)> {
     let host = take_while1(|c: char| c.is_alphanumeric() || matches!(c, '.' | '-' | '_'));

@@ -1,7 +1,7 @@
 //! Determines which controller replaces a pod.
 
 use crate::base::kind::Kind;
-use crate::base::strings::is_generated;
+use crate::base::strings::{is_generated, without_minute};
 use crate::diagnose::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
@@ -61,9 +61,7 @@ pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
     if !is_generated(last, 5..=5) {
         return Controller::Nobody;
     }
-    // A CronJob appends the scheduled time, in minutes, to the names of its Jobs.
-    let minute = base.rsplit_once('-').is_some_and(|(_, suffix)| suffix.len() == 8 && suffix.bytes().all(|it| it.is_ascii_digit()));
-    if minute || listed(Kind::Job, base) {
+    if without_minute(base).is_some() || listed(Kind::Job, base) {
         return Controller::Job;
     }
     if listed(Kind::ReplicaSet, base) || listed(Kind::ReplicationController, base) {

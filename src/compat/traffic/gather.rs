@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
-use crate::layout::architecture::workload;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, is_serving, object_health, pod_health};
 use crate::layout::objects::{find_object, object_ref};
@@ -17,6 +16,7 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
+use crate::model::query::workload::group_name;
 
 /// A Service with its pods.
 #[derive(Debug)]
@@ -136,7 +136,7 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
         }
         Behind::Pods(pods) => pods,
     };
-    let mut names: Vec<&str> = pods.iter().map(|pod| workload::name(pod)).collect();
+    let mut names: Vec<&str> = pods.iter().map(|pod| group_name(pod)).collect();
     names.dedup();
     names.sort_unstable();
     names.dedup();

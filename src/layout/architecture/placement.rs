@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};
 use crate::layout::architecture::cards::{self, Detail};
-use crate::layout::architecture::workload;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, pod_health};
 use crate::layout::scene::{Caption, Drawn, Health};
@@ -14,6 +13,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
+use crate::model::query::workload::group_name;
 
 /// Pods grouped by role (unrecognised ones last), product or namespace, and workload.
 type PodsByWorkload<'a> = BTreeMap<Key<'a>, Vec<&'a Pod>>;
@@ -105,14 +105,14 @@ pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Po
 fn key(pod: &Pod) -> Key<'_> {
     match &pod.component {
         Some(component) => (false, Some(component.role), component.product.clone(), workload_of(pod)),
-        None => (true, None, pod.id.namespace.clone().unwrap_or_default(), workload::name(pod)),
+        None => (true, None, pod.id.namespace.clone().unwrap_or_default(), group_name(pod)),
     }
 }
 
 /// Pods of a per-node product are grouped by workload, other pods all together.
 fn workload_of(pod: &Pod) -> &str {
     match &pod.component {
-        Some(component) if component.placement == Placement::PerNode => workload::name(pod),
+        Some(component) if component.placement == Placement::PerNode => group_name(pod),
         _ => "",
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the workload of a pod: from its owner if the text shows it, else from the listed objects and its name.
 
 use crate::base::kind::Kind;
-use crate::base::strings::is_generated;
+use crate::base::strings::{has_random_end, without_minute, without_ordinal};
 use crate::layout::objects::{controller_of, find_object};
 use crate::layout::scene::Drawn;
 use crate::model::component::Placement;
@@ -39,29 +39,17 @@ pub fn owner_set(pod: &Pod) -> Set<'_> {
         None if is_placed(Placement::Static) => return Set::Static(product(pod)),
         None => {}
     }
-    let Some((rest, last)) = name.rsplit_once('-') else { return Set::Bare(name) };
-    if let Some((_, run)) = rest.rsplit_once('-')
-        && is_run(run)
-        && is_generated(last, 5..=5)
-    {
-        return Set::Generated(rest, false);
+    let generated = name.rsplit_once('-').filter(|_| has_random_end(name)).map(|(rest, _)| rest);
+    match (generated, replica_set(pod)) {
+        (Some(job), _) if without_minute(job).is_some() => Set::Generated(job, false),
+        (_, Some(set)) => Set::Replica(set),
+        (Some(rest), None) => Set::Generated(rest, is_placed(Placement::PerNode)),
+        (None, None) => without_ordinal(name).map_or(Set::Bare(name), Set::Ordinal),
     }
-    if let Some(set) = replica_set(pod) {
-        return Set::Replica(set);
-    }
-    if !last.is_empty() && last.len() <= 4 && last.bytes().all(|it| it.is_ascii_digit()) {
-        return Set::Ordinal(rest);
-    }
-    if is_generated(last, 5..=5) { Set::Generated(rest, is_placed(Placement::PerNode)) } else { Set::Bare(name) }
 }
 
 fn product(pod: &Pod) -> &str {
     pod.component.as_ref().map_or(pod.id.name.as_str(), |it| it.product.as_str())
-}
-
-/// The suffix of a Job created by a `CronJob`: the minute since 1970.
-fn is_run(part: &str) -> bool {
-    (8..=10).contains(&part.len()) && part.bytes().all(|it| it.is_ascii_digit())
 }
 
 /// A workload: the top-level owner, and the object between it and its pods.
@@ -98,7 +86,7 @@ pub fn find_workload(report: &Report, namespace: Option<&str>, set: Set<'_>) -> 
         Set::Generated(name, per_node) => {
             let kinds = [Kind::DaemonSet, Kind::Job, Kind::ReplicaSet, Kind::ReplicationController];
             let listed = kinds.into_iter().find(|kind| find_object(report, kind.clone(), namespace, name).is_some());
-            let run = name.rsplit_once('-').is_some_and(|(_, run)| is_run(run));
+            let run = without_minute(name).is_some();
             match listed {
                 Some(kind) => of_object(report, namespace, &kind, name, Drawn::Inferred),
                 None if run => of_object(report, namespace, &Kind::Job, name, Drawn::Inferred),
@@ -121,15 +109,15 @@ pub fn of_object(report: &Report, namespace: Option<&str>, kind: &Kind, name: &s
     };
     let controller = listed.and_then(controller_of);
     let stem = match kind {
-        Kind::ReplicaSet => name.rsplit_once('-').filter(|(_, hash)| (6..=10).contains(&hash.len())),
-        _ => name.rsplit_once('-').filter(|(_, run)| is_run(run)),
+        Kind::ReplicaSet => name.rsplit_once('-').filter(|(_, hash)| (6..=10).contains(&hash.len())).map(|(stem, _)| stem),
+        _ => without_minute(name),
     };
     // An API object without an owner reference certainly has no owner.
     let alone = controller.is_none() && listed.is_some_and(|it| it.fields.contains_key("metadata.uid"));
     let has_controller = controller.is_some();
     let (kind_of_top, upper) = match (controller, stem) {
         (Some((kind, upper)), _) => (kind, upper),
-        (None, Some((stem, _))) if !alone => (top, stem),
+        (None, Some(stem)) if !alone => (top, stem),
         _ => return Place::top(Some(kind.clone()), name, own),
     };
     let seen = has_controller || find_object(report, kind_of_top.clone(), namespace, upper).is_some();

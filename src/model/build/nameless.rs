@@ -8,6 +8,7 @@ use crate::model::event::Event;
 use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
+use crate::model::query::workload::group_name;
 use crate::model::recognise::base_name;
 use crate::parse::cell::is_name;
 use crate::parse::describe::keys::{CONTAINER, STATE};
@@ -201,12 +202,5 @@ fn fitting(cluster: &Cluster, wanted: Stage, program: Option<&str>) -> Option<Ob
     let waits = |pod: &&Pod| pod.is_well() == Some(false) && pod.status.as_ref().is_some_and(|it| stage(&it.value) == wanted);
     let mut unhealthy = shown.filter(waits).filter(runs);
     let Some(first) = unhealthy.next() else { return Some(ObjectRef::pod(None, POD)) };
-    unhealthy.all(|it| workload(it) == workload(first)).then(|| first.id.clone())
-}
-
-/// The name without the suffixes added by a ReplicaSet and its Deployment.
-fn workload(pod: &Pod) -> &str {
-    let name = pod.id.name.as_str();
-    let set = name.rsplit_once('-').map_or(name, |(set, _)| set);
-    set.rsplit_once('-').filter(|(_, hash)| hash.len() > 7 && hash.contains(|it: char| it.is_ascii_digit())).map_or(set, |(it, _)| it)
+    unhealthy.all(|it| group_name(it) == group_name(first)).then(|| first.id.clone())
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::base::strings::{is_generated, without_generated};
+use crate::base::strings::{is_generated, without_generated, without_ordinal};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -98,6 +98,16 @@ pub fn workload_name(pod: &Pod) -> &str {
     }
 }
 
+/// The name under which diagrams group a pod. Unlike [`workload_name`], it also joins pods that may not be replicas: those of any
+/// owner, and `db-0` with `db-1`. A diagnosis must not assume that.
+pub(crate) fn group_name(pod: &Pod) -> &str {
+    match pod.owner.as_ref().map(|it| &it.value).filter(|it| it.kind != Kind::Node) {
+        Some(owner) if !makes_equal(owner) => &owner.name,
+        Some(_) => workload_name(pod),
+        None => without_ordinal(&pod.id.name).unwrap_or_else(|| workload_name(pod)),
+    }
+}
+
 /// The pods of a workload, in order.
 pub(crate) fn pods_of_workload<'a>(cluster: &'a Cluster, namespace: Option<&str>, name: &str) -> impl Iterator<Item = &'a Pod> {
     cluster.pods_related(namespace, name).filter(move |pod| workload_name(pod) == name)
@@ -106,8 +116,7 @@ pub(crate) fn pods_of_workload<'a>(cluster: &'a Cluster, namespace: Option<&str>
 /// The name of a `StatefulSet` from its pod `db-0`. Static pods end with the name of their node, which may be a number.
 fn set_of(pod: &Pod) -> Option<&str> {
     let known = pod.owner.is_some() || pod.component.as_ref().is_some_and(|it| it.role.is_control_plane());
-    let (set, number) = pod.id.name.rsplit_once('-').filter(|_| !known)?;
-    (number.len() < 4 && number.bytes().all(|it| it.is_ascii_digit())).then_some(set)
+    without_ordinal(&pod.id.name).filter(|_| !known)
 }
 
 /// A name without generated suffixes: the hash of a ReplicaSet, and for a pod five more characters.
@@ -141,14 +150,16 @@ mod tests {
 
     #[test]
     fn names_lose_what_controllers_append() {
-        for (pod, workload) in [
-            ("coredns-558698fb9f-6n4mq", "coredns"),
-            ("cadvisor-9jp79", "cadvisor"),
-            ("kube-apiserver-node-1", "kube-apiserver-node-1"),
-            ("mysql-0", "mysql-0"),
-            ("tigera-operator-6bbdd8d949-z4lll", "tigera-operator"),
+        for (name, workload, group) in [
+            ("coredns-558698fb9f-6n4mq", "coredns", "coredns"),
+            ("cadvisor-9jp79", "cadvisor", "cadvisor"),
+            ("mysql-0", "mysql-0", "mysql"),
+            ("report-2024", "report-2024", "report-2024"),
+            ("shop-cache", "shop-cache", "shop-cache"),
+            ("tigera-operator-6bbdd8d949-z4lll", "tigera-operator", "tigera-operator"),
         ] {
-            assert_eq!(workload_of(&Pod::new(ObjectRef::pod(None, pod))), workload, "{pod}");
+            let pod = Pod::new(ObjectRef::pod(None, name));
+            assert_eq!((workload_name(&pod), group_name(&pod)), (workload, group));
         }
     }
 }

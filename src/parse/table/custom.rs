@@ -4,9 +4,10 @@ pub(crate) mod meaning;
 pub(crate) mod translate;
 
 use crate::base::span::Span;
+use crate::base::strings::has_random_end;
 use crate::ingest::command::{Command, split_outside_quotes};
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::{has_random_end, is_name};
+use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty};
 use crate::parse::record::Column;
 use crate::parse::table::cell::CellKind;

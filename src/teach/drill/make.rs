@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
+use crate::base::strings::without_ordinal;
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
 use crate::link::aliases;
@@ -51,7 +52,8 @@ fn own_workloads(report: &Report) -> Vec<String> {
     let mut known: BTreeSet<&str> = BTreeSet::new();
     for (cluster, _) in report.clusters() {
         for pod in cluster.pods.values().filter(|pod| own(&pod.id)) {
-            let name = set_of(workload_name(pod));
+            let workload = workload_name(pod);
+            let name = without_ordinal(workload).unwrap_or(workload);
             if pod.component.is_some() {
                 known.insert(name);
             } else if names.last().is_none_or(|last| last != name) {
@@ -62,12 +64,6 @@ fn own_workloads(report: &Report) -> Vec<String> {
         names.extend(without.map(|id| id.name.clone()));
     }
     names
-}
-
-/// The name of a StatefulSet from that of its pod: `db` from `db-0`.
-fn set_of(name: &str) -> &str {
-    let set = name.rsplit_once('-').filter(|(_, number)| number.len() < 4 && number.bytes().all(|it| it.is_ascii_digit()));
-    set.map_or(name, |(set, _)| set)
 }
 
 /// Reduces each text to its commands and their outputs.

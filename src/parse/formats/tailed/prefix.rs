@@ -11,7 +11,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use crate::parse::cell::{has_random_end, is_name};
+use crate::base::strings::{has_random_end, without_ordinal};
+use crate::parse::cell::is_name;
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::shapes::json::Pairs;
 
@@ -76,9 +77,7 @@ impl Known {
 
 /// Whether a name has the suffix that a controller gives to its pods: `web-2x4kz`, `db-0`.
 fn is_generated(name: &str) -> bool {
-    let is_ordinal = |end: &str| (1..=3).contains(&end.len()) && end.bytes().all(|byte| byte.is_ascii_digit());
-    name.starts_with(|c: char| c.is_ascii_lowercase())
-        && (has_random_end(name) || name.rsplit_once('-').is_some_and(|(_, end)| is_ordinal(end)))
+    name.starts_with(|c: char| c.is_ascii_lowercase()) && (has_random_end(name) || without_ordinal(name).is_some())
 }
 
 /// The container that stern starts or stops following: `+ shop web-0 › app`.
