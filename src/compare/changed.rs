@@ -11,6 +11,7 @@ use crate::compare::words;
 use crate::diagnose::finding::Evidence;
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
+use crate::model::fields::is_name_of;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
 
@@ -153,14 +154,14 @@ fn other(old: &Other, new: &Other) -> Vec<Change> {
     let is_relevant = |change: &Change| {
         let field = change.field.as_str();
         let empty = |value: &str| matches!(value, "" | "<none>");
-        let addresses = matches!(field, "ENDPOINTS" | "Endpoints");
+        let addresses = is_name_of(field, "summary.endpoints");
         !VOLATILE_FIELDS.split(' ').any(|it| it == field)
             && !field.starts_with("metadata.annotations.")
             && !field.starts_with("Annotations")
             && (!addresses || empty(&change.from.value) != empty(&change.to.value))
     };
     let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(is_relevant).collect();
-    changes.sort_by_key(|it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
+    changes.sort_by_key(|it| !["summary.ready", "status.phase"].iter().any(|path| is_name_of(&it.field, path)));
     changes
 }
 
@@ -171,7 +172,7 @@ fn trend_of_other(old: &Other, new: &Other) -> Trend {
         return trend(is, was);
     }
     let grade = |it: &Other| {
-        let word = ["STATUS", "Status", "status.phase"].iter().find_map(|name| it.fields.get(*name))?;
+        let word = it.at("status.phase")?;
         Some(match word.value.as_str() {
             "Bound" | "Active" | "Available" | "Ready" | "Complete" | "Completed" | "Running" | "Healthy" | "Succeeded" | "True" => 2,
             "Pending" | "Released" | "Terminating" => 1,

@@ -93,12 +93,10 @@ fn node_has(node: &Node, word: &Word) -> bool {
 }
 
 fn other_has(other: &Other, word: &Word) -> bool {
-    other.fields.iter().any(|(path, seen)| match path.as_str() {
-        "STATUS" | "Status" | "status.phase" => word.matches_field("status", &seen.value),
-        "IMAGES" => word.matches_field("image", &seen.value),
-        "LABELS" | "Labels" => word.matches_field("label", &seen.value),
-        _ => path.strip_prefix("metadata.labels.").is_some_and(|key| label(word, key, &seen.value)),
-    })
+    other.all_at("status.phase").any(|it| word.matches_field("status", &it.value))
+        || other.column("spec.template.spec.containers.0.image").is_some_and(|it| word.matches_field("image", &it.value))
+        || other.printed("metadata.labels").is_some_and(|it| word.matches_field("label", &it.value))
+        || other.below("metadata.labels").any(|(key, seen)| label(word, key, &seen.value))
 }
 
 /// Whether a word matches a label: as `key=value`, or by the value. A bare word never matches the key, or every pod would match `app`.

@@ -31,7 +31,7 @@ pub const fn ready_health(ready: u32, wanted: u32) -> Health {
 
 /// The object that controls it, from a description or an API object.
 pub fn controller_of(it: &Other) -> Option<(Kind, &str)> {
-    if let Some((kind, name)) = it.field(&["Controlled By"]).and_then(|it| it.value.split_once('/')) {
+    if let Some((kind, name)) = it.label("metadata.ownerReferences").and_then(|it| it.value.split_once('/')) {
         return Some((Kind::parse(kind), name));
     }
     let kind = &it.fields.get("metadata.ownerReferences.0.kind")?.value;
@@ -46,7 +46,7 @@ pub fn pod_image(pod: &Pod) -> Option<&str> {
 
 /// Like [`pod_image`], for an object with a pod template or a row of `-o wide`.
 pub fn template_image(it: &Other) -> Option<&str> {
-    let value = &it.field(&["IMAGES", "spec.template.spec.containers.0.image"])?.value;
+    let value = &it.at("spec.template.spec.containers.0.image")?.value;
     Some(short(value.split(',').next().unwrap_or(value)))
 }
 

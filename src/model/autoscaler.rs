@@ -18,10 +18,10 @@ pub struct AtMost<'a> {
 impl Other {
     /// For a `HorizontalPodAutoscaler`: whether its maximum holds it back.
     pub fn at_most(&self) -> Option<AtMost<'_>> {
-        let most = self.field_text(&["MAXPODS", "Max replicas", "spec.maxReplicas"]);
+        let most = self.text_at("spec.maxReplicas");
         // `Deployment pods:  5 current / 5 desired`
         let described = || self.fields.iter().find(|(key, _)| key.ends_with(" pods"))?.1.value.split(' ').next();
-        let now = self.field(&["REPLICAS", "status.currentReplicas"]).map(|it| it.value.as_str()).or_else(described)?;
+        let now = self.at("status.currentReplicas").map(|it| it.value.as_str()).or_else(described)?;
         if now != most || matches!(now, "" | "0") {
             return None;
         }
@@ -37,7 +37,7 @@ impl Other {
     /// Each metric with its value and target as printed, and the line.
     fn metrics(&self) -> Vec<(Option<i64>, Option<i64>, String, Span)> {
         let value = |it: &str| milli(it.trim_end_matches('%'));
-        if let Some(cell) = self.fields.get("TARGETS") {
+        if let Some(cell) = self.column("summary.metrics") {
             // `cpu: 95%/70%, memory: 40%/80%`; without names before 1.29.
             let pairs = cell.value.split(", ").filter_map(|it| {
                 let (now, target) = it.trim_end_matches(" (avg)").split_once('/')?;
@@ -46,13 +46,14 @@ impl Other {
             return pairs.collect();
         }
         // `resource cpu on pods  (as a percentage of request):  143% (286m) / 60%`
-        let lines = self.fields.iter().filter(|(key, _)| key.starts_with("Metrics")).flat_map(|(_, seen)| {
-            seen.value.lines().filter_map(|line| {
-                let (now, target) = line.rsplit_once(": ").map_or(line, |(_, it)| it).split_once(" / ")?;
-                let now = now.trim().split(' ').next()?;
-                Some((value(now), value(target), format!("{now}/{target}"), seen.span))
-            })
-        });
+        let lines =
+            self.label("summary.metrics").into_iter().chain(self.below_label("summary.metrics").map(|(_, seen)| seen)).flat_map(|seen| {
+                seen.value.lines().filter_map(|line| {
+                    let (now, target) = line.rsplit_once(": ").map_or(line, |(_, it)| it).split_once(" / ")?;
+                    let now = now.trim().split(' ').next()?;
+                    Some((value(now), value(target), format!("{now}/{target}"), seen.span))
+                })
+            });
         // `status.currentMetrics.0.resource.current.averageUtilization` and `spec.metrics.0.resource.target.averageUtilization`
         let paths = self.fields.iter().filter_map(|(path, seen)| {
             let in_hundredths = path.contains("Utilization");

@@ -46,31 +46,24 @@ impl Cluster {
     }
 
     fn other_is_healthy(&self, it: &Other) -> Option<bool> {
-        let has_address = |names: &[&str]| it.field(names).map(|cell| !matches!(cell.value.as_str(), "" | "<pending>" | "<none>"));
+        let has_address = |path: &str| it.at(path).map(|cell| !matches!(cell.value.as_str(), "" | "<pending>" | "<none>"));
         match it.id.kind {
             Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::ReplicationController => {
                 it.replicas().map(|replicas| replicas.ready >= replicas.wanted)
             }
             Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
-            Kind::PersistentVolumeClaim => it.field(&["STATUS", "Status", "status.phase"]).map(|phase| phase.value == "Bound"),
+            Kind::PersistentVolumeClaim => it.at("status.phase").map(|phase| phase.value == "Bound"),
             Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
             Kind::Service if self.no_endpoints(it).is_some() => Some(false),
-            Kind::Service if it.load_balancer_sign().is_some() => has_address(&[
-                "EXTERNAL-IP",
-                "LoadBalancer Ingress",
-                "status.loadBalancer.ingress.0.ip",
-                "status.loadBalancer.ingress.0.hostname",
-            ]),
-            Kind::Service => has_address(&["Endpoints"]),
-            Kind::Ingress => {
-                has_address(&["ADDRESS", "Address", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"])
-            }
+            Kind::Service if it.load_balancer_sign().is_some() => has_address("status.loadBalancer.ingress"),
+            Kind::Service => has_address("summary.endpoints"),
+            Kind::Ingress => has_address("status.loadBalancer.ingress"),
             Kind::HorizontalPodAutoscaler => {
-                let by_column = it.field(&["TARGETS"]).map(|cell| !cell.value.contains("<unknown>"));
+                let by_column = it.column("summary.metrics").map(|cell| !cell.value.contains("<unknown>"));
                 by_column.or_else(|| truth(it.condition("ScalingActive")?.status))
             }
             _ => {
-                let by_column = it.field(&["READY", "AVAILABLE"]).and_then(|cell| truth(&cell.value));
+                let by_column = it.at("summary.ready").or_else(|| it.at("summary.available")).and_then(|cell| truth(&cell.value));
                 by_column.or_else(|| ["Ready", "Available"].iter().find_map(|name| truth(it.condition(name)?.status)))
             }
         }

@@ -6,7 +6,7 @@ use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 
 /// The label with which a slice refers to its Service.
-const OWNER: &[&str] = &["metadata.labels.kubernetes.io/service-name"];
+const OWNER: &str = "metadata.labels.kubernetes.io/service-name";
 
 fn is_none(cell: &Seen<String>) -> bool {
     matches!(cell.value.as_str(), "" | "<none>" | "<unset>")
@@ -15,12 +15,12 @@ fn is_none(cell: &Seen<String>) -> bool {
 impl Other {
     /// For Endpoints and an `EndpointSlice`: the line that shows that no address is ready.
     pub fn no_address(&self) -> Option<Span> {
-        if let Some(cell) = self.field(&["ENDPOINTS", "Endpoints"]) {
+        if let Some(cell) = self.at("summary.endpoints") {
             return is_none(cell).then_some(cell.span);
         }
         let serves = |path: &str| {
             let slice = path.split(".addresses").next().unwrap_or_default();
-            path.contains(".addresses.") && self.field_text(&[&format!("{slice}.conditions.ready")]) != "false"
+            path.contains(".addresses.") && self.text_at(&format!("{slice}.conditions.ready")) != "false"
         };
         let any = self.fields.keys().any(|path| (path.starts_with("subsets.") || path.starts_with("endpoints.")) && serves(path));
         if any { None } else { self.sightings.first().copied() }
@@ -32,31 +32,31 @@ impl Other {
             (Kind::EndpointSlice, Some((name, letters))) if letters.len() == 5 => name,
             _ => self.id.name.as_str(),
         };
-        let name = self.field(OWNER).map_or_else(of_name, |it| it.value.as_str()).to_owned();
+        let name = self.at(OWNER).map_or_else(of_name, |it| it.value.as_str()).to_owned();
         ObjectRef { kind: Kind::Service, namespace: self.id.namespace.clone(), name }
     }
 
     /// For a Service of type `LoadBalancer`: whether it has an address. `None` for other types, manifests and cut descriptions.
     pub(crate) fn has_load_balancer_address(&self) -> Option<bool> {
         self.load_balancer_sign()?;
-        if let Some(cell) = self.fields.get("EXTERNAL-IP") {
+        if let Some(cell) = self.column("status.loadBalancer.ingress") {
             return Some(cell.value != "<pending>");
         }
-        if self.fields.keys().any(|path| path == "LoadBalancer Ingress" || path.starts_with("status.loadBalancer.ingress")) {
+        if self.at("status.loadBalancer.ingress").is_some() {
             return Some(true);
         }
-        self.field(&["metadata.creationTimestamp", "Session Affinity"]).map(|_| false)
+        self.at("metadata.creationTimestamp").or_else(|| self.label("spec.sessionAffinity")).map(|_| false)
     }
 
     /// For a Service: the field that shows that it is a load balancer. No other type is ever `<pending>`.
     pub(crate) fn load_balancer_sign(&self) -> Option<&Seen<String>> {
-        let by_type = self.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer");
-        by_type.or(self.fields.get("EXTERNAL-IP").filter(|it| it.value == "<pending>"))
+        let by_type = self.at("spec.type").filter(|it| it.value == "LoadBalancer");
+        by_type.or(self.column("status.loadBalancer.ingress").filter(|it| it.value == "<pending>"))
     }
 
     /// For a Service: a port without endpoints, if others have some.
     pub fn port_without_endpoints(&self) -> Option<(&str, Span)> {
-        let ports = || self.fields.iter().filter_map(|(key, seen)| Some((key.strip_prefix("Endpoints.")?, seen)));
+        let ports = || self.below_label("summary.endpoints");
         let (port, seen) = ports().find(|(_, seen)| is_none(seen))?;
         ports().any(|(_, seen)| !is_none(seen)).then_some((port, seen.span))
     }
@@ -72,6 +72,6 @@ impl Cluster {
         if slices.peek().is_some() {
             return slices.map(Other::no_address).reduce(Option::and).flatten();
         }
-        service.fields.get("Endpoints").filter(|it| is_none(it)).map(|it| it.span)
+        service.label("summary.endpoints").filter(|it| is_none(it)).map(|it| it.span)
     }
 }

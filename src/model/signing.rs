@@ -14,21 +14,21 @@ pub enum Signing {
 impl Other {
     /// Who requested the certificate.
     pub fn requestor(&self) -> &str {
-        self.field_text(&["REQUESTOR", "Requesting User", "spec.username"])
+        self.text_at("spec.username")
     }
 
     /// Who should sign it.
     pub fn signer(&self) -> &str {
-        self.field_text(&["SIGNERNAME", "Signer", "spec.signerName"])
+        self.text_at("spec.signerName")
     }
 
     /// The state of the request.
     pub fn signing(&self) -> Signing {
-        let state = self.field_text(&["CONDITION", "Status"]);
+        let state = self.text_at("summary.condition");
         // The API omits the conditions if there are none.
         let open = state.is_empty()
             && self.fields.contains_key("spec.request")
-            && self.field_text(&["status.conditions.0.type", "status.certificate"]).is_empty();
+            && ["status.conditions.0.type", "status.certificate"].iter().all(|path| self.text_at(path).is_empty());
         if state == "Pending" || open { Signing::Pending } else { Signing::Answered }
     }
 }

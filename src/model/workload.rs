@@ -28,52 +28,40 @@ pub enum Outcome<'a> {
 impl Other {
     /// The pods of a Deployment, StatefulSet, DaemonSet or ReplicaSet.
     pub fn replicas(&self) -> Option<Replicas> {
-        let updated = self.field_number(&[
-            "UP-TO-DATE",
-            "Number of Nodes Scheduled with Up-to-date Pods",
-            "status.updatedReplicas",
-            "status.updatedNumberScheduled",
-        ]);
-        let created =
-            self.field_number(&["CURRENT", "Current Number of Nodes Scheduled", "status.replicas", "status.currentNumberScheduled"]);
-        if let Some(cell) = self.fields.get("READY")
+        let number = |paths: &[&str]| paths.iter().find_map(|path| self.number_at(path));
+        let updated = number(&["status.updatedReplicas", "status.updatedNumberScheduled"]);
+        let created = number(&["status.replicas", "status.currentNumberScheduled"]);
+        if let Some(cell) = self.column("summary.replicas")
             && let Some((ready, wanted)) = cell.value.split_once('/')
         {
             return Some(Replicas { wanted: wanted.parse().ok()?, ready: ready.parse().ok()?, updated, created, span: cell.span });
         }
-        if let Some(line) = self.fields.get("Replicas") {
+        if let Some(line) = self.label("summary.replicas") {
             // `4 desired | 2 updated | 5 total | 3 available | 2 unavailable`, `3 desired | 3 total`, `1 current / 3 desired`
             let part =
                 |word: &str| line.value.split(['|', '/']).find_map(|part| part.trim().strip_suffix(word)?.trim_end().parse::<u64>().ok());
-            let ready = part(" available").or_else(|| self.field_number(&["Pods Status"]))?;
+            let ready = part(" available").or_else(|| self.number_at("summary.pods"))?;
             let created = part(" total").or_else(|| part(" current"));
             return Some(Replicas { wanted: part(" desired")?, ready, updated: part(" updated"), created, span: line.span });
         }
-        let wanted = ["DESIRED", "Desired Number of Nodes Scheduled", "status.desiredNumberScheduled", "spec.replicas"];
-        let (span, wanted) = (self.field(&wanted)?.span, self.field_number(&wanted)?);
-        let ready = self.field_number(&[
-            "READY",
-            "AVAILABLE",
-            "Number of Nodes Scheduled with Available Pods",
-            "status.numberReady",
-            "status.availableReplicas",
-            "status.readyReplicas",
-        ]);
+        let path = ["status.desiredNumberScheduled", "spec.replicas"].into_iter().find(|path| self.at(path).is_some())?;
+        let (span, wanted) = (self.at(path)?.span, self.number_at(path)?);
+        let ready = number(&["status.numberReady", "status.numberAvailable", "status.availableReplicas", "status.readyReplicas"]);
         // The API omits the field if no replica is ready.
-        let none = wanted == 0 || self.field(&["status.observedGeneration", "status.unavailableReplicas"]).is_some();
+        let none = wanted == 0 || number(&["status.observedGeneration", "status.unavailableReplicas"]).is_some();
         Some(Replicas { wanted, ready: ready.or_else(|| none.then_some(0))?, updated, created, span })
     }
 
     /// The result of a Job; `None` if it is still running or the result is unknown.
     pub fn outcome(&self) -> Option<Outcome<'_>> {
         let is = |kind: &str| self.condition(kind).filter(|it| it.status == "True");
-        let status = self.fields.get("STATUS");
+        let status = self.column("status.phase");
         // `0 Active (0 Ready) / 0 Succeeded / 7 Failed`
-        let pods = self.fields.get("Pods Statuses");
+        let pods = self.at("summary.pods");
         let part = |word: &str| pods?.value.split(" / ").find(|part| part.contains(word))?.split(' ').next()?.parse::<u64>().ok();
         let (active, succeeded, failed) = (part("Active").or_else(|| part("Running")), part("Succeeded"), part("Failed"));
-        let all = self.field_text(&["COMPLETIONS"]).split_once('/').is_some_and(|(done, all)| done == all);
-        let enough = succeeded.is_some_and(|it| it > 0 && it >= self.field_number(&["Completions"]).unwrap_or(1));
+        let all = self.text_at("summary.completions").split_once('/').is_some_and(|(done, all)| done == all);
+        let enough = succeeded.is_some_and(|it| it > 0 && it >= self.number_at("spec.completions").unwrap_or(1));
         if all || enough || is("Complete").is_some() {
             return Some(Outcome::Complete);
         }
@@ -84,7 +72,7 @@ impl Other {
             return Some(Outcome::Failed("", status.span));
         }
         // No pod is running and there were more failures than allowed, so the Job has failed.
-        let over = failed? > self.field_number(&["Backoff Limit"])? && active == Some(0);
+        let over = failed? > self.number_at("spec.backoffLimit")? && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))
     }
 }

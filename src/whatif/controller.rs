@@ -78,8 +78,8 @@ pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
 pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
     let name = pod.owner.as_ref().map(|it| it.value.name.as_str()).or_else(|| pod.id.name.rsplit_once('-').map(|(job, _)| job))?;
     let job = cluster.others.get(&ObjectRef { kind: Kind::Job, namespace: pod.id.namespace.clone(), name: name.to_owned() })?;
-    job.field(&["metadata.name"])?;
-    Some(job.field_text(&["spec.podReplacementPolicy"]) == "Failed" || job.fields.keys().any(|it| it.starts_with("spec.podFailurePolicy.")))
+    job.at("metadata.name")?;
+    Some(job.text_at("spec.podReplacementPolicy") == "Failed" || job.at("spec.podFailurePolicy").is_some())
 }
 
 /// Whether the workload looks like a DaemonSet: several pods, all on different nodes, and at least as many as there are workers.

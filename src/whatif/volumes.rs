@@ -7,7 +7,7 @@ use crate::model::node::Node;
 use crate::model::node_group;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::storage::{claims_of, storage_class, storage_field};
+use crate::model::query::storage::{claims_of, storage_class};
 use crate::model::spec::{Node as Field, Selector};
 
 /// The kind of storage that a pod uses, from least to most tied to its node.
@@ -110,7 +110,7 @@ fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
     let namespace = &pod.id.namespace;
     // A described claim lists the pods that use it, under `Mounted By` up to 1.19.
     let used_by = |it: &&Other| {
-        let pods = it.field_text(&["Used By", "Mounted By"]);
+        let pods = it.text_at("summary.usedBy");
         it.id.namespace == *namespace && !pods.is_empty() && pods.split([',', ' ', '\n']).any(|name| name == pod.id.name)
     };
     let described = cluster.others_of(&Kind::PersistentVolumeClaim).filter(used_by).map(|it| it.id.name.clone());
@@ -122,7 +122,7 @@ fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
 /// Whether the text lists the claims that this pod could have.
 pub fn is_shown(cluster: &Cluster, pod: &Pod) -> bool {
     // A described claim lists its pods. If one claim was described, assume that all were.
-    let described = |it: &Other| it.field(&["Used By", "Mounted By"]).is_some();
+    let described = |it: &Other| it.at("summary.usedBy").is_some();
     // A list of claims does not show their pods, except by the names that a StatefulSet gives them.
     let is_listed = cluster.scope.covering(&Kind::PersistentVolumeClaim, pod.id.namespace.as_deref()).is_some();
     let has_claims = || cluster.others_of(&Kind::PersistentVolumeClaim).any(|it| it.id.namespace == pod.id.namespace);
@@ -133,18 +133,18 @@ pub fn is_shown(cluster: &Cluster, pod: &Pod) -> bool {
 }
 
 fn bound_volume<'a>(cluster: &'a Cluster, claim: &Other) -> Option<&'a Other> {
-    let name = storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"])?;
+    let name = claim.known_at("spec.volumeName")?;
     cluster.others.get(&ObjectRef::cluster_scoped(Kind::PersistentVolume, name.value.as_str()))
 }
 
 fn of_claim(cluster: &Cluster, claim: &Other) -> Volume {
     let volume = bound_volume(cluster, claim);
-    let on_disk = |it: &Other| it.fields.keys().any(|path| path.starts_with("spec.local.") || path.starts_with("spec.hostPath."));
+    let on_disk = |it: &Other| it.at("spec.local").or(it.at("spec.hostPath")).is_some();
     let class = storage_class(claim);
     let provisioner = class.and_then(|class| {
         // The default class is printed with `(default)` after its name.
         let of = cluster.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
-        storage_field(of, ["PROVISIONER", "Provisioner", "provisioner"]).map(|it| it.value.as_str())
+        of.known_at("provisioner").map(|it| it.value.as_str())
     });
     let local = match provisioner {
         Some(it) => LOCAL.contains(&it),
@@ -153,11 +153,11 @@ fn of_claim(cluster: &Cluster, claim: &Other) -> Volume {
     if local || volume.is_some_and(on_disk) {
         return Volume::Local;
     }
-    let modes = storage_field(claim, ["ACCESS MODES", "Access Modes", "spec.accessModes.0"]).map_or("", |it| it.value.as_str());
+    let modes = claim.known_at("spec.accessModes").map_or("", |it| it.value.as_str());
     if ["RWX", "ROX", "Many"].iter().any(|it| modes.contains(it)) {
         return Volume::Shared;
     }
-    let driver = volume.and_then(|it| it.field(&["spec.csi.driver", "Source.Driver"])).map(|it| it.value.as_str()).or(provisioner);
+    let driver = volume.and_then(|it| it.at("spec.csi.driver")).map(|it| it.value.as_str()).or(provisioner);
     let is_zonal = driver.map_or(matches!(class, Some("gp2" | "gp3")), |it| ZONAL.contains(&it));
     if is_zonal { Volume::Zonal } else { Volume::OneNode }
 }

@@ -133,15 +133,14 @@ fn conditions(draft: &mut Draft<'_>, it: &Other) {
 
 /// Type, status, reason and place of each condition, from a description or from the object's fields.
 fn stated(it: &Other) -> Vec<(&str, &str, &str, Span)> {
-    let mut all = Vec::new();
-    for (key, seen) in &it.fields {
-        if let Some(kind) = key.strip_prefix("Conditions.").filter(|it| !it.contains('.')) {
-            let (state, reason) = seen.value.split_once(' ').unwrap_or((&seen.value, ""));
-            all.push((kind, state, reason, seen.span));
-        } else if let Some(path) = key.strip_suffix(".type").filter(|path| path.starts_with("status.conditions.")) {
-            let text = |key: &str| it.fields.get(format!("{path}.{key}").as_str()).map_or("", |seen| seen.value.as_str());
-            all.push((seen.value.as_str(), text("status"), text("reason"), seen.span));
-        }
-    }
-    all
+    let described = it.below_label("status.conditions").filter(|(kind, _)| !kind.contains('.')).map(|(kind, seen)| {
+        let (state, reason) = seen.value.split_once(' ').unwrap_or((&seen.value, ""));
+        (kind, state, reason, seen.span)
+    });
+    let listed = it.below("status.conditions").filter_map(|(path, seen)| {
+        let at = path.strip_suffix(".type")?;
+        let text = |key: &str| it.text_at(&format!("status.conditions.{at}.{key}"));
+        Some((seen.value.as_str(), text("status"), text("reason"), seen.span))
+    });
+    described.chain(listed).collect()
 }

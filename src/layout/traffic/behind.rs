@@ -100,7 +100,7 @@ impl<'a> Index<'a> {
         let mut is_known = false;
         for it in slices.into_iter().flatten().copied().chain(endpoints).chain(std::iter::once(service)) {
             let is_service = it.id.kind == Kind::Service;
-            if let Some(cell) = it.field(if is_service { &["Endpoints"] } else { &["ENDPOINTS"] }) {
+            if let Some(cell) = if is_service { it.label("summary.endpoints") } else { it.column("summary.endpoints") } {
                 is_known = true;
                 all.extend(cell.value.split([',', '\n']).filter_map(host));
             } else if !is_service {

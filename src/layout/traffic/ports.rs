@@ -12,9 +12,9 @@ use crate::report::Report;
 
 /// Its own ports: `80, 53/UDP`.
 pub fn ports(it: &Other) -> Option<String> {
-    let all: Vec<String> = if let Some(cell) = it.field(&["PORT(S)"]) {
+    let all: Vec<String> = if let Some(cell) = it.column("spec.ports") {
         cell.value.split(',').map(|it| own(it).0).collect()
-    } else if let Some(line) = it.field(&["Port"]) {
+    } else if let Some(line) = it.label("spec.ports") {
         // `http  80/TCP`, one on each line.
         line.value.lines().filter_map(|it| it.split_whitespace().last()).map(|it| own(it).0).collect()
     } else {
@@ -26,9 +26,9 @@ pub fn ports(it: &Other) -> Option<String> {
 
 /// The ports that it opens on every node.
 pub fn node_ports(it: &Other) -> String {
-    let of_cell = it.field(&["PORT(S)"]).map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
+    let of_cell = it.column("spec.ports").map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
     let of_line = || {
-        it.field(&["NodePort"])
+        it.at("summary.nodePort")
             .map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect())
     };
     of_cell.or_else(of_line).unwrap_or_else(|| numbered(it, "nodePort")).join(", ")
@@ -36,14 +36,13 @@ pub fn node_ports(it: &Other) -> String {
 
 /// The card for the access from outside that a Service provides by itself.
 pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
-    let kind = it.field(&["TYPE", "Type", "spec.type"])?.value.as_str();
+    let kind = it.at("spec.type")?.value.as_str();
     let product = match kind {
         "LoadBalancer" => "load-balancer",
         "NodePort" => "node-port",
         _ => return None,
     };
-    let names = ["EXTERNAL-IP", "LoadBalancer Ingress", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"];
-    let address = it.field(&names).map(|it| it.value.as_str());
+    let address = it.at("status.loadBalancer.ingress").map(|it| it.value.as_str());
     let pending = address.is_some_and(|it| it.contains("pending"));
     let captions = if kind == "LoadBalancer" {
         let address = address.filter(|it| *it != "<none>").map(|it| it.split(' ').next().unwrap_or(it).to_owned());
@@ -60,7 +59,7 @@ pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
 
 /// The port of its pods, if there is only one.
 pub fn target(report: &Report, it: &Other) -> Option<String> {
-    if let Some(line) = it.field(&["TargetPort"]) {
+    if let Some(line) = it.at("summary.targetPort") {
         let mut all = line.value.lines();
         return all.next().filter(|_| all.next().is_none()).map(|it| own(it.trim()).0);
     }
@@ -70,7 +69,7 @@ pub fn target(report: &Report, it: &Other) -> Option<String> {
     }
     let endpoints = find_object(report, Kind::Endpoints, it.id.namespace.as_deref(), &it.id.name)?;
     let mut all: Vec<&str> =
-        endpoints.field(&["ENDPOINTS"])?.value.split(',').filter_map(|it| it.rsplit_once(':').map(|parts| parts.1)).collect();
+        endpoints.column("summary.endpoints")?.value.split(',').filter_map(|it| it.rsplit_once(':').map(|parts| parts.1)).collect();
     all.dedup();
     match all.as_slice() {
         [only] if only.bytes().all(|it| it.is_ascii_digit()) => Some((*only).to_owned()),

@@ -31,11 +31,11 @@ pub fn is_way_in(kind: &Kind) -> bool {
 
 /// The hosts that it handles.
 pub fn hosts(it: &Other) -> String {
-    if let Some(cell) = it.field(&["HOSTS", "HOSTNAMES", "HOST/PORT", "spec.host"]) {
+    if let Some(cell) = it.at("spec.host") {
         return cell.value.trim_matches(['[', ']', '"']).replace("\",\"", ",").replace(',', ", ");
     }
     // A description has a line for each host below the table's header.
-    let lines = it.field(&["Rules"]).into_iter().flat_map(|it| it.value.lines()).map(str::trim);
+    let lines = it.label("spec.rules").into_iter().flat_map(|it| it.value.lines()).map(str::trim);
     let described = lines.filter(|it| !it.contains([' ', '(']) && (it.contains('.') || *it == "*"));
     let of_api =
         |path: &str| (path.starts_with("spec.rules.") && path.rsplit('.').next() == Some("host")) || path.starts_with("spec.hostnames.");
@@ -51,8 +51,7 @@ pub fn hosts(it: &Other) -> String {
 
 /// The address of an Ingress or route, if it has one.
 pub fn address(it: &Other) -> Option<&str> {
-    let names = ["ADDRESS", "Address", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"];
-    it.field(&names).map(|it| it.value.as_str()).filter(|it| !it.is_empty() && *it != "<none>")
+    it.known_at("status.loadBalancer.ingress").map(|it| it.value.as_str())
 }
 
 /// The Services that it refers to, without duplicates; `None` if unknown.

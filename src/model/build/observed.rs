@@ -77,7 +77,7 @@ impl Observation {
         match self {
             Self::Pod(it) => it.age_secs.as_ref().map(|it| it.value),
             Self::Node(it) => it.age_secs.as_ref().map(|it| it.value),
-            Self::Other(it) => it.fields.get("AGE").and_then(|it| parse_age(&it.value)),
+            Self::Other(it) => it.at("summary.age").and_then(|it| parse_age(&it.value)),
             _ => None,
         }
     }

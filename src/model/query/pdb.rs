@@ -10,11 +10,8 @@ pub fn status_number(budget: &Other, names: [&str; 3]) -> Option<u32> {
 
 /// Current, desired and total pods, if known.
 pub fn pod_counts(budget: &Other) -> (Option<u32>, Option<u32>, Option<u32>) {
-    (
-        status_number(budget, ["Status.Current", "status.currentHealthy", ""]),
-        status_number(budget, ["Status.Desired", "status.desiredHealthy", ""]),
-        status_number(budget, ["Status.Total", "status.expectedPods", ""]),
-    )
+    let number = |path: &str| budget.known_at(path)?.value.parse().ok();
+    (number("status.currentHealthy"), number("status.desiredHealthy"), number("status.expectedPods"))
 }
 
 /// Whether it demands all pods.
@@ -25,10 +22,5 @@ pub fn demands_all(budget: &Other) -> bool {
 
 /// The labels of its selector; empty if unknown.
 pub fn selector(budget: &Other) -> Vec<(&str, &str)> {
-    if let Some(seen) = storage_field(budget, ["Selector", "SELECTOR", ""]) {
-        return seen.value.split([',', '\n']).filter_map(|pair| pair.trim().split_once('=')).collect();
-    }
-    let of_api =
-        budget.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("spec.selector.matchLabels.")?, seen.value.as_str())));
-    of_api.collect()
+    budget.labels_at("spec.selector").map(|(pairs, _)| pairs).unwrap_or_default()
 }

@@ -7,18 +7,13 @@ use crate::model::pod::Pod;
 
 /// Its selector and the line that shows it; empty if it has none, `None` if unknown.
 pub fn selector(service: &Other) -> Option<(Vec<(&str, &str)>, Span)> {
-    if let Some(seen) = service.field(&["SELECTOR", "Selector"]) {
-        let pairs = seen.value.split([',', '\n']).filter_map(|pair| pair.trim().split_once('=')).collect();
-        return Some((pairs, seen.span));
-    }
-    let of_api = || service.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("spec.selector.")?, seen)));
-    let span = of_api().next().map(|(_, seen)| seen.span).or_else(|| Some(service.fields.get("spec.clusterIP")?.span))?;
-    Some((of_api().map(|(key, seen)| (key, seen.value.as_str())).collect(), span))
+    // An API object always has a cluster IP, so then an absent selector is an empty one.
+    service.labels_at("spec.selector").or_else(|| Some((Vec::new(), service.fields.get("spec.clusterIP")?.span)))
 }
 
 /// Whether it is only an alias for another name.
 pub fn is_external_name(service: &Other) -> bool {
-    service.field(&["TYPE", "Type", "spec.type"]).is_some_and(|it| it.value == "ExternalName")
+    service.at("spec.type").is_some_and(|it| it.value == "ExternalName")
 }
 
 /// The pods of its namespace that should run.
@@ -41,7 +36,7 @@ pub fn workloads_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl It
 
 /// Whether a workload is scaled to 0.
 pub fn is_zero(workload: &Other) -> bool {
-    workload.replicas().is_some_and(|it| it.wanted == 0) || workload.field(&["spec.replicas", "DESIRED"]).is_some_and(|it| it.value == "0")
+    workload.replicas().is_some_and(|it| it.wanted == 0) || workload.at("spec.replicas").is_some_and(|it| it.value == "0")
 }
 
 /// Whether a selector matches the pods of a workload; `None` if too few of their labels are known.

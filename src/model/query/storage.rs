@@ -5,28 +5,28 @@ use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
+use crate::model::fields::is_known;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 /// A field by any of its names: a column, a key of describe, an API path. Empty values count as missing.
 pub fn storage_field<'a>(other: &'a Other, names: [&str; 3]) -> Option<&'a Seen<String>> {
-    let known = |it: &&Seen<String>| !matches!(it.value.as_str(), "" | "<none>" | "<unset>" | "N/A");
-    names.into_iter().find_map(|name| other.fields.get(name).filter(known))
+    names.into_iter().find_map(|name| other.fields.get(name).filter(|it| is_known(it)))
 }
 
 /// STATUS of a claim or volume.
 pub fn volume_status(other: &Other) -> &str {
-    storage_field(other, ["STATUS", "Status", "status.phase"]).map_or("", |it| it.value.as_str())
+    other.known_at("status.phase").map_or("", |it| it.value.as_str())
 }
 
 /// The `StorageClass` of a claim.
 pub fn storage_class(other: &Other) -> Option<&str> {
-    storage_field(other, ["STORAGECLASS", "StorageClass", "spec.storageClassName"]).map(|it| it.value.as_str())
+    other.known_at("spec.storageClassName").map(|it| it.value.as_str())
 }
 
 /// The clearest line about an object's state.
 pub fn state_line(other: &Other) -> Span {
-    let state = storage_field(other, ["STATUS", "Status", "status.phase"]).map(|it| it.span);
+    let state = other.known_at("status.phase").map(|it| it.span);
     state.or(other.sightings.first().copied()).unwrap_or_default()
 }
 

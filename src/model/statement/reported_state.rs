@@ -48,7 +48,7 @@ pub(super) fn statements(it: &Other) -> Vec<Statement<'_>> {
 /// Whether a custom resource was stopped on purpose, or has done its work.
 fn is_idle(it: &Other) -> bool {
     let mut states = STATES.iter().chain(&["status.printableStatus"]).filter_map(|name| it.fields.get(*name));
-    let is_stopped = it.field_text(&["spec.running"]) == "false" || it.field_text(&["spec.runStrategy"]) == "Halted";
+    let is_stopped = it.text_at("spec.running") == "false" || it.text_at("spec.runStrategy") == "Halted";
     matches!(it.id.kind, Kind::Other(_))
         && (is_stopped || states.any(|state| IDLE.iter().any(|idle| state.value.eq_ignore_ascii_case(idle))))
 }
@@ -70,9 +70,7 @@ fn of_condition<'a>(it: &'a Other, path: &'a str, field: &'a Seen<String>) -> Op
         // Rules judge the numbers of pods and the progress deadline, if the text shows them.
         (Kind::Deployment, "Available") => status == "False" && it.replicas().is_none(),
         (Kind::Deployment, "Progressing") => status == "False" && reason != "ProgressDeadlineExceeded",
-        (Kind::HorizontalPodAutoscaler, "ScalingLimited") => {
-            reason == "TooManyReplicas" && it.field(&["MAXPODS", "Max replicas", "spec.maxReplicas"]).is_none()
-        }
+        (Kind::HorizontalPodAutoscaler, "ScalingLimited") => reason == "TooManyReplicas" && it.at("spec.maxReplicas").is_none(),
         // In `kubectl get cs`, only the check of etcd is real.
         (Kind::ComponentStatus, _) if !it.id.name.starts_with("etcd") => false,
         (Kind::Job, "Suspended") => status == "True",

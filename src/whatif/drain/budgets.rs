@@ -27,17 +27,17 @@ pub fn budgets(cluster: &Cluster) -> Vec<Budget<'_>> {
 
 impl<'a> Budget<'a> {
     fn new(budget: &'a Other) -> Self {
-        let number = |names: &[&str]| budget.field_number(names).and_then(|it| usize::try_from(it).ok());
-        let allowed = number(&["status.disruptionsAllowed", "Status.Allowed disruptions", "ALLOWED DISRUPTIONS", "ALLOWED-DISRUPTIONS"]);
-        let health = number(&["status.currentHealthy", "Status.Current"]).zip(number(&["status.desiredHealthy", "Status.Desired"]));
+        let number = |path: &str| budget.number_at(path).and_then(|it| usize::try_from(it).ok());
+        let allowed = number("status.disruptionsAllowed");
+        let health = number("status.currentHealthy").zip(number("status.desiredHealthy"));
         // Source: pkg/registry/core/pod/storage/eviction.go. Only an API object shows the policy.
-        let evicts_unready = if budget.field_text(&["spec.unhealthyPodEvictionPolicy"]) == "AlwaysAllow"
+        let evicts_unready = if budget.text_at("spec.unhealthyPodEvictionPolicy") == "AlwaysAllow"
             || allowed.is_some_and(|it| it > 0)
             || health.is_some_and(|(current, desired)| current >= desired && desired > 0)
         {
             Some(true)
         } else {
-            budget.field(&["status.currentHealthy"]).map(|_| false)
+            budget.fields.get("status.currentHealthy").map(|_| false)
         };
         Self { id: &budget.id, allowed, evicts_unready }
     }

@@ -118,7 +118,7 @@ fn becomes_ready(cluster: &Cluster, it: &Evictee<'_>) -> Option<bool> {
         return Some(false);
     }
     let owner = pod.owner.as_ref().and_then(|owner| cluster.others.get(&owner.value));
-    let field = |path: &str| owner.and_then(|owner| owner.field(&[path])).map(|seen| seen.value.as_str());
+    let field = |path: &str| owner.and_then(|owner| owner.at(path)).map(|seen| seen.value.as_str());
     match it.controller {
         Controller::Replicas => Some(failing_sibling(cluster, pod).is_none()),
         Controller::Job => field("spec.backoffLimit").map(|limit| limit != "0"),

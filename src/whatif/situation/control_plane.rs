@@ -142,7 +142,7 @@ fn endpoint_clients<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> BT
 /// The node that holds a Lease in `kube-system`, if the text shows it. A holder is called `<node>_<uid>`.
 fn lease_holder<'a>(cluster: &'a Cluster, name: &str) -> Option<&'a str> {
     let lease = cluster.others.get(&ObjectRef::namespaced(Kind::Lease, "kube-system", name))?;
-    let holder = lease.field(&["HOLDER", "spec.holderIdentity", "Spec.Holder Identity"])?;
+    let holder = lease.at("spec.holderIdentity")?;
     Some(holder.value.split('_').next().unwrap_or_default()).filter(|it| !it.is_empty())
 }
 

@@ -74,7 +74,7 @@ fn status(cluster: &Cluster, it: &Other) -> Option<Value> {
     match it.id.kind {
         Kind::Service => cluster.no_endpoints(it).map(|_| Value::new(text!("no endpoints", "没有端点")).with_tone(Tone::Bad)),
         Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet => it.replicas().map(|it| readiness(it.ready, it.wanted)),
-        _ => seen(it.field(&["STATUS", "Status", "status.phase"])),
+        _ => seen(it.at("status.phase")),
     }
 }
 
@@ -129,7 +129,7 @@ fn endpoints(cluster: &Cluster, service: &Other) -> Vec<Value> {
         return vec![Value::new(text!("none ready", "没有就绪的端点")).with_tone(Tone::Bad)];
     }
     let addresses = |it: &Other| -> Vec<Value> {
-        if let Some(cell) = it.field(&["ENDPOINTS", "Endpoints"]) {
+        if let Some(cell) = it.at("summary.endpoints") {
             return cell.value.split(',').map(Value::plain).collect();
         }
         let is_address = |path: &str| {

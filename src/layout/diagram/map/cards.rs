@@ -120,10 +120,7 @@ pub(super) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
         None => vec![Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())],
     };
     captions.extend(
-        listed
-            .and_then(|it| it.field(&["STATUS", "Status", "status.phase"]))
-            .filter(|it| !it.value.is_empty())
-            .map(|it| Caption::Verbatim(it.value.clone())),
+        listed.and_then(|it| it.at("status.phase")).filter(|it| !it.value.is_empty()).map(|it| Caption::Verbatim(it.value.clone())),
     );
     // That an object exists does not show that it works.
     let health = object_health(report, id, Health::Unknown);

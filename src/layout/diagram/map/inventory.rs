@@ -211,9 +211,7 @@ impl Inventory {
                 let of_add_ons = namespace == "kube-system" || with_workloads.contains(namespace) && !with_applications.contains(namespace);
                 let layer = if of_add_ons || service.id.name == "kubernetes" { Layer::AddOn } else { Layer::Application };
                 let mut item = Item { layer, ..Item::new(object(report, &service.id), namespace, Symbol::Service) };
-                if let Some(host) =
-                    service.field(&["External Name", "spec.externalName", "EXTERNAL-IP"]).filter(|_| is_external_name(service))
-                {
+                if let Some(host) = service.known_at("spec.externalName").filter(|_| is_external_name(service)) {
                     item.symbol = Symbol::Outside;
                     item.card.captions.insert(1, Caption::Verbatim(host.value.clone()));
                 }

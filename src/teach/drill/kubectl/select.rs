@@ -59,7 +59,11 @@ impl Kubectl {
                 let own = |(path, seen): (&String, &crate::base::span::Seen<String>)| {
                     Some((path.strip_prefix("metadata.labels.")?.to_owned(), seen.value.clone()))
                 };
-                let described = other.field_text(&["Labels"]).split([',', ' ', '\n']).filter_map(|pair| pair.split_once('='));
+                let described = other
+                    .label("metadata.labels")
+                    .map_or("", |it| it.value.as_str())
+                    .split([',', ' ', '\n'])
+                    .filter_map(|pair| pair.split_once('='));
                 other.fields.iter().filter_map(own).chain(described.map(|(key, value)| (key.to_owned(), value.to_owned()))).collect()
             }),
         };
