@@ -152,7 +152,7 @@ pub(crate) fn fact_about(cluster: &Cluster, object: Option<&ObjectRef>, name: &s
             named.map(|it| it.value.clone()).or_else(|| {
                 let mut secrets = cluster.others_of(&Kind::Secret).filter(|it| it.id.namespace == object.namespace);
                 let asked_for = cluster.scope.covering(&Kind::Secret, object.namespace.as_deref()).is_none();
-                secrets.find(|it| asked_for && it.field_text(&["TYPE", "Type", "type"]).contains("/docker")).map(|it| it.id.name.clone())
+                secrets.find(|it| asked_for && it.text_at("type").contains("/docker")).map(|it| it.id.name.clone())
             })
         }
         _ => None,

@@ -108,7 +108,7 @@ fn about_node(finding: &Candidate, name: &str) -> bool {
 /// The pods belong to the degraded operator, judging by their namespace or by the operator's message.
 pub fn operand(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let operator = effect.subject.name.as_str();
-    let message = cluster.others.get(&effect.subject)?.fields.get("MESSAGE").map_or("", |it| it.value.as_str());
+    let message = cluster.others.get(&effect.subject)?.column("status.message").map_or("", |it| it.value.as_str());
     let own = |pod: &Pod| {
         let Some(namespace) = pod.id.namespace.as_deref() else { return false };
         let of = namespace.strip_prefix("openshift-").map(|it| it.strip_suffix("-operator").unwrap_or(it));

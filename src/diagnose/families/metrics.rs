@@ -28,7 +28,7 @@ pub fn link_unread_metrics(cluster: &Cluster, cause: &Candidate, effect: &Candid
             Some(event) => event.message.contains(group),
             // `cpu: <unknown>/80%`; until 1.26 `<unknown>/80%`, also for CPU or memory.
             None => {
-                let targets = cluster.others.get(id).and_then(|it| it.fields.get("TARGETS")).map_or("", |it| it.value.as_str());
+                let targets = cluster.others.get(id).and_then(|it| it.column("summary.metrics")).map_or("", |it| it.value.as_str());
                 group == "metrics.k8s.io" && targets.contains("<unknown>") && targets.contains('%')
             }
         }

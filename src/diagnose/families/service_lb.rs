@@ -27,7 +27,7 @@ pub(crate) fn port_holder<'a>(cluster: &'a Cluster, service: &'a Other) -> Optio
 /// The ports of a Service with their protocols.
 fn ports(service: &Other) -> Vec<(&str, &str)> {
     // `80:31080/TCP,443:31443/TCP` in a table, `http  80/TCP` in a description.
-    let printed = service.field_text(&["PORT(S)", "Port"]).split(',').filter_map(|it| {
+    let printed = service.printed("spec.ports").map_or("", |it| it.value.as_str()).split(',').filter_map(|it| {
         let (numbers, protocol) = it.rsplit(' ').next()?.split_once('/')?;
         Some((numbers.split(':').next()?, protocol))
     });

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_storage_links as texts;
 use crate::model::event::Event;
-use crate::model::query::storage::{claims_of, driver_name_parts, event_driver, storage_class, storage_field};
+use crate::model::query::storage::{claims_of, driver_name_parts, event_driver, storage_class};
 use crate::model::query::workload::workload_name;
 
 /// The links from a claim without a volume to the pods that wait for it.
@@ -33,7 +33,7 @@ pub fn link_provisioner(cluster: &Cluster, cause: &Candidate, effect: &Candidate
     let by_class = || {
         let class = class()?;
         let all = cluster.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
-        storage_field(all, ["PROVISIONER", "Provisioner", "provisioner"]).map(|it| it.value.as_str())
+        all.known_at("provisioner").map(|it| it.value.as_str())
     };
     let driver = by_event.or_else(by_class)?;
     let words = driver_name_parts(driver);

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::span::Seen;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::workload_key;
@@ -22,8 +23,7 @@ use crate::model::statement::Carrier;
 use crate::phrase;
 
 /// Columns and fields that hold the state of an object as a word.
-const STATE_FIELDS: [&str; 9] =
-    ["STATUS", "Status", "STATE", "PHASE", "HEALTH", "HEALTH STATUS", "status.phase", "status.state", "status.health.status"];
+const STATE_PATHS: [&str; 3] = ["status.phase", "status.state", "status.health.status"];
 /// States that mean that an object works, or has done its work.
 const GOOD_STATES: [&str; 14] = [
     "active",
@@ -69,9 +69,13 @@ pub(super) fn limit(reasoned: &Reasoned<'_>, findings: &[Finding]) -> (Option<Li
     ((!has_positive_sign(reasoned)).then_some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None)
 }
 
+fn state(it: &Other) -> Option<&Seen<String>> {
+    STATE_PATHS.iter().find_map(|path| it.at(path))
+}
+
 /// Counts the objects that have a state which is neither known to be good nor known to be bad.
 pub(super) fn not_understood(cluster: &Cluster) -> Option<Gap> {
-    let has_state = |it: &&Other| it.field(&STATE_FIELDS).is_some() || it.fields.keys().any(|key| key.starts_with("status."));
+    let has_state = |it: &&Other| state(it).or(it.at("status")).is_some();
     let custom = cluster.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_))).filter(has_state);
     let objects: Vec<&ObjectRef> = custom.filter(|it| !is_good(cluster, it)).map(|it| &it.id).collect();
     let first = objects.iter().find(|id| can_be_described(id))?;
@@ -101,10 +105,12 @@ fn is_good(cluster: &Cluster, it: &Other) -> bool {
     let is_good_word = |state: &str| GOOD_STATES.iter().any(|good| state.eq_ignore_ascii_case(good));
     match cluster.health(&it.id) {
         // Endpoints count as healthy unless they are known to be empty, and people also write them by hand.
-        Health::Healthy => it.id.kind != Kind::Endpoints || it.field(&["AGE", "Subsets", "metadata.uid"]).is_some(),
+        Health::Healthy => {
+            it.id.kind != Kind::Endpoints || it.at("summary.age").or(it.label("subsets")).or(it.at("metadata.uid")).is_some()
+        }
         Health::Unknown => {
-            let is_met = |name: &&str| it.condition(name).map_or(it.field_text(&[&name.to_uppercase()]), |it| it.status) == "True";
-            it.field(&STATE_FIELDS).is_some_and(|state| is_good_word(&state.value)) || GOOD_CONDITIONS.iter().any(is_met)
+            let is_met = |name: &&str| it.condition_status(name).is_some_and(|(status, _)| status == "True");
+            state(it).is_some_and(|state| is_good_word(&state.value)) || GOOD_CONDITIONS.iter().any(is_met)
         }
         Health::Harmed | Health::Gone => false,
     }

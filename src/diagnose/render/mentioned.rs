@@ -48,7 +48,7 @@ pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)>
         );
         return Some((sentence, queries::pod_line(pod)));
     }
-    let own = |it: &&Other| it.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|field| field.value == host);
+    let own = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == host);
     let service = cluster.others_of(&Kind::Service).find(own)?;
     let sentence = phrase!("{host} is Service {service}.", "{host} 是 Service {service}。", host = host, service = service.id.name);
     Some((sentence, *service.sightings.first()?))

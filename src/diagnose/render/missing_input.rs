@@ -90,7 +90,7 @@ const MAX_DESCRIBED: usize = 2;
 
 /// For a text without pods and nodes: the live state of the objects in it, and of the pods in their namespace.
 fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
-    let lacks_events = |it: &&Other| !it.fields.contains_key("Events") && has_live_state(&it.id.kind);
+    let lacks_events = |it: &&Other| it.at("summary.events").is_none() && has_live_state(&it.id.kind);
     let mut objects: Vec<&Other> = cluster.others.values().filter(|it| can_be_described(&it.id)).filter(lacks_events).collect();
     objects.dedup_by_key(|it| &it.id.kind);
     // These show their own faults; those of a workload show in its pods.

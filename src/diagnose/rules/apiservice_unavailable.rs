@@ -39,7 +39,7 @@ const LEFT: Because = |cluster, _, effect| {
 
 /// The reason and message of an API that is not available, with the place of the reason; `None` where it is available or not shown.
 fn reason(it: &Other) -> Option<(&str, &str, Span)> {
-    if let Some(cell) = it.fields.get("AVAILABLE") {
+    if let Some(cell) = it.at("summary.available") {
         let reason = cell.value.strip_prefix("False")?.trim_matches([' ', '(', ')']);
         return Some((reason, "", cell.span));
     }
@@ -54,7 +54,7 @@ fn reason(it: &Other) -> Option<(&str, &str, Span)> {
 
 /// Namespace and name of the Service behind it.
 fn service(it: &Other) -> Option<(&str, &str)> {
-    if let Some(cell) = it.fields.get("SERVICE") {
+    if let Some(cell) = it.column("spec.service") {
         return cell.value.split_once('/');
     }
     Some((it.fields.get("spec.service.namespace")?.value.as_str(), it.fields.get("spec.service.name")?.value.as_str()))

@@ -46,7 +46,7 @@ const STEP: Because = |_, cause, effect| {
 
 /// The Secret that the certificate is for.
 fn secret(it: &Other) -> Option<&str> {
-    it.field(&["SECRET", "spec.secretName"]).map(|it| it.value.as_str())
+    it.at("spec.secretName").map(|it| it.value.as_str())
 }
 
 /// Substrings of the reason in a challenge or order, each with its meaning and fix. The last entry is the fallback. Source: cert-manager,
@@ -77,10 +77,9 @@ fn refused(it: &Other) -> Option<Candidate> {
 fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     let secret = secret(it)?;
     let stated = it.condition("Ready");
-    let cell = it.fields.get("READY").map(|it| (it.value.as_str(), it.span));
-    let (ready, span) = cell.or_else(|| stated.as_ref().map(|it| (it.status, it.span)))?;
+    let (ready, span) = it.condition_status("Ready")?;
     // Where only this object is shown, its own time stamps are the only clock.
-    let clock = it.fields.contains_key("AGE") || !(cluster.pods.is_empty() && cluster.nodes.is_empty());
+    let clock = it.at("summary.age").is_some() || !(cluster.pods.is_empty() && cluster.nodes.is_empty());
     if ready != "False" || clock && cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }

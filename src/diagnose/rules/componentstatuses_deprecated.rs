@@ -15,7 +15,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     // If one of the two answers there, those ports are in use and the other component is down.
     let answers = |name: &str| {
         let mut all = cluster.others.values().filter(|it| it.id.kind == Kind::ComponentStatus && it.id.name == name);
-        all.any(|it| it.fields.get("STATUS").is_some_and(|status| status.value == "Healthy"))
+        all.any(|it| it.column("status.phase").is_some_and(|status| status.value == "Healthy"))
     };
     let down = match (answers("scheduler"), answers("controller-manager")) {
         (false, true) => "kube-scheduler",

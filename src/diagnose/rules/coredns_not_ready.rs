@@ -53,7 +53,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
         .others
         .values()
         .find(|it| it.id.kind == crate::base::kind::Kind::Endpoints && it.id.name == "kube-dns" && it.id.namespace == first.id.namespace);
-    if let Some(cell) = endpoints.and_then(|it| it.fields.get("ENDPOINTS")).filter(|it| matches!(it.value.as_str(), "" | "<none>")) {
+    if let Some(cell) = endpoints.and_then(|it| it.column("summary.endpoints")).filter(|it| matches!(it.value.as_str(), "" | "<none>")) {
         evidence = evidence.and(cell.span, say!(note_dns_service));
     }
     let state = pod_reason(first);

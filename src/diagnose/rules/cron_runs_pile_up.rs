@@ -43,9 +43,9 @@ fn runs(cluster: &Cluster) -> BTreeMap<ObjectRef, Runs<'_>> {
     for job in cluster.others_of(&Kind::Job) {
         let Some((name, minute)) = scheduled_run(&job.id.name) else { continue };
         let runs = all.entry(cron_job(&job.id, name)).or_default();
-        let is_suspended = job.field_text(&["STATUS"]) == "Suspended" || job.field_text(&["spec.suspend"]) == "true";
+        let is_suspended = job.text_at("status.phase") == "Suspended" || job.text_at("spec.suspend") == "true";
         match job.outcome() {
-            Some(Outcome::Complete) => runs.longest_secs = runs.longest_secs.max(parse_age(job.field_text(&["DURATION", "Duration"]))),
+            Some(Outcome::Complete) => runs.longest_secs = runs.longest_secs.max(parse_age(job.text_at("summary.duration"))),
             None if !is_suspended => {
                 runs.active.insert(minute, (job.id.name.as_str(), job.sightings.first().copied().unwrap_or_default()));
                 runs.oldest_secs = runs.oldest_secs.max(cluster.age_of(job));
@@ -73,10 +73,10 @@ fn runs(cluster: &Cluster) -> BTreeMap<ObjectRef, Runs<'_>> {
 
 /// The number of active Jobs that a `CronJob` reports, and its line.
 fn active(cron: &Other) -> Option<(u64, Span)> {
-    if let Some(cell) = cron.fields.get("ACTIVE") {
+    if let Some(cell) = cron.column("status.active") {
         return Some((cell.value.parse().ok()?, cell.span));
     }
-    if let Some(line) = cron.fields.get("Active Jobs") {
+    if let Some(line) = cron.label("status.active") {
         return Some((line.value.split(", ").filter(|it| *it != "<none>").count() as u64, line.span));
     }
     let names = || cron.fields.iter().filter(|(path, _)| path.starts_with("status.active.") && path.rsplit('.').next() == Some("name"));
@@ -97,8 +97,8 @@ fn interval_secs(schedule: &str) -> Option<i64> {
 
 /// For how long an active run has kept later ones from starting, as it does with `concurrencyPolicy: Forbid`.
 fn blocked_secs(cron: &Other) -> Option<i64> {
-    let since = parse_age(cron.field_text(&["LAST SCHEDULE"])).filter(|_| cron.field_text(&["SUSPEND"]) == "False")?;
-    let interval = interval_secs(cron.field_text(&["SCHEDULE"]))?;
+    let since = parse_age(&cron.column("status.lastScheduleTime")?.value).filter(|_| cron.text_at("spec.suspend") == "False")?;
+    let interval = interval_secs(cron.text_at("spec.schedule"))?;
     (since >= MIN_BLOCKED_SECS && since > interval * 3).then_some(since)
 }
 

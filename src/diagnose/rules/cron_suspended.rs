@@ -17,9 +17,9 @@ const KEEPING: [&str; 10] = ["backup", "snapshot", "dump", "etcd", "renew", "rot
 
 fn finding(cron: &Other) -> Option<Candidate> {
     let name = cron.id.name.as_str();
-    let suspended = cron.field(&["SUSPEND", "Suspend", "spec.suspend"]).filter(|it| it.value.eq_ignore_ascii_case("true"))?;
+    let suspended = cron.at("spec.suspend").filter(|it| it.value.eq_ignore_ascii_case("true"))?;
     KEEPING.iter().find(|word| name.contains(**word))?;
-    let last = cron.field(&["LAST SCHEDULE", "Last Schedule Time", "status.lastScheduleTime"]).map_or("", |it| it.value.as_str());
+    let last = cron.at("status.lastScheduleTime").map_or("", |it| it.value.as_str());
     let never = matches!(last, "" | "<none>" | "<unset>");
     let resume = command!("kubectl patch cronjob{of} {name} -p '{{\"spec\":{{\"suspend\":false}}}}'", of = namespace_flag(&cron.id), name);
     Some(

@@ -20,8 +20,8 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     if matches!(it.id.kind, Kind::Namespace | Kind::PersistentVolumeClaim | Kind::PersistentVolume) {
         return None;
     }
-    let marked = it.field(&["metadata.deletionTimestamp", "Metadata.Deletion Timestamp"])?;
-    let holder = it.field(&["metadata.finalizers.0", "Metadata.Finalizers"])?;
+    let marked = it.at("metadata.deletionTimestamp")?;
+    let holder = it.at("metadata.finalizers.0").or(it.at("metadata.finalizers"))?;
     let since = Stamp::parse(&marked.value).and_then(|at| cluster.since(it, at));
     if since.is_some_and(|secs| secs < GRACE_SECS) {
         return None;

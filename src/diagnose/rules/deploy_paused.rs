@@ -16,7 +16,7 @@ fn finding(it: &Other) -> Option<Candidate> {
     let name = it.id.name.as_str();
     // Source: kubernetes, pkg/controller/deployment/sync.go: without a progress deadline, or after it has passed, only `spec.paused` shows
     // the pause.
-    let field = it.field(&["spec.paused"]).filter(|it| it.value == "true").map(|it| it.span);
+    let field = it.at("spec.paused").filter(|it| it.value == "true").map(|it| it.span);
     let paused = field.or_else(|| it.condition("Progressing").filter(|it| it.reason == "DeploymentPaused").map(|it| it.span))?;
     // Pods of an older version, although nothing replaces them. The API omits the number of new ones if it is 0.
     let waiting = it.replicas().filter(|it| it.created.unwrap_or(it.ready) > it.updated.unwrap_or(0));

@@ -121,7 +121,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     };
     let of = namespace_flag(id);
     let selector = shown
-        .and_then(|it| it.fields.get("Selector").map(|field| field.value.as_str()))
+        .and_then(|it| it.label("spec.selector").map(|field| field.value.as_str()))
         .filter(|it| !it.contains(' '))
         .map_or_else(Command::default, |labels| command!(" -l {labels}", labels));
     Candidate::with_severity(

@@ -57,7 +57,7 @@ fn targets(hpa: &Spec) -> Vec<Target<'_>> {
 fn may_fail(cluster: &Cluster, hpa: &Spec) -> bool {
     let Some(other) = cluster.others.get(&hpa.id) else { return false };
     let has = |text: &str| other.fields.iter().any(|(_, it)| it.value.contains(text));
-    let shows_state = hpa.form != Form::Manifest || other.fields.contains_key("TARGETS") || is_unchosen(cluster, hpa);
+    let shows_state = hpa.form != Form::Manifest || other.column("summary.metrics").is_some() || is_unchosen(cluster, hpa);
     let is_reported = other.fields.iter().any(|(_, it)| Said::RequestMissing.is_in(&it.value));
     !is_reported && (!shows_state || has("<unknown>") || has("FailedGetResourceMetric"))
 }

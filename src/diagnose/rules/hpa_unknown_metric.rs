@@ -26,12 +26,11 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 
 /// The target of an HPA and its place in the text: `Deployment/web` in a table and in a description.
 fn target(hpa: &Other) -> Option<(ObjectRef, Span)> {
-    let field = |name: &str| hpa.fields.get(name);
-    let (kind, name, span) = match field("REFERENCE").or(field("Reference")) {
+    let (kind, name, span) = match hpa.printed("spec.scaleTargetRef") {
         Some(it) => it.value.split_once('/').map(|(kind, name)| (kind, name, it.span))?,
         None => {
-            let name = field("spec.scaleTargetRef.name")?;
-            (field("spec.scaleTargetRef.kind")?.value.as_str(), name.value.as_str(), name.span)
+            let name = hpa.at("spec.scaleTargetRef.name")?;
+            (hpa.at("spec.scaleTargetRef.kind")?.value.as_str(), name.value.as_str(), name.span)
         }
     };
     Some((ObjectRef { kind: Kind::parse(kind), namespace: hpa.id.namespace.clone(), name: name.to_owned() }, span))
@@ -63,9 +62,10 @@ fn without_target(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
 
 /// A row with unknown metrics and no replicas: the HPA cannot read its target, or the target was scaled to zero.
 fn without_replicas(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
-    let line = hpa.fields.get("REPLICAS").filter(|it| it.value == "0" && hpa.field_text(&["TARGETS"]).contains("<unknown>"))?.span;
+    let line =
+        hpa.column("status.currentReplicas").filter(|it| it.value == "0" && hpa.text_at("summary.metrics").contains("<unknown>"))?.span;
     let (target, _) = target(hpa)?;
-    let (written, kind) = (hpa.field_text(&["REFERENCE"]).split('/').next()?, target.kind.name());
+    let (written, kind) = (hpa.column("spec.scaleTargetRef")?.value.split('/').next()?, target.kind.name());
     // The controller accepts the kind as it is registered, or in lower case. Source: client-go, restmapper/discovery.go.
     let is_misspelt = written != kind && written != kind.to_lowercase() && written.eq_ignore_ascii_case(kind);
     // KEDA scales to zero by design, and events give the reason.
@@ -111,14 +111,13 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
     let note = || say!(note_metric_unknown);
     let mut found = Vec::new();
     for hpa in cluster.others_of(&Kind::HorizontalPodAutoscaler) {
-        let field = |name: &str| hpa.fields.get(name);
-        let young = field("AGE").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
+        let young = hpa.at("summary.age").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
-        let off = field("REPLICAS").or(field("status.currentReplicas")).is_some_and(|it| it.value == "0")
+        let off = hpa.at("status.currentReplicas").is_some_and(|it| it.value == "0")
             || hpa.condition("ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");
-        let text = ["TARGETS", "Metrics", "Conditions"].into_iter().filter_map(field);
+        let text = [hpa.column("summary.metrics"), hpa.label("summary.metrics"), hpa.label("status.conditions")].into_iter().flatten();
         // Below `Metrics:` each metric has a line of its own.
-        let each = hpa.fields.iter().filter(|(key, _)| key.starts_with("Metrics.")).map(|(_, it)| it);
+        let each = hpa.below_label("summary.metrics").map(|(_, it)| it);
         let unknown = each.chain(text.clone()).find(|it| it.value.contains("<unknown>")).map(|it| it.span);
         let inactive = hpa.condition("ScalingActive").filter(|it| it.status == "False" && it.reason != "ScalingDisabled");
         let span: Option<Span> = inactive.as_ref().map(|it| it.span).or(unknown);

@@ -22,14 +22,12 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {
-    let class =
-        ingress.field(&["CLASS", "Ingress Class", "spec.ingressClassName"]).filter(|it| !matches!(it.value.as_str(), "" | "<none>"))?;
+    let class = ingress.at("spec.ingressClassName").filter(|it| !matches!(it.value.as_str(), "" | "<none>"))?;
     if cluster.others.contains_key(&ObjectRef::cluster_scoped(Kind::IngressClass, class.value.as_str())) {
         return None;
     }
     // Some controllers only compare the name and need no IngressClass. Source: projectcontour/contour site/content/docs/main/config/ingress.md
-    let address = ingress.field(&["ADDRESS", "Address"]).is_some_and(|it| !matches!(it.value.as_str(), "" | "<none>"));
-    if address || ingress.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress")) {
+    if ingress.known_at("status.loadBalancer.ingress").is_some() {
         return None;
     }
     let name = ingress.id.name.as_str();

@@ -30,7 +30,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 const GRACE_SECS: i64 = 300;
 
 fn waits(cluster: &Cluster, it: &Other) -> bool {
-    let none = match it.fields.get("ADDRESS") {
+    let none = match it.column("status.loadBalancer.ingress") {
         Some(cell) => matches!(cell.value.as_str(), "" | "<none>"),
         None => {
             it.fields.contains_key("metadata.creationTimestamp")

@@ -35,17 +35,16 @@ fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Candidate> {
         return None;
     }
     let is_none = |it: &&Seen<String>| matches!(it.value.as_str(), "" | "<none>");
-    let has_status = it.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress"));
-    let line = match it.field(&["ADDRESS", "Address"]) {
+    let line = match it.at("status.loadBalancer.ingress") {
         Some(cell) => Some(cell).filter(is_none)?.span,
         // An API object omits the empty address. A manifest has no creation time.
-        None => *it.sightings.first().filter(|_| !has_status && it.fields.contains_key("metadata.creationTimestamp"))?,
+        None => *it.sightings.first().filter(|_| it.fields.contains_key("metadata.creationTimestamp"))?,
     };
     if cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
     let refused = cluster.events_about(&it.id).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
-    let class = it.field(&["CLASS", "Ingress Class", "spec.ingressClassName", "metadata.annotations.kubernetes.io/ingress.class"]);
+    let class = it.at("spec.ingressClassName").or(it.at("metadata.annotations.kubernetes.io/ingress.class"));
     let unclassed = class.as_ref().map_or_else(|| it.fields.contains_key("metadata.name"), is_none);
     // A running controller can be set to write no addresses; one that wrote events serves the Ingress.
     if refused.is_none() && (runs && !unclassed || cluster.events_about(&it.id).next().is_some()) {

@@ -16,12 +16,11 @@ pub(super) const RULE: Rule = Rule {
 
 /// The TLS Secrets of an Ingress: by path in an object, as `web-tls terminates shop.example.com` in a description.
 fn secrets(ingress: &Other) -> impl Iterator<Item = (&str, Span)> {
-    ingress.fields.iter().flat_map(|(path, seen)| {
-        let own = path.starts_with("spec.tls.") && path.ends_with(".secretName");
-        let described = seen.value.lines().filter(move |_| path == "TLS" || path.starts_with("TLS."));
-        let described = described.filter_map(|line| Some(line.split_once(" terminates")?.0.trim())).filter(|it| !it.contains(' '));
-        own.then_some(seen.value.as_str()).into_iter().chain(described).map(|it| (it, seen.span))
-    })
+    let texts = ingress.label("spec.tls").into_iter().chain(ingress.below_label("spec.tls").map(|(_, seen)| seen));
+    let lines = texts.flat_map(|seen| seen.value.lines().map(|line| (line, seen.span)));
+    let described = lines.filter_map(|(line, span)| Some((line.split_once(" terminates")?.0.trim(), span)));
+    let declared = ingress.below("spec.tls").filter(|(path, _)| path.ends_with(".secretName"));
+    described.filter(|(name, _)| !name.contains(' ')).chain(declared.map(|(_, seen)| (seen.value.as_str(), seen.span)))
 }
 
 fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {

@@ -47,7 +47,7 @@ const WAITS: Because = |_, cause, _| (cause.subject.name == "kube-scheduler").th
 const STALE_SECS: i64 = 60;
 
 fn renewed(lease: &Other) -> Option<(Stamp, Span)> {
-    let seen = lease.fields.get("spec.renewTime").or_else(|| lease.fields.get("Spec.Renew Time"))?;
+    let seen = lease.at("spec.renewTime")?;
     Some((Stamp::parse(&seen.value)?, seen.span))
 }
 

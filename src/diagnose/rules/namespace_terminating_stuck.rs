@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 300;
 
 fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
-    let state = it.field(&["STATUS", "Status", "status.phase"]).filter(|it| it.value == "Terminating")?;
+    let state = it.at("status.phase").filter(|it| it.value == "Terminating")?;
     let deleted_at = it.fields.get("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
     if deleted_at.and_then(|deleted_at| cluster.since(it, deleted_at)).is_some_and(|secs| secs < GRACE_SECS) {
         return None;
@@ -49,7 +49,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     Some(
         // A table does not show when the deletion began. A description suggests that the user has already waited.
         Candidate::with_severity(
-            if last.is_some() || deleted_at.is_some() || it.fields.contains_key("Status") { Severity::Warning } else { Severity::Info },
+            if last.is_some() || deleted_at.is_some() || it.label("status.phase").is_some() { Severity::Warning } else { Severity::Info },
             say!(title, name),
         )
         .confidence(if last.is_some() { Confidence::Certain } else { Confidence::Possible })

@@ -18,8 +18,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 
 /// The line that shows that a plan is not approved.
 fn plan(it: &Other) -> Option<Span> {
-    let manual = it.field_text(&["APPROVAL", "Approval", "spec.approval"]) == "Manual";
-    let approved = it.field(&["APPROVED", "Approved", "spec.approved"])?;
+    let manual = it.text_at("spec.approval") == "Manual";
+    let approved = it.at("spec.approved")?;
     (manual && approved.value.eq_ignore_ascii_case("false")).then_some(approved.span)
 }
 

@@ -32,8 +32,8 @@ const ROUTE: Because = |cluster, cause, effect| {
     let ingress = |it: &Other| it.id.name == "ingress";
     let mentions_route = message(it).is_some_and(|it| it.to_ascii_lowercase().contains("route"));
     // Both are checked through their public route only.
-    let public =
-        matches!(it.id.name.as_str(), "authentication" | "console") && state(router, "Available").is_some_and(|it| it.0 == "False");
+    let public = matches!(it.id.name.as_str(), "authentication" | "console")
+        && router.condition_status("Available").is_some_and(|it| it.0 == "False");
     let routes =
         ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
     if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
@@ -42,16 +42,10 @@ const ROUTE: Because = |cluster, cause, effect| {
     routes.then(|| say!(reached_through_route))
 };
 
-/// A column of the table, or the condition of the object.
-fn state<'a>(it: &'a Other, kind: &str) -> Option<(&'a str, Span)> {
-    let cell = it.fields.get(kind.to_ascii_uppercase().as_str()).map(|seen| (seen.value.as_str(), seen.span));
-    cell.or_else(|| it.condition(kind).map(|it| (it.status, it.span)))
-}
-
 /// The message: the last column of the table, or that of the failing condition.
 fn message(it: &Other) -> Option<&str> {
     let wrong = |kind, bad| it.condition(kind).filter(|it| it.status == bad).map(|it| it.message);
-    let column = it.fields.get("MESSAGE").map(|field| field.value.as_str());
+    let column = it.column("status.message").map(|field| field.value.as_str());
     let text = column.or_else(|| wrong("Degraded", "True")).or_else(|| wrong("Available", "False"));
     text.filter(|it| !it.is_empty())
 }
@@ -59,7 +53,7 @@ fn message(it: &Other) -> Option<&str> {
 /// A pool with a node that cannot apply its configuration.
 fn pool(it: &Other) -> Option<Candidate> {
     let name = it.id.name.as_str();
-    let (_, span) = state(it, "Degraded").filter(|(value, _)| *value == "True")?;
+    let (_, span) = it.condition_status("Degraded").filter(|(value, _)| *value == "True")?;
     let node = it.condition("NodeDegraded").map(|it| it.message).filter(|it| !it.is_empty());
     Some(
         Candidate::warning(say!(title_machine_config, name))
@@ -77,8 +71,8 @@ fn pool(it: &Other) -> Option<Candidate> {
 
 fn finding(it: &Other) -> Option<Candidate> {
     let name = it.id.name.as_str();
-    let (available, span) = state(it, "Available")?;
-    let is = |kind| state(it, kind).filter(|(value, _)| *value == "True");
+    let (available, span) = it.condition_status("Available")?;
+    let is = |kind| it.condition_status(kind).filter(|(value, _)| *value == "True");
     let (degraded, progressing) = (is("Degraded"), is("Progressing").is_some());
     if available != "False" && degraded.is_none() {
         return None;

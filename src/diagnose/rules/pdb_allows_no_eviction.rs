@@ -15,9 +15,6 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// The fields in which a live budget reports its own count.
-const STATUS: [&str; 4] = ["ALLOWED DISRUPTIONS", "ALLOWED-DISRUPTIONS", "Status.Allowed disruptions", "status.disruptionsAllowed"];
-
 /// `None` if the text does not show the number, or an autoscaler changes it.
 fn replicas(cluster: &Cluster, workload: &Spec) -> Option<i64> {
     let has_replicas = matches!(workload.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::ReplicationController);
@@ -36,7 +33,7 @@ fn pod_count(field: &Node, total: i64) -> Option<i64> {
 }
 
 fn finding(cluster: &Cluster, budget: &Spec) -> Option<Candidate> {
-    let has_status = cluster.others.get(&budget.id).is_some_and(|it| it.field(&STATUS).is_some());
+    let has_status = cluster.others.get(&budget.id).is_some_and(|it| it.at("status.disruptionsAllowed").is_some());
     if budget.form != Form::Manifest || budget.is_partial || has_status || is_unchosen(cluster, budget) {
         return None;
     }

@@ -5,7 +5,6 @@ use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pdb_blocks_drain as texts;
 use crate::model::cluster::KubectlMessage;
-use crate::model::query::storage::storage_field;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -16,8 +15,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn finding(cluster: &Cluster, pdb: &Other) -> Option<Candidate> {
-    let allowed = storage_field(pdb, ["ALLOWED DISRUPTIONS", "Status.Allowed disruptions", "status.disruptionsAllowed"])
-        .or_else(|| pdb.fields.get("ALLOWED-DISRUPTIONS"))?;
+    let allowed = pdb.known_at("status.disruptionsAllowed")?;
     if allowed.value != "0" {
         return None;
     }

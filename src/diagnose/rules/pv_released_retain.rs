@@ -3,7 +3,7 @@
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pv_released_retain as texts;
 use crate::model::query::pods::list_names;
-use crate::model::query::storage::{state_line, storage_field, volume_status};
+use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl get pv", depth: Depth::Cause, site: &[Site::Storage], check, ..Rule::DEFAULT };
@@ -15,7 +15,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 fn policy(volume: &Other) -> &str {
-    storage_field(volume, ["RECLAIM POLICY", "Reclaim Policy", "spec.persistentVolumeReclaimPolicy"]).map_or("", |it| it.value.as_str())
+    volume.known_at("spec.persistentVolumeReclaimPolicy").map_or("", |it| it.value.as_str())
 }
 
 /// Volumes of any other policy. Source: sig-storage-lib-external-provisioner, `shouldDelete`: their deletion is retried until it succeeds.

@@ -2,7 +2,7 @@
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_lost as texts;
-use crate::model::query::storage::{state_line, storage_field, volume_status};
+use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -22,7 +22,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 fn finding(other: &Other) -> Candidate {
     let name = other.id.name.as_str();
     let claim = other.id.kind == Kind::PersistentVolumeClaim;
-    let volume = storage_field(other, ["VOLUME", "Volume", "spec.volumeName"]).map_or("", |it| it.value.as_str());
+    let volume = other.known_at("spec.volumeName").map_or("", |it| it.value.as_str());
     let (title, why, fix) = if claim {
         (
             say!(pvc_lost_volume, name, volume),

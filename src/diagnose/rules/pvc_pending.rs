@@ -4,7 +4,7 @@ use crate::diagnose::families::storage_links::WAITING_PODS;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -40,7 +40,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
     let event = pending_event(cluster, claim);
     let name = claim.id.name.as_str();
     let mut evidence = Proof::new(state_line(claim), say!(note_claim_pending));
-    let volume = storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"]);
+    let volume = claim.known_at("spec.volumeName");
     let next = vec![command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name).suggest(say!(shows_events_show))];
     // Other rules cover events that say more; waiting for a pod is not a fault.
     if event.is_some_and(|it| it.reason != "Provisioning" && (volume.is_none() || it.reason != "FailedBinding")) {
@@ -68,7 +68,7 @@ fn waits_for_named_volume(
 ) -> Candidate {
     let name = claim.id.name.as_str();
     let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::PersistentVolume, wanted));
-    let owner = shown.and_then(|it| storage_field(it, ["CLAIM", "Claim", "spec.claimRef.name"]));
+    let owner = shown.and_then(|it| it.known_at("spec.claimRef.name"));
     let mut severity = Severity::Critical;
     let (volume_state, confidence) = match shown {
         Some(it) => {
@@ -94,13 +94,13 @@ fn waits_for_named_volume(
 fn reason_not_shown(claim: &Other, age: Option<i64>, evidence: Proof<Wording>, mut next: Vec<Suggestion>) -> Option<Candidate> {
     let name = claim.id.name.as_str();
     // A row without an age does not suggest that the claim is new.
-    let is_undated_row = age.is_none() && claim.field(&["STATUS"]).is_some();
+    let is_undated_row = age.is_none() && claim.column("status.phase").is_some();
     let may_be_new = !is_undated_row && age.is_none_or(|it| it < LONG_SECS);
     if let Some(class) = storage_class(claim).filter(|_| may_be_new) {
         return Some(class_not_shown(claim, class, evidence, next));
     }
     // Old tables have no column for the class.
-    let shows_class = claim.field(&["STORAGECLASS", "StorageClass", "spec.accessModes.0"]).is_some();
+    let shows_class = claim.printed("spec.storageClassName").or(claim.at("spec.accessModes.0")).is_some();
     if !shows_class && may_be_new {
         return None;
     }
@@ -120,9 +120,9 @@ fn class_binds_immediately(cluster: &Cluster, claim: &Other, mut evidence: Proof
     let name = claim.id.name.as_str();
     let class = storage_class(claim)?;
     let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::StorageClass, class))?;
-    let mode = storage_field(shown, ["VOLUMEBINDINGMODE", "VolumeBindingMode", "volumeBindingMode"]);
+    let mode = shown.known_at("volumeBindingMode");
     let mode = mode.filter(|it| it.value == "Immediate")?;
-    let driver = storage_field(shown, ["PROVISIONER", "Provisioner", "provisioner"]).map_or("?", |it| it.value.as_str());
+    let driver = shown.known_at("provisioner").map_or("?", |it| it.value.as_str());
     evidence = evidence.and(mode.span, say!(note_class_binds));
     // This class has no provisioner. Source: kubernetes.io, "Storage Classes", local.
     let manual = driver == "kubernetes.io/no-provisioner";

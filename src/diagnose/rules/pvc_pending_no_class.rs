@@ -3,7 +3,7 @@
 use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending_no_class as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -26,9 +26,8 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
         // Without an event: the table says that it has no class, and the volumes are all in use.
         None => {
             let list = cluster.scope.covering(&Kind::PersistentVolume, None)?;
-            let columns = claim.fields.contains_key("STATUS")
-                && storage_class(claim).is_none()
-                && storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"]).is_none();
+            let columns =
+                claim.column("status.phase").is_some() && storage_class(claim).is_none() && claim.known_at("spec.volumeName").is_none();
             let free = cluster.others_of(&Kind::PersistentVolume).any(|it| volume_status(it) == "Available");
             if !columns || free {
                 return None;
@@ -36,7 +35,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
             Proof::new(state_line(claim), say!(note_claim_pending_shows)).and(list.span, say!(note_no_volume))
         }
     };
-    let default = cluster.others_of(&Kind::StorageClass).find(|it| it.fields.contains_key("DEFAULT"));
+    let default = cluster.others_of(&Kind::StorageClass).find(|it| it.column("summary.isDefault").is_some());
     // Source: kubernetes.io, feature gate RetroactiveDefaultStorageClass: since 1.26 a claim that leaves the class open gets the default later.
     let why = match default {
         Some(class) => say!(why_claim_no_manually, class = class.id.name),
@@ -62,7 +61,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
 fn taken_volume(cluster: &Cluster, claim: &Other) -> Option<Wording> {
     let mut volumes = cluster.others_of(&Kind::PersistentVolume).filter(|it| storage_class(it).is_none());
     let volume = volumes.next().filter(|it| volumes.next().is_none() && matches!(volume_status(it), "Bound" | "Released"))?;
-    let holder = storage_field(volume, ["CLAIM", "Claim", "spec.claimRef.name"])?.value.as_str();
+    let holder = volume.known_at("spec.claimRef.name")?.value.as_str();
     let is_other = holder.rsplit('/').next() != Some(claim.id.name.as_str()) && volume_status(volume) == "Bound";
     Some(if is_other {
         say!(why_only_such_already, volume = volume.id.name, holder)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_same_class_many as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -34,9 +34,9 @@ const MIN_CLAIMS: usize = 3;
 fn class_that_is_late<'a>(cluster: &Cluster, claim: &'a Other) -> Option<&'a str> {
     let class = storage_class(claim).unwrap_or_default();
     let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::StorageClass, class));
-    let waits = shown.and_then(|it| storage_field(it, ["VOLUMEBINDINGMODE", "VolumeBindingMode", "volumeBindingMode"]));
+    let waits = shown.and_then(|it| it.known_at("volumeBindingMode"));
     let missing = !class.is_empty() && shown.is_none() && cluster.scope.covering(&Kind::StorageClass, None).is_some();
-    let by_name = storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"]).is_some();
+    let by_name = claim.known_at("spec.volumeName").is_some();
     let late = cluster.age_of(claim).is_some_and(|it| it >= GRACE_SECS);
     let is_explained = pending_event(cluster, claim).is_some() || missing || by_name || waits.is_some_and(|it| it.value != "Immediate");
     (late && !is_explained).then_some(class)

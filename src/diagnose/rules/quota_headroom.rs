@@ -3,6 +3,7 @@
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_headroom as texts;
+use crate::model::fields::is_name_of;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
 use crate::model::query::services::{selector, selects_workload};
@@ -44,7 +45,7 @@ fn finding(cluster: &Cluster, quota: &Other) -> Option<Candidate> {
             judge(resource, &used.value, &hard.value, hard.span);
         }
         // `pods: 2/2, requests.cpu: 800m/1`
-        if matches!(path.as_str(), "REQUEST" | "LIMIT") {
+        if is_name_of(path, "summary.usage") {
             for (resource, rest) in hard.value.split(", ").filter_map(|it| it.split_once(": ")) {
                 if let Some((used, most)) = rest.split_once('/') {
                     judge(resource, used, most, hard.span);

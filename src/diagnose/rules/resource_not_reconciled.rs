@@ -10,7 +10,6 @@ pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl ge
 
 /// A controller writes a first status within seconds, and most work is done within minutes.
 const GRACE_SECS: i64 = 600;
-const STATES: [&str; 5] = ["STATE", "PHASE", "STATUS", "status.state", "status.phase"];
 
 fn check(cluster: &Cluster) -> Vec<Candidate> {
     let custom = cluster.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_)) && !it.id.kind.name().contains(' '));
@@ -22,13 +21,14 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 
 /// Whether the object is pending, as opposed to without a status, and the line that shows it.
 fn sign(it: &Other) -> Option<(bool, Span)> {
-    if let Some(state) = it.field(&STATES).filter(|state| !state.value.is_empty()) {
+    let state = it.column("status.state").or(it.column("status.phase")).or(it.at("status.state")).or(it.fields.get("status.phase"));
+    if let Some(state) = state.filter(|state| !state.value.is_empty()) {
         return state.value.eq_ignore_ascii_case("pending").then_some((true, state.span));
     }
     // Flux does not reconcile a HelmRepository of type OCI. Source: fluxcd.io, "Helm Repositories", Helm OCI repository.
-    let is_static = it.field_text(&["URL"]).starts_with("oci://");
-    let ready = it.fields.get("READY").filter(|cell| cell.value.is_empty() && !is_static)?;
-    Some((false, it.fields.get("AGE").map_or(ready.span, |cell| cell.span)))
+    let is_static = it.text_at("spec.url").starts_with("oci://");
+    let ready = it.at("summary.ready").filter(|cell| cell.value.is_empty() && !is_static)?;
+    Some((false, it.at("summary.age").map_or(ready.span, |cell| cell.span)))
 }
 
 fn finding(cluster: &Cluster, group: &[(&Other, (bool, Span), i64)]) -> Option<Candidate> {

@@ -25,7 +25,7 @@ fn place(cluster: &Cluster) -> String {
     let own = |path: &str| path.starts_with("spec.nodeAffinity.") && path.contains(".values.");
     let places = cluster.others_of(&Kind::PersistentVolume).map(|it| {
         // `Term 0:  kubernetes.io/hostname in [node-4]`
-        let described = it.fields.get("Node Affinity.0").and_then(|term| between(&term.value, "[", "]"));
+        let described = it.label("spec.nodeAffinity.required").and_then(|term| between(&term.value, "[", "]"));
         list_names(described.into_iter().chain(it.fields.iter().filter(|(path, _)| own(path)).map(|(_, seen)| seen.value.as_str())))
     });
     let mut places = places.filter(|it| !it.is_empty());

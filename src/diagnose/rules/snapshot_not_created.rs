@@ -34,7 +34,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
                 ) && (it.object.as_ref() == Some(&id) || it.message.contains(name))
             };
             let shown = cluster.others.get(&id);
-            let ready = shown.is_some_and(|it| it.field_text(&["READYTOUSE", "Status.Ready To Use", "status.readyToUse"]) == "true");
+            let ready = shown.is_some_and(|it| it.text_at("status.readyToUse") == "true");
             if !waited || ready || cluster.events.iter().any(|it| is_explanation(&it)) {
                 return None;
             }

@@ -21,8 +21,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 fn default(class: &Other) -> bool {
     let annotated = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
     let marked = |name: &&str| class.fields.get(format!("metadata.annotations.{name}").as_str()).is_some_and(|it| it.value == "true");
-    class.fields.contains_key("DEFAULT")
-        || class.fields.get("IsDefaultClass").is_some_and(|it| it.value == "Yes")
+    class.column("summary.isDefault").is_some()
+        || class.label("summary.isDefault").is_some_and(|it| it.value == "Yes")
         || annotated.iter().any(marked)
 }
 

@@ -15,9 +15,9 @@ pub(super) const RULE: Rule = Rule {
 
 /// Source: kubernetes.io, stable network ID of a `StatefulSet`: a pod is called `$(pod).$(serviceName).$(namespace).svc`.
 fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
-    let stated = set.field(&["spec.serviceName"]);
+    let stated = set.at("spec.serviceName");
     let named = stated.map_or("", |it| it.value.as_str());
-    let headless = |it: &&Other| it.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|field| field.value == "None");
+    let headless = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == "None");
     let its = |it: &&Other| selector(it).is_some_and(|(pairs, _)| !pairs.is_empty() && selects_workload(&pairs, set) == Some(true));
     let beside = || cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == set.id.namespace);
     let service = beside().filter(headless).find(its)?;

@@ -41,7 +41,7 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Candidate> {
     let gives = |role: Role| matches!(role, Role::LoadBalancer | Role::CloudControllerManager);
     let giver = cluster.has_role(gives);
     let nobody = !giver && !on_cloud(cluster) && cluster.scope.covers_all(&Kind::Pod);
-    let mut evidence = Proof::new(service.fields.get("EXTERNAL-IP").unwrap_or(kind).span, say!(note_no_address));
+    let mut evidence = Proof::new(service.column("status.loadBalancer.ingress").unwrap_or(kind).span, say!(note_no_address));
     if let Some(event) = event {
         evidence = evidence.and(event.span, say!(note_reason));
     }

@@ -38,14 +38,14 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
     let other = workloads_beside(cluster, service).any(|it| !is_zero(it) && is_selected(it).unwrap_or_else(|| alike(&it.id.name)));
     let pod = pods_beside(cluster, service).any(|pod| if pod.labels.is_empty() { alike(&workload_of(pod)) } else { matches(pod, &pairs) });
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() });
-    let shown = endpoints.and_then(|it| it.fields.get("ENDPOINTS")).or_else(|| service.fields.get("Endpoints"));
+    let shown = endpoints.and_then(|it| it.column("summary.endpoints")).or_else(|| service.label("summary.endpoints"));
     let served = shown.is_some_and(|it| !matches!(it.value.as_str(), "" | "<none>"));
     // Knative scales idle revisions to zero and starts them at the next request.
     let knative = workload.ends_with("-deployment") && name.ends_with("-private");
     if other || pod || served || knative || is_external_name(service) {
         return None;
     }
-    let proof = zero.field(&["READY", "DESIRED", "Replicas", "spec.replicas"])?.span;
+    let proof = zero.at("summary.replicas").or(zero.at("spec.replicas"))?.span;
     let of = namespace_flag(&service.id);
     let resource = zero.id.kind.name().to_ascii_lowercase();
     Some(

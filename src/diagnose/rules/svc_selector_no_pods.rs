@@ -27,8 +27,8 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     let it = mismatch(cluster, service, cluster.graph.selection(&service.id)?)?;
     let other = cluster.others.get(&service.id)?;
     let endpoints = ObjectRef { kind: Kind::Endpoints, ..service.id.clone() };
-    let has_endpoints =
-        cluster.health(&endpoints) == Health::Healthy || other.field(&["Endpoints"]).is_some() && cluster.no_endpoints(other).is_none();
+    let has_endpoints = cluster.health(&endpoints) == Health::Healthy
+        || other.label("summary.endpoints").is_some() && cluster.no_endpoints(other).is_none();
     if has_endpoints || it.target.is_none() && scaled_to_zero(cluster, other) {
         return None;
     }

@@ -3,7 +3,7 @@
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_volume_terminating_stuck as texts;
 use crate::model::query::pods::pod_line;
-use crate::model::query::storage::{claims_of, state_line, storage_field, volume_status};
+use crate::model::query::storage::{claims_of, state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -13,8 +13,7 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[Link::new("volume-terminating-stuck", |cluster, cause, effect| {
         let claim = [cause.subject.namespace.as_deref().unwrap_or_default(), "/", cause.subject.name.as_str()].concat();
-        let bound =
-            |id| cluster.others.get(id).and_then(|it| storage_field(it, ["CLAIM", "Claim", ""])).is_some_and(|it| it.value == claim);
+        let bound = |id| cluster.others.get(id).and_then(|it| it.known_at("spec.claimRef.name")).is_some_and(|it| it.value == claim);
         effect.objects().all(bound).then(|| say!(volume_deleted_only))
     })],
     ..Rule::DEFAULT

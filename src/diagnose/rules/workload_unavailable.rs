@@ -70,7 +70,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     // Only a Deployment has conditions. Without its pods in the text, the one that says it is unavailable is the answer.
     let unavailable = cluster.pods.is_empty() && it.condition("Available").is_some_and(|it| it.status == "False");
     // A row without an age, or a description that ends before its conditions, shows no sign of a start.
-    let only_counts = it.condition("Progressing").is_none() && it.field(&["READY", "DESIRED", "Replicas"]).is_some();
+    let only_counts = it.condition("Progressing").is_none() && it.at("summary.replicas").or(it.column("spec.replicas")).is_some();
     let may_be_starting = it.id.kind == Kind::Deployment && cluster.age_of(it).is_none() && !only_counts;
     let old = served || unavailable || !may_be_starting && cluster.has_had_time(it, STARTING_SECS);
     // A rollout replaces some of the pods at a time.

@@ -6,7 +6,7 @@ use super::difference::{Difference, class_field, differences, volume_name};
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::model::graph::is_similar;
-use crate::model::query::storage::{storage_field, volume_status};
+use crate::model::query::storage::volume_status;
 use crate::model::spec::{Node, may_be_same_namespace};
 
 /// With more pairs than this, only those that name each other are compared.
@@ -111,7 +111,7 @@ fn is_checked(cluster: &Cluster, claim: &Spec) -> bool {
 }
 
 fn is_default(cluster: &Cluster, class: &Spec) -> bool {
-    let field = cluster.others.get(&class.id).and_then(|it| it.field(&["DEFAULT", "IsDefaultClass"]));
+    let field = cluster.others.get(&class.id).and_then(|it| it.at("summary.isDefault"));
     field.is_some_and(|it| matches!(it.value.as_str(), "true" | "Yes"))
         || class.annotation("storageclass.kubernetes.io/is-default-class").and_then(Node::text) == Some("true")
 }
@@ -119,7 +119,7 @@ fn is_default(cluster: &Cluster, class: &Spec) -> bool {
 /// Whether the text shows that a class creates its own volumes.
 fn is_dynamic(cluster: &Cluster, class: &str) -> bool {
     let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::StorageClass, class));
-    let provisioner = shown.and_then(|it| storage_field(it, ["PROVISIONER", "Provisioner", "provisioner"]));
+    let provisioner = shown.and_then(|it| it.known_at("provisioner"));
     provisioner.is_some_and(|it| it.value != "kubernetes.io/no-provisioner")
 }
 

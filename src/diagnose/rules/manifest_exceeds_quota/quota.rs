@@ -24,7 +24,7 @@ pub(super) fn together(cluster: &Cluster, quota: &Spec, workloads: &[Workload<'_
 
 /// Empty for a quota with scopes, which counts only some pods.
 fn hard_limits<'a>(cluster: &Cluster, quota: &'a Spec) -> Vec<&'a Node> {
-    let is_described_with_scopes = cluster.others.get(&quota.id).is_some_and(|it| it.fields.contains_key("Scopes"));
+    let is_described_with_scopes = cluster.others.get(&quota.id).is_some_and(|it| it.at("spec.scopes").is_some());
     let has_scopes = is_described_with_scopes || !quota.root.select("spec.scopes|scopeSelector.*").is_empty();
     if has_scopes || quota.is_partial { Vec::new() } else { quota.root.select("spec.hard.*") }
 }

@@ -51,7 +51,7 @@ const EXTERNAL_IP: Trap = Trap {
         let live = it.context.cluster.others.get(&it.spec.id);
         it.spec.root.at("spec.loadBalancerIP").is_some()
             || has_annotation(it.spec, &["loadBalancerIPs"])
-            || live.and_then(|service| service.field(&["status.loadBalancer.ingress.0.ip"])).is_some_and(|ip| ip.value == it.value)
+            || live.and_then(|service| service.at("status.loadBalancer.ingress.0.ip")).is_some_and(|ip| ip.value == it.value)
     },
     title: |object, value| say!(title_externalips_no, object, value),
     why: texts::why_externalips_only,
