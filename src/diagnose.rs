@@ -7,7 +7,7 @@
 //! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`).
 //! Words and commands come last (`render`). A stage imports only earlier stages and the shared modules beside them.
 //!
-//! A rule is a constant: a summary, the outputs it needs, a check function, and the findings of other rules that its own findings explain.
+//! A rule is a constant with a check function that returns candidates. Its texts are in the YAML file beside it.
 //! Rules do not scan all pods: the cluster indexes them by node, role and namespace, and lists the noteworthy ones. A rule never imports
 //! another rule; shared code belongs in `families/` or in the model.
 

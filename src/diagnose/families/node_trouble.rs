@@ -152,5 +152,5 @@ pub fn ready_changed(node: &Node) -> Option<i64> {
 /// How to release the volumes of a node that is off, and how to use the node again afterwards.
 /// Source: kubernetes.io, "Node Shutdowns", non-graceful node shutdown: the taint is removed by hand.
 pub(crate) fn out_of_service(node: &str) -> LastResort {
-    LastResort::if_node_lost(say!(last_resort, node,))
+    LastResort::if_node_lost(say!(last_resort, node))
 }

@@ -132,7 +132,7 @@ fn since(pod: &Pod) -> Option<Wording> {
     if count > possible && days >= 1 {
         let at_least = count * BACK_OFF_CAP_SECS / 86_400;
         let lead = if at_least >= 60 { say!(why_container_probably_months, days) } else { say!(why_container_probably_longer, days) };
-        let sum = say!(why_kubelet_waits, count = thousands(count.unsigned_abs()), at_least,);
+        let sum = say!(why_kubelet_waits, count = thousands(count.unsigned_abs()), at_least);
         return Some(lead.then(&sum));
     }
     None

@@ -31,7 +31,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         res.push(
             Candidate::info(say!(title))
                 .about(&pod.id)
-                .why(say!(why, path = path.value,))
+                .why(say!(why, path = path.value))
                 .fix(say!(fix))
                 .run(describe(pod))
                 .proof(Proof::new(path.span, say!(note))),

@@ -23,7 +23,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             Candidate::info(say!(title))
                 .about(&pod.id)
                 // Source: kubernetes/apiserver pkg/server/options/audit.go.
-                .why(say!(why, path = path.value,))
+                .why(say!(why, path = path.value))
                 .fix(say!(fix))
                 .run(describe(pod))
                 .proof(Proof::new(path.span, say!(note)))

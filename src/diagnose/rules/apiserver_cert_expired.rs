@@ -123,7 +123,7 @@ fn expired_then(cluster: &Cluster, _: &Candidate, _: &Candidate) -> Option<Wordi
 fn words(validity: Validity<'_>, at: &str) -> (Wording, Wording, Wording) {
     if let Some(from) = validity.begins {
         let now = validity.now.unwrap_or("?");
-        return (say!(api_server_certificate_2, at), say!(why_certificate_valid, from, now), synchronise_clocks());
+        return (say!(title_not_yet_valid, at), say!(why_certificate_valid, from, now), synchronise_clocks());
     }
     let mut why = say!(why_kubeadm_certificates);
     if let (Some(until), Some(now)) = (validity.ended, validity.now) {

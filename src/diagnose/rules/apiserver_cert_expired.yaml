@@ -17,7 +17,7 @@ en:
   expired_invalid: 'expired: `<invalid>`'
   kubeadm_issues_client: kubeadm issues client and server certificates together, so they expire together
   nodes_stopped_reporting: the nodes stopped reporting when the certificate expired
-  api_server_certificate_2: 'The API server certificate ({at}) is not yet valid: a clock is wrong'
+  title_not_yet_valid: 'The API server certificate ({at}) is not yet valid: a clock is wrong'
   why_certificate_valid: The certificate is valid from {from}, but this machine's clock reads {now}. Either this clock is behind, or the issuing machine's clock was ahead.
   why_kubeadm_certificates: kubeadm certificates last one year and are renewed automatically only during an upgrade. Running pods are unaffected, but clients that verify the certificate, including kubelets and controllers, cannot use the API.
   why_certificate_expired: The certificate expired at {until}; this machine's clock reads {now}.
@@ -42,7 +42,7 @@ zh:
   expired_invalid: 已过期：`<invalid>`
   kubeadm_issues_client: kubeadm 同时签发客户端和服务端证书，它们也同时过期
   nodes_stopped_reporting: 节点正是在它过期时停止上报的
-  api_server_certificate_2: '{at} 的证书尚未生效：有时钟不准'
+  title_not_yet_valid: '{at} 的证书尚未生效：有时钟不准'
   why_certificate_valid: 证书从 {from} 起有效，而本机时钟是 {now}。要么本机时钟慢了，要么签发时的时钟快了。
   why_kubeadm_certificates: kubeadm 签发的证书有效期为一年，只在升级时自动续期。已运行的 Pod 不受影响，但校验证书的客户端（包括 kubelet 和控制器）都无法使用 API。
   why_certificate_expired: 证书已在 {until} 过期；本机时钟是 {now}。

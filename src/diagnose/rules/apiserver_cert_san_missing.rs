@@ -36,5 +36,5 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         command!("openssl x509 -noout -ext subjectAltName -in /etc/kubernetes/pki/apiserver.crt")
             .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows)),
     ];
-    kubectl_errors::candidates(cluster, &errors, Candidate::warning(say!(title, host)).why(why).fix(say!(fix, host,)).steps(next))
+    kubectl_errors::candidates(cluster, &errors, Candidate::warning(say!(title, host)).why(why).fix(say!(fix, host)).steps(next))
 }

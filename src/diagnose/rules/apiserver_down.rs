@@ -55,7 +55,7 @@ fn words(error: &KubectlMessage, at: &str, host: &str) -> (Wording, Wording, Wor
     let failure = Failure::read(&error.text);
     let title = if at == kubectl_errors::server_name(None) { say!(title_kubectl_cannot) } else { say!(title_kubectl_cannot_at, at) };
     if error.class == MessageClass::Refused {
-        return (say!(nothing_listening_api, at), say!(why_refused_connection, host,), say!(fix_check_control));
+        return (say!(nothing_listening_api, at), say!(why_refused_connection, host), say!(fix_check_control));
     }
     if failure.is_some_and(Failure::is_of_name) {
         return (say!(api_server_hostname, host), say!(why_machine_cannot), say!(fix_check_machine));

@@ -37,7 +37,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             Candidate::critical(say!(title, node = member.node, address))
                 .likely()
                 .about(id)
-                .why(say!(why, value = servers.value, node = member.node,))
+                .why(say!(why, value = servers.value, node = member.node))
                 .fix(say!(fix, node = member.node))
                 .run(
                     command!("crictl logs --tail 20 $(crictl ps -a -q --name kube-apiserver | head -1)")

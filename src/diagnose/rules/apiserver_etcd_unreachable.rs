@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         cluster,
         &facts,
         Candidate::critical(say!(title, who))
-            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .why(say!(why, said = log_findings::excerpt(&first.message)))
             .fix(say!(fix))
             .run(
                 command!("crictl ps -a --name etcd; grep -- '--etcd-servers' /etc/kubernetes/manifests/kube-apiserver.yaml")

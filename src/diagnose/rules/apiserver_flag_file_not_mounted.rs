@@ -29,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     log_findings::finding(
         cluster,
         &facts,
-        Candidate::critical(say!(title, who, file)).why(say!(why, file,)).fix(say!(fix, folder)).run(
+        Candidate::critical(say!(title, who, file)).why(say!(why, file)).fix(say!(fix, folder)).run(
             command!("ls -l {file}; grep -n -e {folder} -e mountPath /etc/kubernetes/manifests/kube-apiserver.yaml", file, folder)
                 .suggest_on(node, say!(shows)),
         ),

@@ -85,7 +85,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     }
     let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
     let details = stated.map_or("", |it| it.message);
-    let why = say!(why_secret_missing, secret,);
+    let why = say!(why_secret_missing, secret);
     Some(
         Candidate::warning(say!(title_certificate_not, name))
             .about(&it.id)

@@ -39,7 +39,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             .confidence(if node.is_some() { Confidence::Possible } else { Confidence::Certain })
             .why(say!(why))
             // Source: kubernetes.io, "Troubleshooting kubeadm", "Kubelet client certificate rotation fails".
-            .fix(say!(fix, name = node.map_or("NODE", |it| it.id.name.as_str()),))
+            .fix(say!(fix, name = node.map_or("NODE", |it| it.id.name.as_str())))
             .steps(next),
     );
     if let (Some(found), Some(node)) = (found.first_mut(), node) {

@@ -59,7 +59,7 @@ fn half(subject: ObjectRef, down: &str, evidence: Proof<Wording>) -> Candidate {
     Candidate::warning(say!(title_not_responding, down))
         .possible()
         .about(&subject)
-        .why(say!(why_kubectl_get, down,))
+        .why(say!(why_kubectl_get, down))
         .fix(say!(fix_check_component))
         .run(
             command!("systemctl status {down} --no-pager || crictl ps -a --name {down}", down)

@@ -16,7 +16,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     vec![
         Candidate::info(say!(title, host, name))
             .also(vec![node.id.clone()])
-            .why(say!(why, n = cluster.topology.control_plane.len(), name,))
+            .why(say!(why, n = cluster.topology.control_plane.len(), name))
             .fix(say!(fix))
             .run(command!("kubectl config view --minify -o jsonpath='{{.clusters[0].cluster.server}}'").suggest(say!(shows)))
             .proof(Proof::new(endpoint.span, say!(note_address_use)).and(at, say!(note_node_address))),

@@ -92,7 +92,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
         Candidate::critical(title)
             .about(&first.id)
             .also(rest.iter().map(|pod| pod.id.clone()).collect())
-            .why(say!(why, n = pods.len(),))
+            .why(say!(why, n = pods.len()))
             .fix(fix)
             .steps(next)
             .proof(evidence),

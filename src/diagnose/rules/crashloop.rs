@@ -234,7 +234,7 @@ fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Wording>
         return group.one_or_several(say!(title_exited_error, name), |n, workload| say!(title_pods_exited, n, workload));
     }
     if never_ran(group.first) {
-        return group.one_or_several(say!(title_cannot_start_2, name), |n, workload| say!(title_pods_cannot_2, n, workload));
+        return group.one_or_several(say!(title_no_start, name), |n, workload| say!(title_pods_no_start, n, workload));
     }
     let one = if !pod_status(group.first).starts_with("Init:") {
         say!(crash_looping, name)

@@ -25,7 +25,7 @@ fn finding(cron: &Other) -> Option<Candidate> {
     Some(
         Candidate::info(say!(title, name))
             .about(&cron.id)
-            .why(if never { say!(why_name_suggests_previous) } else { say!(why_name_suggests_last, last) })
+            .why(if never { say!(why_never_ran) } else { say!(why, last) })
             // Source: kubernetes.io, "CronJob", schedule suspension.
             .fix(say!(fix, resume))
             .run(

@@ -108,7 +108,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     }
     let refused = shown.and_then(|it| it.condition("ReplicaFailure")).filter(|it| it.status == "True");
     let serving = match counts {
-        Some((wanted, available, _)) if available > 0 => say!(why_available_replicas, available, wanted,),
+        Some((wanted, available, _)) if available > 0 => say!(why_available_replicas, available, wanted),
         Some((wanted, _, _)) => say!(why_no_replicas, wanted),
         None => say!(why_any_pods),
     };

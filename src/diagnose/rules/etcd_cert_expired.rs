@@ -29,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         &facts,
         Candidate::with_severity(if expired { Severity::Critical } else { Severity::Warning }, title)
             .confidence(if expired { Confidence::Certain } else { Confidence::Likely })
-            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .why(say!(why, said = log_findings::excerpt(&first.message)))
             // Source: kubernetes.io, "Certificate Management with kubeadm".
             .fix(say!(fix))
             .run(

@@ -31,8 +31,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             it if it.members == 1 => {
                 say!(why_only_etcd)
             }
-            it if it.has_majority() => say!(why_members_up, alive = it.alive, members = it.members, needed = it.needed,),
-            it => say!(why_only_members, alive = it.alive, members = it.members, needed = it.needed,),
+            it if it.has_majority() => say!(why_members_up, alive = it.alive, members = it.members, needed = it.needed),
+            it => say!(why_only_members, alive = it.alive, members = it.members, needed = it.needed),
         }
     });
     for it in &mut found {

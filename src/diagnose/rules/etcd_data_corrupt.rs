@@ -25,7 +25,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         cluster,
         &facts,
         Candidate::critical(say!(title, who))
-            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .why(say!(why, said = log_findings::excerpt(&first.message)))
             .fix(say!(fix))
             // After `kubeadm init` and every upgrade the manifest names this member alone. Source: kubernetes/kubernetes
             // cmd/kubeadm/app/phases/etcd/local.go.

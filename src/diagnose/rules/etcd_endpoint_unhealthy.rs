@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         &facts,
         Candidate::critical(say!(title, at))
             // Source: etcd-io/etcd etcdctl/ctlv3/command/ep_command.go.
-            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .why(say!(why, said = log_findings::excerpt(&first.message)))
             .fix(say!(fix))
             .run(
                 command!("crictl ps -a --name etcd; crictl logs --tail 30 $(crictl ps -a -q --name etcd | head -1)")

@@ -29,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         cluster,
         &facts,
         Candidate::critical(if removed { say!(title_removed_etcd, who) } else { say!(title_cannot_join, who) })
-            .why(say!(why, said = log_findings::excerpt(&first.message),))
+            .why(say!(why, said = log_findings::excerpt(&first.message)))
             .fix(say!(fix))
             // Source: etcd.io, "Runtime reconfiguration"; kubeadm, phases/reset/removeetcdmember.go.
             .last_resort(LastResort::if_down("etcd", say!(last_resort_run_kubeadm)).on("kubeadm"))

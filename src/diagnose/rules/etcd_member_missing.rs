@@ -47,7 +47,7 @@ fn story(cluster: &Cluster, root: &Candidate) -> Story {
     let manifest_removed = say!(why_etcd_manifest);
     // The kubelet never evicts static pods. Source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go.
     let disk_full = say!(why_disk_full);
-    let member_removed = say!(why_member_removed, node,);
+    let member_removed = say!(why_member_removed, node);
     let has_lost_manifest = missing_manifest(cluster, node).is_some();
     // Removing a member on purpose also removes its manifest, but does not leave a failing API server behind.
     let alternatives = [
@@ -86,8 +86,8 @@ fn without_manifest(cluster: &Cluster, node: &str, listing: Span, open: Candidat
     Candidate {
         confidence: Confidence::Certain,
         title: say!(title_etcd_missing_manifest, node),
-        why: say!(why_kubelet_runs, path,),
-        fix: say!(fix_restore_etcd, path, node,),
+        why: say!(why_kubelet_runs, path),
+        fix: say!(fix_restore_etcd, path, node),
         next: Vec::new(),
         evidence: open.evidence.clone().and(listing, note).led_by(listing),
         ..open
@@ -143,7 +143,7 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
                 which = list_names(siblings.iter().map(|pod| pod.id.name.as_str())),
                 pod = expected.name,
             ))
-            .fix(say!(fix_check_disk, node,))
+            .fix(say!(fix_check_disk, node))
             .last_resort(LastResort::if_down("etcd", say!(last_resort)))
             .steps(steps(cluster, node))
             .proof(evidence),
@@ -189,9 +189,9 @@ fn still_works(cluster: &Cluster) -> Vec<Wording> {
         return Vec::new();
     }
     let mut res = vec![if let Some(endpoint) = cluster.endpoints.first() {
-        say!(why_kubectl_still_responding, ready, total, host = endpoint.value.host,)
+        say!(why_kubectl_still_responding, ready, total, host = endpoint.value.host)
     } else {
-        say!(why_kubectl_still_ready, ready, total,)
+        say!(why_kubectl_still_ready, ready, total)
     }];
     res.push(say!(why_running_pods));
     res

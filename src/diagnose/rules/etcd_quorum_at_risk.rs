@@ -28,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             .likely()
             .also(cluster.topology.control_plane.iter().filter_map(|it| it.etcd.pod().cloned()).collect())
             // Source: etcd.io, "Runtime reconfiguration".
-            .why(say!(why_members_etcd, members, needed, alive,))
+            .why(say!(why_members_etcd, members, needed, alive))
             .fix(say!(fix))
             .run(command!("kubectl -n kube-system get pods -l component=etcd -o wide").suggest(say!(shows)))
             .proof(evidence),
@@ -37,6 +37,6 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 
 fn story(cluster: &Cluster, _root: &Candidate) -> Story {
     let needed = cluster.topology.quorum.map_or(0, |it| it.needed);
-    let next = say!(why_one_more, needed,);
+    let next = say!(why_one_more, needed);
     Story { at_risk: vec![next], ..Story::default() }
 }

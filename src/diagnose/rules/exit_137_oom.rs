@@ -73,8 +73,8 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
     };
     // Source: containerd pkg/oom/v2/v2.go; Linux, Documentation/admin-guide/cgroup-v2.rst: `oom_kill` counts every OOM killer.
     let why = match limit {
-        Some((container, limit)) if container == CONTAINER_NAME => say!(why_container_memory, limit,),
-        Some((container, limit)) => say!(why_container_memory_container, container, limit,),
+        Some((container, limit)) if container == CONTAINER_NAME => say!(why_container_memory, limit),
+        Some((container, limit)) => say!(why_container_memory_container, container, limit),
         None => say!(why_kernel_killed),
     };
     let of = namespace_flag(&pod.id);

@@ -84,7 +84,7 @@ fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {
             .confidence(if pull_error(first).is_some() { Confidence::Likely } else { Confidence::Possible })
             .about(&ObjectRef::node(on))
             .also(elsewhere.iter().map(|(pod, _)| pod.id.clone()).collect())
-            .why(say!(why, on, there, which = list_names(elsewhere.iter().map(|(pod, _)| pod.id.name.as_str())),))
+            .why(say!(why, on, there, which = list_names(elsewhere.iter().map(|(pod, _)| pod.id.name.as_str()))))
             .fix(say!(fix, on))
             .steps(next)
             .proof(evidence),

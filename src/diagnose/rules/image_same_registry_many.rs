@@ -102,7 +102,7 @@ fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Ca
         Candidate::critical(say!(title, n = images.len(), registry))
             .confidence(if shows_error { Confidence::Likely } else { Confidence::Possible })
             .also(pods.iter().map(|(pod, _, _)| pod.id.clone()).collect())
-            .why(if shows_error { say!(why_several_workloads_get, which,) } else { say!(why_several_workloads_waiting, which,) })
+            .why(if shows_error { say!(why_several_workloads_get, which,) } else { say!(why_several_workloads_waiting, which) })
             .fix(say!(fix))
             .steps(next)
             .proof(evidence),

@@ -29,7 +29,7 @@ fn unusable(cluster: &Cluster) -> Vec<Candidate> {
     let (title, fix) = if denied && file.ends_with("/.kube/config") {
         (say!(current_user_no, file), say!(fix_restore_ownership))
     } else if denied {
-        (say!(current_user_no, file), say!(fix_make_copy, from = quote_path(file), copy = quote_path(&copy),))
+        (say!(current_user_no, file), say!(fix_make_copy, from = quote_path(file), copy = quote_path(&copy)))
     } else {
         (say!(kubectl_cannot_use), say!(why_select_existing))
     };

@@ -29,7 +29,7 @@ fn no_credentials(cluster: &Cluster) -> Vec<Candidate> {
     let program = errors.iter().find_map(|it| slot(&["kube-exec-plugin-missing", "kube-exec-plugin-failed"], "plugin", &it.text));
     let program = program.as_deref().unwrap_or("`user.exec`");
     let missing = errors.iter().any(|it| states("kube-exec-plugin-missing", &it.text));
-    let fix = if missing { say!(fix_install_make, program,) } else { say!(fix_run_arguments, program,) };
+    let fix = if missing { say!(fix_install_make, program,) } else { say!(fix_run_arguments, program) };
     let next = vec![command!("kubectl config view --minify -o jsonpath='{{.users[0].user.exec}}'").suggest(say!(shows_credential_plugin))];
     kubectl_errors::candidates(
         cluster,

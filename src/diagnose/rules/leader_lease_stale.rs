@@ -54,7 +54,7 @@ fn renewed(lease: &Other) -> Option<(Stamp, Span)> {
 fn finding(lease: &Other, behind: i64, span: Span, newest: Span) -> Candidate {
     let name = lease.id.name.as_str();
     let impact = if name == "kube-scheduler" { say!(why_new_pods) } else { say!(why_workloads_not) };
-    let lead = say!(why_leader_normally, minutes = behind / 60,);
+    let lead = say!(why_leader_normally, minutes = behind / 60);
     Candidate::critical(say!(title, name, minutes = behind / 60))
         .likely()
         .about(&lease.id)

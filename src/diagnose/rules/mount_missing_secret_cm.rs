@@ -28,7 +28,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Candidate {
     }
     let what = lacking.iter().map(|(kind, name)| format!("{kind} {name}")).collect::<Vec<_>>().join(", ");
     let scope = namespace_flag(&trouble.id);
-    Candidate::critical(say!(title, name, what,))
+    Candidate::critical(say!(title, name, what))
         .about(&trouble.id)
         .also(trouble.also.clone())
         .why(say!(why))

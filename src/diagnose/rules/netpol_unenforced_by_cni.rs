@@ -38,7 +38,7 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
         Candidate::warning(say!(title, n = policies.len()))
             .likely()
             .also(policies.iter().map(|it| it.id.clone()).collect())
-            .why(say!(why, which = list_names(policies.iter().map(|it| it.id.name.as_str())),))
+            .why(say!(why, which = list_names(policies.iter().map(|it| it.id.name.as_str()))))
             // Source: flannel-io/flannel chart/kube-flannel/values.yaml.
             .fix(say!(fix))
             .run(command!("kubectl get networkpolicies -A").suggest(say!(shows)))

@@ -47,7 +47,7 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Candidate> {
         Candidate::critical(say!(title, n = nodes.len(), all = cluster.nodes.len()))
             .likely()
             .also(nodes.iter().map(|node| node.id.clone()).collect())
-            .why(say!(why_became_unknown, which = list_names(nodes.iter().map(|node| node.id.name.as_str())), at,))
+            .why(say!(why_became_unknown, which = list_names(nodes.iter().map(|node| node.id.name.as_str())), at))
             .fix(say!(fix))
             .run(command!("kubectl get --raw '/readyz?verbose'").suggest(say!(shows_api_server)))
             .run(

@@ -26,7 +26,7 @@ fn finding(wave: &Wave<'_>) -> Option<Candidate> {
             .likely()
             .about(&ObjectRef::node(node))
             .also(wave.pods.iter().map(|(pod, ..)| pod.id.clone()).collect())
-            .why(say!(why, minutes,))
+            .why(say!(why, minutes))
             .fix(say!(fix))
             .run(command!("kubectl describe node {node}", node).suggest(say!(shows_diskpressure_memorypressure)))
             .run(command!("df -h; df -i; free -m").suggest_on(node, say!(shows_disk_full)))

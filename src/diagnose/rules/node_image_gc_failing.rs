@@ -39,7 +39,7 @@ fn finding(cluster: &Cluster, node: &ObjectRef) -> Option<Candidate> {
         Candidate::warning(say!(title, name))
             .about(&ObjectRef::node(name))
             // Source: kubernetes/kubelet config/v1beta1/types.go: imageGCHighThresholdPercent.
-            .why(say!(why, said = shorten_message(event.message.trim_end_matches('.')),))
+            .why(say!(why, said = shorten_message(event.message.trim_end_matches('.'))))
             .fix(say!(fix))
             .run(
                 command!("df -h; df -i; du -xsh /var/log /var/lib/containerd /var/lib/kubelet/pods 2>/dev/null")

@@ -50,7 +50,7 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Candidate> {
     let why = if running.is_empty() {
         say!(why_node_kubelet_after)
     } else {
-        say!(why_node_kubelet_still, n = running.len(), which = list_names(running.iter().map(|pod| pod.id.name.as_str())),)
+        say!(why_node_kubelet_still, n = running.len(), which = list_names(running.iter().map(|pod| pod.id.name.as_str())))
     };
     Some(
         Candidate::critical(say!(title_node, name, status = status.value))

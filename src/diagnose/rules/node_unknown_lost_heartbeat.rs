@@ -59,7 +59,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Option<Candidate> {
         // Source: kubernetes/kubernetes plugin/pkg/admission/defaulttolerationseconds: 300 s.
         say!(why_host_down_after)
     } else {
-        say!(why_host_down_node, n = stale.len(), which = list_names(stale.iter().map(|pod| pod.id.name.as_str())),)
+        say!(why_host_down_node, n = stale.len(), which = list_names(stale.iter().map(|pod| pod.id.name.as_str())))
     };
     Some(
         Candidate::critical(say!(title, name))

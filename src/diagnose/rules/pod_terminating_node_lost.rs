@@ -26,7 +26,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Candidate> {
     }
     // Source: kubernetes.io, "Force Delete StatefulSet Pods".
     let why =
-        if fixed.is_empty() { say!(why_pods_evicted, node) } else { say!(why_pods_evicted_statefulsets, node, which = pod_names(&fixed),) };
+        if fixed.is_empty() { say!(why_pods_evicted, node) } else { say!(why_pods_evicted_statefulsets, node, which = pod_names(&fixed)) };
     Some(
         Candidate::warning(say!(title, n = pods.len(), node))
             // A kubelet that still reports can be unable to stop a pod, too.

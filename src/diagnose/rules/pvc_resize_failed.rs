@@ -57,7 +57,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef) -> Option<Candidate> {
     Some(
         Candidate::warning(say!(title_volume_cannot, kind, name))
             .about(id)
-            .why(say!(why_volume_keeps, said = shorten_message(&event.message),))
+            .why(say!(why_volume_keeps, said = shorten_message(&event.message)))
             // Source: kubernetes.io, feature gate RecoverVolumeExpansionFailure.
             .fix(say!(fix_fix_error))
             .run(command!("kubectl describe {resource}{of} {name}", resource, of, name).suggest(say!(shows_resize_conditions)))

@@ -55,7 +55,7 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<C
         Candidate::warning(title)
             .about(&subject)
             .also(also)
-            .why(say!(why, namespace, account,))
+            .why(say!(why, namespace, account))
             .fix(match right.command() {
                 Some(grant) => say!(fix, grant),
                 None => no_master_key(),

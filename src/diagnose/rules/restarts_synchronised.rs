@@ -65,7 +65,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Candidate> {
         .confidence(if near.is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&ObjectRef::node(node))
         .also(together.iter().map(|pod| pod.id.clone()).collect())
-        .why(say!(why, n = together.len(), workloads = workloads.len(),))
+        .why(say!(why, n = together.len(), workloads = workloads.len()))
         .fix(say!(fix))
         .run(command!("kubectl get events -A --field-selector reason=Rebooted").suggest(say!(shows_reboot_event)))
         .run(command!("uptime -s; journalctl --list-boots --no-pager | tail -3").suggest_on(node, say!(shows_when_node)))

@@ -35,7 +35,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         Candidate::info(say!(title))
             .likely()
             .also(nodes.iter().map(|node| node.id.clone()).collect())
-            .why(say!(why, which = name_list(nodes.iter().map(|node| node.id.name.as_str())),))
+            .why(say!(why, which = name_list(nodes.iter().map(|node| node.id.name.as_str()))))
             .fix(say!(fix))
             .run(command!("systemctl status cri-docker --no-pager").suggest_on(&first.id.name, say!(shows)))
             .proof(evidence),

@@ -71,7 +71,7 @@ fn finding(right: &Right<'_>, evidence: Proof<Wording>) -> Candidate {
     next.extend(right.command().map(|grant| grant.suggest(say!(shows_grants_only))));
     let (why, fix) = match right.user_kind() {
         UserKind::Nobody => (say!(why_request_unauthenticated), say!(fix_log_use)),
-        UserKind::Component => (say!(why_identity_cluster, user,), say!(fix_use_your)),
+        UserKind::Component => (say!(why_identity_cluster, user), say!(fix_use_your)),
         UserKind::User | UserKind::Account(..) => (say!(why_no_role), say!(fix_ask_administrator_command)),
     };
     let user = if user.contains(MASK) { say!(user) } else { Wording::value(user) };

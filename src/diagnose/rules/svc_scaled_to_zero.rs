@@ -53,7 +53,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
             .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
             .about(&service.id)
             .also(vec![zero.id.clone()])
-            .why(say!(why, workload,))
+            .why(say!(why, workload))
             // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
             .fix(say!(fix, resource, of, workload))
             .run(command!("kubectl describe {resource}{of} {workload}", resource, of, workload).suggest(say!(shows_when_scaled)))

@@ -17,7 +17,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     }
     vec![
         Candidate::info(say!(title, version = version.value, end))
-            .why(say!(why, as_of = AS_OF,))
+            .why(say!(why, as_of = AS_OF))
             // Source: kubernetes.io, "Version Skew Policy".
             .fix(say!(fix))
             .run(command!("kubectl version").suggest(say!(shows)))

@@ -24,8 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         // The refused object belongs to the Service, by namespace and the first part of the name.
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
-            let refused = FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name);
-            refused
+            FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
                 && event
                     .object
                     .as_ref()
@@ -48,9 +47,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             Candidate::critical(say!(title, name = it.name))
                 .about(service)
                 .also(event.object.iter().cloned().collect())
-                .why(say!(why, namespace,))
+                .why(say!(why, namespace))
                 // Source: k8s.io/api core/v1/well_known_labels.go.
-                .fix(say!(fix, namespace,))
+                .fix(say!(fix, namespace))
                 .steps(next)
                 .proof(Proof::new(event.span, say!(note))),
         );
