@@ -17,7 +17,7 @@ use crate::text;
 pub use crate::compat::f09e732::explain_glossary::*;
 
 /// The entries of `glossary.yaml`: category, words separated by commas, and definition.
-const ENTRIES: &[(TermKind, &str, Text)] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
+static ENTRIES: &[(TermKind, &str, Text)] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
 
 /// The category of a glossary word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use crate::model::product::Product;
 #[doc(hidden)]
 pub use crate::compat::f09e732::model_products::*;
 
-const ROWS: &[Row] = include!(concat!(env!("OUT_DIR"), "/products.rs"));
+static ROWS: &[Row] = include!(concat!(env!("OUT_DIR"), "/products.rs"));
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
 
 /// A [`Product`] as `build.rs` embeds it. Each list is one string, separated by spaces.

@@ -12,7 +12,7 @@ struct IrregularField {
 }
 
 /// The rows of `fields.yaml`.
-const IRREGULAR_FIELDS: &[IrregularField] = include!(concat!(env!("OUT_DIR"), "/fields.rs"));
+static IRREGULAR_FIELDS: &[IrregularField] = include!(concat!(env!("OUT_DIR"), "/fields.rs"));
 
 /// The flag of a field, and the field's own default if it has one; `None` for a component without a configuration file.
 pub fn flag_of<'a>(component: &str, field: &str, flags: impl Iterator<Item = &'a str>) -> Option<(&'a str, Option<&'static str>)> {

@@ -1,6 +1,6 @@
 //! Identifies the resource of a table by its columns.
 
-const PRINTED: &[Printed] = include!(concat!(env!("OUT_DIR"), "/columns.rs"));
+static PRINTED: &[Printed] = include!(concat!(env!("OUT_DIR"), "/columns.rs"));
 
 /// The columns of one resource. Their sources are in `columns.yaml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

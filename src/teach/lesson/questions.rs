@@ -35,7 +35,7 @@ struct QuestionTexts {
     because: Text,
 }
 
-const TEXTS: &[QuestionTexts] = include!(concat!(env!("OUT_DIR"), "/questions.rs"));
+static TEXTS: &[QuestionTexts] = include!(concat!(env!("OUT_DIR"), "/questions.rs"));
 
 /// Maximum number of questions in a set.
 const MAX_QUESTIONS: usize = 15;

@@ -42,7 +42,7 @@ struct StepTexts {
     answer: Option<Text>,
 }
 
-const TEXTS: &[StepTexts] = include!(concat!(env!("OUT_DIR"), "/steps.rs"));
+static TEXTS: &[StepTexts] = include!(concat!(env!("OUT_DIR"), "/steps.rs"));
 
 /// Maximum number of evidence lines for one answer.
 const MAX_LINES: usize = 5;

@@ -24,7 +24,7 @@ pub struct Sign {
 }
 
 /// Every signature, in the order in which they are tried.
-const SIGNS: &[Sign] = include!(concat!(env!("OUT_DIR"), "/signs.rs"));
+static SIGNS: &[Sign] = include!(concat!(env!("OUT_DIR"), "/signs.rs"));
 
 /// The signature that matches at the first line ahead.
 pub fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
