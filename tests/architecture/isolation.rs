@@ -54,6 +54,13 @@ fn the_product_names_no_recorded_cluster_and_no_machine() {
             }
         }
     }
+    for path in ["src/diagnose", "src/explain", "src/model", "src/parse", "src/teach"]
+        .iter()
+        .flat_map(|it| crate::support::source::files(it, "yaml"))
+    {
+        let text = std::fs::read_to_string(&path).unwrap().to_lowercase();
+        violations.extend(foreign.iter().filter(|word| text.contains(**word)).map(|word| format!("{}: `{word}`", path.display())));
+    }
     report("no name of a recorded cluster or a build machine is compiled in", violations);
 }
 
