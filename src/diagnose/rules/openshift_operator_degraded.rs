@@ -1,6 +1,5 @@
 //! An operator or a machine config pool of `OpenShift` reports that it is unavailable or degraded.
 
-use crate::base::span::Span;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_openshift_operator_degraded as texts;
