@@ -14,6 +14,7 @@ pub(crate) mod order;
 pub mod paint;
 pub(crate) mod paths;
 pub(crate) mod rules;
+pub(crate) mod selectors;
 pub mod spaces;
 pub mod squares;
 pub(crate) mod statements;

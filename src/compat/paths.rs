@@ -79,7 +79,8 @@ pub mod diagnose {
         pub use crate::compat::rules::{
             link_called_service, link_called_service as called, link_same_ingress, link_same_ingress as itself,
         };
-        pub use crate::model::query::services::selects_workload as picks;
+        #[expect(deprecated, reason = "an earlier name of a deprecated function")]
+        pub use crate::compat::selectors::selects_workload as picks;
         pub use crate::model::query::services::*;
     }
 

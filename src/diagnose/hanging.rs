@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::base::strings::without_ordinal;
 use crate::base::time::parse_age;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
@@ -120,7 +121,7 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
 pub fn of_stateful_set(pod: &Pod) -> bool {
     match &pod.owner {
         Some(owner) => owner.value.kind == Kind::StatefulSet,
-        None => pod.id.name.rsplit_once('-').is_some_and(|(_, last)| last.len() < 4 && last.chars().all(|it| it.is_ascii_digit())),
+        None => without_ordinal(&pod.id.name).is_some(),
     }
 }
 

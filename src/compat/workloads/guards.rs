@@ -1,6 +1,7 @@
 //! Autoscalers and disruption budgets → the workloads that they apply to.
 
 use crate::base::kind::Kind;
+use crate::compat::selectors::matches;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::objects::object_ref;
@@ -10,7 +11,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pdb;
-use crate::model::query::services::matches;
 
 /// An autoscaler's card and its target.
 pub fn scaler(report: &Ranked<'_>, it: &Other) -> (Card, Option<ObjectRef>) {

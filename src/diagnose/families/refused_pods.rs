@@ -8,7 +8,7 @@ use crate::diagnose::families::webhook::called_service;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_refused_pods as texts;
 use crate::model::event::Event;
-use crate::model::query::services::{selector, selects_workload};
+use crate::model::query::services::selects_pods_of;
 use crate::model::query::workload::workload_of;
 
 /// The links from rejected pods to the workload, its rollout and the Services that lack them.
@@ -28,7 +28,7 @@ fn same_workload(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<W
 /// The Service selects the workload, by its labels or else by its name.
 fn selects(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let (workload, service) = (&cause.subject, &effect.subject);
-    let by_labels = || selects_workload(&selector(cluster.others.get(service)?)?.0, cluster.others.get(workload)?);
+    let by_labels = || selects_pods_of(cluster, service, cluster.others.get(workload)?);
     let is_selected = workload.namespace == service.namespace && by_labels().unwrap_or(workload.name == service.name);
     is_selected.then(|| say!(pods_service_selects))
 }

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_quota_headroom as texts;
 use crate::model::fields::is_name_of;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
-use crate::model::query::services::{selector, selects_workload};
+use crate::model::query::services::{selector, selects_pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -78,7 +78,7 @@ fn without_service<'a>(cluster: &'a Cluster, quota: &Other) -> Option<&'a Other>
     cluster.scope.covering(&Kind::Service, namespace)?;
     let services: Vec<&Other> = cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == quota.id.namespace).collect();
     let may_select = |service: &Other, workload: &Other| {
-        selector(service).is_none_or(|(pairs, _)| !pairs.is_empty() && selects_workload(&pairs, workload) != Some(false))
+        selector(service).is_none_or(|(pairs, _)| !pairs.is_empty()) && selects_pods_of(cluster, &service.id, workload) != Some(false)
     };
     let has_port = |workload: &Other| {
         let pods = cluster.pods_in(namespace).filter(|pod| pod.id.workload().1 == workload.id.name);

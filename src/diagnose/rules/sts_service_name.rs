@@ -3,7 +3,7 @@
 use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sts_service_name as texts;
-use crate::model::query::services::{selector, selects_workload};
+use crate::model::query::services::selects_pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -18,7 +18,7 @@ fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
     let stated = set.at("spec.serviceName");
     let named = stated.map_or("", |it| it.value.as_str());
     let headless = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == "None");
-    let its = |it: &&Other| selector(it).is_some_and(|(pairs, _)| !pairs.is_empty() && selects_workload(&pairs, set) == Some(true));
+    let its = |it: &&Other| selects_pods_of(cluster, &it.id, set) == Some(true);
     let beside = || cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == set.id.namespace);
     let service = beside().filter(headless).find(its)?;
     // Several may select the same pods.

@@ -2,7 +2,8 @@
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
-use crate::model::query::services::{is_external_name, is_zero, matches, pods_beside, selector, selects_workload, workloads_beside};
+use crate::model::query::replicas::selects;
+use crate::model::query::services::{is_external_name, is_zero, pods_beside, selector, selects_pods_of, workloads_beside};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
@@ -29,14 +30,14 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
     let name = service.id.name.as_str();
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
-    let is_selected = |it: &Other| selects_workload(&pairs, it);
+    let is_selected = |it: &Other| selects_pods_of(cluster, &service.id, it);
     let zero =
         stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && is_selected(it).unwrap_or_else(|| named(it)))?;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);
     let other = workloads_beside(cluster, service).any(|it| !is_zero(it) && is_selected(it).unwrap_or_else(|| alike(&it.id.name)));
-    let pod = pods_beside(cluster, service).any(|pod| if pod.labels.is_empty() { alike(&workload_of(pod)) } else { matches(pod, &pairs) });
+    let pod = pods_beside(cluster, service).any(|pod| selects(cluster, &service.id, pod).unwrap_or_else(|| alike(&workload_of(pod))));
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() });
     let shown = endpoints.and_then(|it| it.column("summary.endpoints")).or_else(|| service.label("summary.endpoints"));
     let served = shown.is_some_and(|it| !matches!(it.value.as_str(), "" | "<none>"));

@@ -3,7 +3,13 @@
 use crate::base::kind::Kind;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::replicas::shown_selector;
+use crate::model::spec::Selector;
+
+#[doc(hidden)]
+pub use crate::compat::selectors::*;
 
 /// Its selector and the line that shows it; empty if it has none, `None` if unknown.
 pub fn selector(service: &Other) -> Option<(Vec<(&str, &str)>, Span)> {
@@ -21,11 +27,6 @@ pub fn pods_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterato
     cluster.pods_in(service.id.namespace.as_deref()).filter(|pod| !pod.has_finished())
 }
 
-/// Whether a pod has all the labels.
-pub fn matches(pod: &Pod, selector: &[(&str, &str)]) -> bool {
-    selector.iter().all(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value))
-}
-
 /// Workloads in its namespace.
 pub fn workloads_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterator<Item = &'a Other> {
     let mut kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicationController];
@@ -39,30 +40,29 @@ pub fn is_zero(workload: &Other) -> bool {
     workload.replicas().is_some_and(|it| it.wanted == 0) || workload.at("spec.replicas").is_some_and(|it| it.value == "0")
 }
 
-/// Whether a selector matches the pods of a workload; `None` if too few of their labels are known.
-pub fn selects_workload(selector: &[(&str, &str)], workload: &Other) -> Option<bool> {
-    let of_template = |key: &str| workload.fields.get(format!("spec.template.metadata.labels.{key}").as_str()).map(|it| it.value.as_str());
-    if workload.fields.keys().any(|path| path.starts_with("spec.template.metadata.labels.")) {
-        return Some(selector.iter().all(|(key, value)| of_template(key) == Some(*value)));
-    }
-    // Its own selector has some of the labels.
-    let (own, _) = self::selector(workload)?;
-    let own_of = |key: &str| own.iter().find(|(have, _)| *have == key).map(|(_, value)| *value);
-    if selector.iter().any(|(key, value)| own_of(key).is_some_and(|it| it != *value)) {
-        return Some(false);
-    }
-    selector.iter().all(|(key, _)| own_of(key).is_some()).then_some(true)
+/// Whether a Service selects the pods of a workload; `None` if its selector or too many of their labels are unknown.
+pub(crate) fn selects_pods_of(cluster: &Cluster, service: &ObjectRef, workload: &Other) -> Option<bool> {
+    matches_template(&shown_selector(cluster, service)?, workload)
+}
+
+/// Whether a selector matches the pod template of a workload; `None` if too few of its labels are known.
+pub(crate) fn matches_template(selector: &Selector<'_>, workload: &Other) -> Option<bool> {
+    let template = workload.labels_at("spec.template.metadata.labels");
+    let is_complete = template.is_some();
+    // The workload's own selector has some of the labels.
+    let (labels, _) = template.or_else(|| workload.labels_at("spec.selector"))?;
+    let label = |key: &str| labels.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
+    if is_complete { Some(selector.matches(&label)) } else { selector.matches_partial(&label) }
 }
 
 /// Whether a workload that the Service may select is scaled to 0.
 pub fn scaled_to_zero(cluster: &Cluster, service: &Other) -> bool {
-    may_select_any(service, workloads_beside(cluster, service).filter(|it| is_zero(it)))
+    may_select_any(cluster, service, workloads_beside(cluster, service).filter(|it| is_zero(it)))
 }
 
 /// Whether a Service may select one of these workloads.
-pub(crate) fn may_select_any<'a>(service: &Other, mut workloads: impl Iterator<Item = &'a Other>) -> bool {
-    let selector = selector(service).map(|(pairs, _)| pairs);
-    workloads.any(|it| selector.as_ref().is_none_or(|pairs| selects_workload(pairs, it) != Some(false)))
+pub(crate) fn may_select_any<'a>(cluster: &Cluster, service: &Other, mut workloads: impl Iterator<Item = &'a Other>) -> bool {
+    workloads.any(|it| selects_pods_of(cluster, &service.id, it) != Some(false))
 }
 
 /// Whether a cloud may provide load balancers.

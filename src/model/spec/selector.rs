@@ -40,6 +40,14 @@ impl<'a> Selector<'a> {
             })
     }
 
+    /// Like [`Self::matches`] if only some labels are known; `None` if the result depends on the others.
+    pub(crate) fn matches_partial<'l>(&self, label: &dyn Fn(&str) -> Option<&'l str>) -> Option<bool> {
+        if self.pairs.iter().any(|pair| label(&pair.key).is_some_and(|it| Some(it) != pair.text())) {
+            return Some(false);
+        }
+        (self.expressions.is_empty() && self.matches(label)).then_some(true)
+    }
+
     /// Whether it selects an object with this map of labels.
     pub(crate) fn matches_node(&self, labels: Option<&Node>) -> bool {
         self.matches(&|key| labels?.get(key)?.text())

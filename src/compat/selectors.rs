@@ -1,0 +1,24 @@
+//! The released functions that take a selector as pairs of key and value. They forward to `Selector`.
+
+use crate::base::span::Span;
+use crate::model::cluster::Other;
+use crate::model::pod::Pod;
+use crate::model::query::services::matches_template;
+use crate::model::spec::{Content, Node, Selector};
+
+/// Whether a pod has all the labels.
+#[deprecated(note = "compare with `Pod::labels`")]
+pub fn matches(pod: &Pod, selector: &[(&str, &str)]) -> bool {
+    Selector::new(&node(selector)).matches(&|key| pod.labels.get(key).map(String::as_str))
+}
+
+/// Whether a selector matches the pods of a workload; `None` if too few of their labels are known.
+#[deprecated(note = "compare with the labels in `Other::fields`")]
+pub fn selects_workload(selector: &[(&str, &str)], workload: &Other) -> Option<bool> {
+    matches_template(&Selector::new(&node(selector)), workload)
+}
+
+fn node(pairs: &[(&str, &str)]) -> Node {
+    let labels = pairs.iter().map(|(key, value)| Node::new(*key, Span::default(), Content::Text((*value).to_owned())));
+    Node::new("", Span::default(), Content::Map(labels.collect()))
+}
