@@ -6,6 +6,7 @@ use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::families_webhook as texts;
 use crate::model::query::replicas::{selects, shown_selector};
 use crate::model::query::workload::workload_of;
@@ -64,7 +65,7 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> {
     let kubectl_errors = cluster.messages.iter().map(|it| (it.text.as_str(), it.span));
 
-    let events = cluster.events.iter().map(|it| (it.message.as_str(), it.span));
+    let events = cluster.events.iter().filter(|it| !it.age_secs.is_some_and(is_old)).map(|it| (it.message.as_str(), it.span));
     let logs = cluster.logs.iter().filter(|it| !is_past(cluster, it)).map(|it| (it.message.as_str(), it.last_span));
     // A controller keeps the last refusal in a condition of its object, after the events have expired.
     let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];

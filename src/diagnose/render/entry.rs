@@ -119,7 +119,7 @@ fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, ch
     let spoke =
         candidate.messages.iter().filter_map(|at| messages.get(*at)?.statement.object.as_ref()).filter(|id| finding.also.contains(id));
     let mut objects = vec![&finding.subject];
-    for id in spoke {
+    for id in spoke.filter(|id| !id.is_stand_in()) {
         objects.extend(Some(id).filter(|id| !objects.contains(id)));
     }
     let (_, workload, _) = workload_key(messages.cluster, &finding.subject);

@@ -3,6 +3,7 @@
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;
 use crate::model::event::Event;
 
@@ -25,6 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
             FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
+                && !event.age_secs.is_some_and(is_old)
                 && event
                     .object
                     .as_ref()
