@@ -9,8 +9,15 @@ PORT ?= 8080
 REPORTER ?= spec
 STEP := scripts/step.sh
 HOST := --locked --workspace --no-default-features --features porthole/cli
-# nextest is faster where it is installed; building it would take longer than it saves.
-RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
+# Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
+RUST_TESTS := cargo test --quiet --lib --bins --tests
+# Tests that are slow without optimisation; most try variations of every input. `make check` and `make core` skip them, `make test` runs them.
+SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: terminal::collect:: \
+	a_link_gives_the_same_report a_text_does_not_differ_from_itself aliases_do_not_change_the_findings \
+	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
+	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \
+	words_from_the_input_are_quoted_in_commands
+SKIP = $(addprefix --skip=,$(SLOW_TESTS))
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
@@ -36,14 +43,13 @@ archive: dist ## on Linux: builds the release archive with the static program in
 reproducible: dist ## builds the last commit in two places and compares every byte
 	@scripts/reproducible.sh
 
-check: lint-tools ## before each commit: format, lints, native tests
+check: lint-tools ## before each commit: format, lints, native tests except the slowest (SLOW_TESTS= runs them too)
 	@$(STEP) "format" scripts/rustfmt.sh --check
 	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
 	@if command -v actionlint >/dev/null; then $(STEP) "workflows" actionlint .github/workflows/*.yml; else echo "== workflows: skipped, actionlint is missing"; fi
 	@$(STEP) "tests: release scripts, GitHub Action" node --test --test-reporter=$(REPORTER) tests/release/*.test.mjs
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
-	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
-	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast
+	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast -- $(SKIP)
 
 # The whole suite finishes sooner when it is optimised a little, and is compiled only once.
 test: export CARGO_PROFILE_TEST_OPT_LEVEL := 1
@@ -56,7 +62,7 @@ test: build-tools lint-tools test-tools ## installs what is missing and runs eve
 	@$(STEP) "benchmarks: smoke run" scripts/bench.sh --smoke
 
 core: ## the fast inner loop: tests of the core alone
-	@$(RUST_TESTS) --locked --no-default-features --features internal
+	@$(RUST_TESTS) --locked --no-default-features --features internal -- $(SKIP)
 
 browser: test-tools dist ## builds the page and runs the browser tests alone
 	@$(MAKE) --no-print-directory browser-only
@@ -97,8 +103,10 @@ lint: ## clippy for the host and for the page
 	@cargo clippy $(PAGE) --lib --bin page -- -D warnings
 
 .PHONY: native-checks
+native-checks: override SLOW_TESTS :=
 native-checks: check
-	@# nextest does not run doc tests. With the same options as the other tests, only the examples are compiled.
+	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
+	@# With the same options as the other tests, only the examples are compiled.
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet
 	@# The features are those of the clippy run, so its dependencies are reused.
 	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps

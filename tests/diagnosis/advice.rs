@@ -1,4 +1,4 @@
-//! Advice must do no harm. Each file in `tests/diagnosis/advice/` is a paste, with text that the advice must contain (`#= + text`) or must not
+//! Advice must do no harm. Each file in `advice/` is a paste, with text that the advice must contain (`#= + text`) or must not
 //! contain (`#= - text`).
 
 use std::collections::BTreeSet;
@@ -6,9 +6,10 @@ use std::path::{Path, PathBuf};
 
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::finding::Step;
-use porthole::session::Session;
 
 use crate::support::fixture::Case;
+use crate::support::read;
+use crate::support::rule_inputs::{RuleInput, rule_inputs};
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -24,10 +25,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 fn diagnoses(text: &str) -> Vec<Diagnosis> {
-    let mut session = Session::default();
-    session.add("paste", text.as_bytes().to_vec());
-    let report = session.analyze();
-    report.clusters().into_iter().map(|(_, diagnosis)| diagnosis.clone()).collect()
+    read(text).clusters().into_iter().map(|(_, diagnosis)| diagnosis.clone()).collect()
 }
 
 fn steps(diagnosis: &Diagnosis) -> impl Iterator<Item = &Step> {
@@ -111,9 +109,10 @@ fn changes(command: &str) -> bool {
 #[test]
 fn commands_that_make_changes_are_marked() {
     let (mut wrong, mut marked) = (String::new(), 0);
-    for path in ["tests/rules", "tests/diagnosis/incidents", "tests/diagnosis/advice"].iter().flat_map(|it| files(Path::new(it))) {
-        let text = Case::read(&path).input;
-        for diagnosis in diagnoses(&text) {
+    let of_rules = rule_inputs().iter().map(|it| (it.path.clone(), it.diagnoses.clone()));
+    let others = ["tests/diagnosis/incidents", "tests/diagnosis/advice"].iter().flat_map(|it| files(Path::new(it)));
+    for (path, found) in of_rules.chain(others.map(|path| (path.clone(), diagnoses(&Case::read(path).input)))) {
+        for diagnosis in found {
             for step in steps(&diagnosis).filter(|it| changes(&it.command)) {
                 marked += 1;
                 if step.safe {
@@ -170,9 +169,8 @@ fn spoiled(text: &str, word: &str, mark: &str) -> String {
 fn words_from_the_input_are_quoted_in_commands() {
     const MARK: &str = "$x";
     let (mut wrong, mut tried) = (String::new(), BTreeSet::new());
-    for path in files(Path::new("tests/rules")).into_iter().filter(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-")) {
-        let text = Case::read(&path).input;
-        for command in diagnoses(&text).iter().flat_map(|it| steps(it).map(|it| it.command.clone())) {
+    for RuleInput { path, text, diagnoses: found, .. } in rule_inputs().iter().filter(|it| it.fires()) {
+        for command in found.iter().flat_map(|it| steps(it).map(|it| it.command.clone())) {
             let words = command.split([' ', '=', '|', ';', ',', '\'', '(', ')']);
             let of_text =
                 |it: &&str| it.len() > 3 && !it.starts_with('-') && text.contains(it) && !["kubectl", "pods", "nodes"].contains(it);
@@ -181,7 +179,7 @@ fn words_from_the_input_are_quoted_in_commands() {
                 if !tried.insert((path.parent().unwrap().to_owned(), command.replace(word, MARK))) {
                     continue;
                 }
-                for step in diagnoses(&spoiled(&text, word, MARK)).iter().flat_map(steps).filter(|it| is_bare(&it.command, MARK)) {
+                for step in diagnoses(&spoiled(text, word, MARK)).iter().flat_map(steps).filter(|it| is_bare(&it.command, MARK)) {
                     wrong += &format!("{}: {}\n", path.display(), step.command);
                 }
             }

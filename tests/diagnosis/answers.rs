@@ -1,4 +1,4 @@
-//! The output of suggested commands. In `tests/diagnosis/answers/*.txt`, a case with a title is a first paste. Each `### answer` below it is the
+//! The output of suggested commands. In `answers/*.txt`, a case with a title is a first paste. Each `### answer` below it is the
 //! output of a command that Porthole then suggests, and expects an `Outcome` for the earlier finding, or `Nothing`.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,7 +9,8 @@ use porthole::diagnose::read_back::is_read;
 use porthole::session::Session;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 
-use crate::support::fixture::{Cases, fixture};
+use crate::support::fixture::Cases;
+use crate::support::rule_inputs::rule_inputs;
 
 /// A command that at least this many rule inputs suggest needs sample output in `tests/diagnosis/answers/`.
 const MIN_SUGGESTIONS: usize = 8;
@@ -81,13 +82,11 @@ fn shape(command: &str) -> String {
 #[test]
 fn commonly_suggested_commands_have_sample_output() {
     let mut offered: BTreeMap<String, (usize, String)> = BTreeMap::new();
-    for folder in std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().path()) {
-        for path in std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
-            let read: BTreeMap<String, String> =
-                commands(&diagnosis(fixture(&path).0)).into_iter().filter(|it| is_read(it)).map(|it| (shape(&it), it)).collect();
-            for (shape, command) in read {
-                offered.entry(shape).or_insert((0, command)).0 += 1;
-            }
+    for input in rule_inputs() {
+        let read: BTreeMap<String, String> =
+            commands(&input.diagnosis).into_iter().filter(|it| is_read(it)).map(|it| (shape(&it), it)).collect();
+        for (shape, command) in read {
+            offered.entry(shape).or_insert((0, command)).0 += 1;
         }
     }
     let typed = |text: &str| text.lines().filter_map(|it| it.strip_prefix("$ ")).map(shape).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! Comparing two outputs of one cluster. Each file in `tests/diagnosis/compare/` has the cases `before` and `after`; the report is a snapshot.
+//! Comparing two outputs of one cluster. Each file in `compare/` has the cases `before` and `after`; the report is a snapshot.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! A fault gets the same verdict in every output format. `tests/diagnosis/forms/` has the output of kubectl 1.34 for one small cluster: a Deployment
+//! A fault gets the same verdict in every output format. `forms/` has the output of kubectl 1.34 for one small cluster: a Deployment
 //! with a native sidecar and an evicted pod, a StatefulSet whose pod crashes, a failed Job, a claim, an autoscaler and an Ingress.
 
 use std::collections::BTreeSet;

@@ -2,11 +2,9 @@
 //! installs kubectl; without it, the commands are only collected.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::support::fixture::fixture;
-use porthole::session::Session;
+use crate::support::rule_inputs::rule_inputs;
 
 /// Debian ships kubectl 1.20. These commands and flags are newer, and are listed with the release that added them.
 const NEWER: &[(&str, &str)] = &[
@@ -64,16 +62,12 @@ fn shape(call: &str) -> String {
 #[test]
 fn kubectl_accepts_every_suggested_command() {
     let mut tried: BTreeMap<String, (String, String)> = BTreeMap::new();
-    for folder in std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().path()) {
-        for path in std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
-            let mut session = Session::default();
-            session.add("paste", fixture(&path).0.into_bytes());
-            let diagnosis = session.analyze().diagnosis;
-            let steps = diagnosis.findings.iter().flat_map(|it| &it.next).chain(diagnosis.unexplained.iter().flat_map(|it| &it.next));
-            for call in steps.flat_map(|step| calls(&step.command)) {
-                let place = Path::new(&path).display().to_string();
-                tried.entry(shape(&call)).or_insert((call, place));
-            }
+    for input in rule_inputs() {
+        let diagnosis = &input.diagnosis;
+        let steps = diagnosis.findings.iter().flat_map(|it| &it.next).chain(diagnosis.unexplained.iter().flat_map(|it| &it.next));
+        for call in steps.flat_map(|step| calls(&step.command)) {
+            let place = input.path.display().to_string();
+            tried.entry(shape(&call)).or_insert((call, place));
         }
     }
     assert!(tried.len() > 100, "few commands: {}", tried.len());

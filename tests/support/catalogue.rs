@@ -5,6 +5,8 @@ mod schema;
 #[path = "../../src/catalogue/source.rs"]
 mod source;
 
+use std::sync::LazyLock;
+
 pub(crate) use schema::{Definition, Group, Next, Role, Severity, Speakers, Tag};
 pub(crate) use source::parse;
 
@@ -12,6 +14,11 @@ pub const FOLDER: &str = "src/catalogue/entries";
 
 /// The entries of each file, with the file's name without its extension.
 pub(crate) fn areas() -> Vec<(String, Vec<Definition>)> {
+    static AREAS: LazyLock<Vec<(String, Vec<Definition>)>> = LazyLock::new(read_areas);
+    AREAS.clone()
+}
+
+fn read_areas() -> Vec<(String, Vec<Definition>)> {
     let mut paths: Vec<_> = std::fs::read_dir(FOLDER).unwrap().map(|file| file.unwrap().path()).collect();
     paths.sort();
     let read = |path: &std::path::PathBuf| parse(&std::fs::read_to_string(path).unwrap()).unwrap();

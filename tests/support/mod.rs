@@ -5,6 +5,7 @@ pub mod fixture;
 #[cfg(feature = "cli")]
 pub mod program;
 pub mod prose;
+pub mod rule_inputs;
 pub mod seed;
 pub mod source;
 pub mod wording;
