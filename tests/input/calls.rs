@@ -1,6 +1,6 @@
 //! The calls that workloads declare are found in YAML and JSON, and again in a link.
 //!
-//! The objects of each case in `tests/input/calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
+//! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
 use porthole::internal::calls;
 use porthole::link::for_link;

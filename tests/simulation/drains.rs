@@ -1,6 +1,6 @@
 //! Drains recorded on a real API server, against the predictions of what-if.
 //!
-//! Each folder in `tests/simulation/drains` has the cluster as tables and as YAML. The first line of `outcome.txt` is `NODE completes|hangs|fails`.
+//! Each folder in `drains/` has the cluster as tables and as YAML. The first line of `outcome.txt` is `NODE completes|hangs|fails`.
 
 use std::fs;
 

@@ -1,6 +1,6 @@
 //! "Can A reach B?": every case was worked out by hand from "Network Policies" and "DNS for Services and Pods" on kubernetes.io.
 //!
-//! The objects of each case in `tests/simulation/reach/cases.txt` are added to `cluster.yaml`. An expectation `FROM TO OUTCOME [STAGE]` gives the
+//! The objects of each case in `reach/cases.txt` are added to `cluster.yaml`. An expectation `FROM TO OUTCOME [STAGE]` gives the
 //! answer and the first hop with that outcome.
 
 use porthole::diagnose::reach::{Outcome, reach};

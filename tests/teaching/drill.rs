@@ -1,4 +1,4 @@
-//! The kubectl simulator of drills. Each file in `tests/teaching/drill/` is a paste followed by `### command` lines, whose output is a snapshot.
+//! The kubectl simulator of drills. Each file in `drill/` is a paste followed by `### command` lines, whose output is a snapshot.
 //! Compare a changed snapshot with a real kubectl before you commit it.
 
 use std::fmt::Write as _;
