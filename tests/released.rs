@@ -27,6 +27,8 @@ mod library_647526c7;
 mod library_d0b3e55;
 #[path = "released/f09e732/library.rs"]
 mod library_f09e732;
+#[path = "released/f09e732/removed.rs"]
+mod removed_f09e732;
 
 /// The files with this name in the folders of all releases.
 fn kept(name: &str) -> Vec<PathBuf> {

@@ -5,6 +5,7 @@
 
 mod methods;
 pub mod modules;
+pub mod removed;
 pub mod services;
 mod view_methods;
 

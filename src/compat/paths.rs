@@ -61,6 +61,8 @@ pub mod diagnose {
     pub use crate::model::query::replicas;
 
     pub mod fields {
+        #[expect(deprecated, reason = "released, and now deprecated")]
+        pub use crate::compat::f09e732::removed::{ready_of, replicas};
         #[expect(deprecated, reason = "an earlier name of a deprecated function")]
         pub use crate::compat::fields::field_text as text;
         pub use crate::compat::fields::*;
@@ -303,12 +305,16 @@ pub mod ui {
         pub use crate::ui::whatif::strings as whatif;
 
         pub mod answers {
+            #[expect(deprecated, reason = "released, and now deprecated")]
+            pub use crate::compat::f09e732::removed::HEADING;
             pub use crate::ui::incidents::answer_strings::more_answers as more;
             pub use crate::ui::incidents::answer_strings::*;
             pub use crate::ui::incidents::headline_strings::{CONFIRMED, EXPLAINED, RECOVERED as OVER, REFUTED};
         }
 
         pub mod incidents {
+            #[expect(deprecated, reason = "released, and now deprecated")]
+            pub use crate::compat::f09e732::removed::{SETTLE, chain};
             pub use crate::diagnose::headline::{NO_FAULT as NONE, NO_FAULT_WHY as NONE_WHY, NO_OTHER_FAULT as NONE_ELSE};
             pub use crate::ui::incidents::strings::*;
             pub use crate::ui::incidents::strings::{incident_counts as counts, show_label as show};
@@ -325,6 +331,8 @@ pub mod ui {
         }
 
         pub mod details {
+            #[expect(deprecated, reason = "released, and now deprecated")]
+            pub use crate::compat::f09e732::removed::CHOOSE;
             pub use crate::explain::reference::entry::{CHECK, WITHOUT};
             pub use crate::ui::inspector::strings::*;
         }

@@ -39,6 +39,7 @@ pub mod diagnose {
     }
 
     pub mod look {
+        pub use crate::compat::f09e732::removed::cut;
         pub use crate::model::query::pods::*;
         pub use crate::model::query::pods::{list_names as names, pod_line as line, pod_reason as reason, pod_status as status};
     }
@@ -52,10 +53,16 @@ pub mod diagnose {
         pub use crate::model::quantity::format_quantity as shown;
         pub use crate::model::quantity::*;
     }
+
+    pub mod quote {
+        pub use crate::compat::f09e732::removed::quote;
+    }
 }
 
 pub mod explain {
     pub mod lesson {
+        pub use crate::compat::f09e732::removed::lesson;
+
         pub mod question {
             pub use crate::teach::lesson::Question;
         }
