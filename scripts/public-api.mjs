@@ -8,6 +8,14 @@ import { compare, publicPaths } from './public-api/paths.mjs';
 
 const RELEASES = 'tests/released';
 
+/** Deprecated methods of f09e732. A method cannot be limited to the released name of its type, so these paths exist too. */
+const UNAVOIDABLE = [
+  'porthole::ingest::line_prefix::LinePrefix::of',
+  'porthole::ingest::margin::LinePrefix::of',
+  'porthole::lesson::Question::new',
+  'porthole::teach::lesson::Question::new',
+];
+
 /** Rustdoc's description of the library without features. Its JSON format is unstable, hence RUSTC_BOOTSTRAP. */
 function documentation() {
   const target = join(process.env.CARGO_TARGET_DIR ?? 'target', 'public-api');
@@ -28,7 +36,7 @@ if (option === '--record' && release) {
 } else {
   const lists = readdirSync(RELEASES).map((name) => join(RELEASES, name, 'api.txt'));
   const released = new Set(lists.filter(existsSync).flatMap((list) => readFileSync(list, 'utf8').trim().split('\n')));
-  const { lost, added } = compare(documentation(), released);
+  const { lost, added } = compare(documentation(), new Set([...released, ...UNAVOIDABLE]));
   for (const path of lost) console.error(`lost: ${path}. Keep it as a hidden re-export; see CONTRIBUTING.md.`);
   for (const path of added) console.error(`added: ${path}. Make it private, or export it from src/internal.rs.`);
   console.log(`${released.size} released paths, ${lost.length} lost, ${added.length} added outside the documented API`);
