@@ -31,7 +31,7 @@ pub(crate) fn without_ordinal(pod: &str) -> Option<&str> {
     without_number(pod, 1..=3)
 }
 
-/// The CronJob that a Job's name suggests: `backup` for `backup-29923320`. The number is the scheduled minute since 1970.
+/// The `CronJob` that a Job's name suggests: `backup` for `backup-29923320`. The number is the scheduled minute since 1970.
 pub(crate) fn without_minute(job: &str) -> Option<&str> {
     without_number(job, 8..=10)
 }

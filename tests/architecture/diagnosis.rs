@@ -42,8 +42,7 @@ fn no_stage_before_render_handles_a_phrase_or_a_finding() {
     let mut violations = Vec::new();
     for source in engine() {
         for name in ["Phrase", "phrase", "Finding", "Step"] {
-            violations
-                .extend(words(source.product_code(), name).into_iter().map(|at| format!("{}:{}: `{name}`", source.path, source.line(at))));
+            violations.extend(words(source.product_code(), name).map(|at| format!("{}:{}: `{name}`", source.path, source.line(at))));
         }
     }
     report("rules and stages work with candidates and wordings", violations);

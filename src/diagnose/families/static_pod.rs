@@ -79,7 +79,7 @@ fn finding(pod: &Pod, severity: Severity, node: &str, impact: &Wording) -> Candi
     }
     let since = since(pod);
     let why = match since {
-        Some(since) => since.then(&impact),
+        Some(since) => since.then(impact),
         None => impact.clone(),
     };
     // A part of a description shows the component, but not the name of its pod.
