@@ -1,4 +1,4 @@
-//! A rule as the library shows it. The rules themselves are written as a [`definition`](super::definition).
+//! A rule as the library shows it. The rules themselves use the type in `definition.rs`.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Finding, Step};

@@ -80,7 +80,7 @@ impl Noun {
             if out.matches('`').count() % 2 == 1 {
                 out.push_str(placeholder);
             } else if self == Self::Other && !out.is_empty() {
-                // The kind stands before the name: `Deployment {name} has` becomes `Deployment has`.
+                // The kind precedes the name: `Deployment {name} has` becomes `Deployment has`.
                 out.truncate(out.trim_end().len());
             } else {
                 out.truncate(own_nouns.iter().find_map(|noun| out.strip_suffix(noun)).map_or(out.len(), str::len));
