@@ -8,8 +8,9 @@ import { compare, publicPaths } from './public-api/paths.mjs';
 
 const RELEASES = 'tests/released';
 
-/** Deprecated methods of f09e732. A method cannot be limited to the released name of its type, so these paths exist too. */
+/** A method of a released trait cannot be private, and a deprecated method cannot be limited to the released name of its type. */
 const UNAVOIDABLE = [
+  'porthole::parse::format::Sink::log_values',
   'porthole::ingest::line_prefix::LinePrefix::of',
   'porthole::ingest::margin::LinePrefix::of',
   'porthole::lesson::Question::new',

@@ -9,6 +9,7 @@ pub(crate) mod draft;
 pub(crate) mod excerpts;
 pub(crate) mod f09e732;
 pub mod fields;
+mod machine;
 pub(crate) mod order;
 #[cfg(feature = "web")]
 pub mod paint;

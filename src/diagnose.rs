@@ -1,11 +1,12 @@
 //! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
 //!
 //! ```text
-//! read ─▶ collect ─▶ merge ─▶ link ─▶ rank ─▶ render
+//! read ─▶ collect ─▶ merge ─▶ link ─▶ rank ─▶ judge ─▶ advise ─▶ render
 //! ```
 //! Each stage is a module, and each question is answered in one of them: who wrote a message, what it means and whether it is still true
-//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`).
-//! Words and commands come last (`render`). A stage imports only earlier stages and the shared modules beside them.
+//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`);
+//! whether all is well otherwise (`judge`); what to do (`advise`). Sentences come last (`render`).
+//! A stage imports only earlier stages and the shared modules beside them.
 //!
 //! A rule is a constant with a check function that returns candidates. Its texts are in the YAML file beside it.
 //! Rules do not scan all pods: the cluster indexes them by node, role and namespace, and lists the noteworthy ones. A rule never imports
@@ -14,11 +15,12 @@
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissal;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
 use crate::model::query::replicas::Replicas;
 
+mod advise;
 pub(crate) mod candidate;
 #[doc(hidden)]
 pub mod catalogue_findings;
@@ -44,6 +46,7 @@ pub mod hanging;
 mod hazard;
 pub mod headline;
 pub mod incident;
+mod judge;
 pub mod kubectl_errors;
 mod link;
 mod merge;
@@ -68,7 +71,7 @@ pub(crate) mod wording;
 #[doc(hidden)]
 pub use crate::compat::paths::diagnose::*;
 
-pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
+pub(crate) use self::read::node_trouble::{Trouble, node_trouble};
 
 // The stages see the list of rules, never a single rule.
 use self::rules::DEFINITIONS;
@@ -79,14 +82,20 @@ pub use crate::compat::f09e732::modules::diagnose::*;
 /// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();
-    let messages = Messages::read(cluster);
-    let candidates = collect::collect(&messages, &mut trace);
-    let candidates = merge::merge(&messages, candidates, &mut trace);
-    let (candidates, dismissed) = set_aside(candidates, dismissals);
-    let causes = link::link(&messages, &candidates);
+    let input = Input::read(cluster);
+    let candidates = collect::collect(&input, &mut trace);
+    let candidates = merge::merge(&input, candidates, &mut trace);
+    let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
+    let causes = link::link(&input, &candidates);
     let replicas = Replicas::new(cluster);
     let incidents = rank::rank(cluster, &replicas, &candidates, causes.cascades(&candidates));
-    render::render(&render::Reasoned { messages, replicas, candidates, dismissed, causes, incidents, trace })
+    let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
+    let judgement = judge::judge(&ranked);
+    advise::advise(&input, &mut candidates, &causes, &judgement);
+    for (candidate, _) in &mut dismissed {
+        advise::complete(&input, candidate);
+    }
+    render::render(&render::Reasoned { input: &input, replicas, candidates, dismissed, causes, incidents, judgement, trace })
 }
 
 pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {

@@ -23,6 +23,7 @@ pub mod outline;
 pub mod reader;
 pub mod record;
 pub(crate) mod skim;
+pub(crate) mod stated;
 pub mod table;
 pub(crate) mod unit;
 pub(crate) mod unit_report;

@@ -12,7 +12,7 @@ pub(crate) fn json(files: &[File]) -> Result<String> {
         for definition in source::parse(&file.text).map_err(|error| file.error(error))? {
             let mut entry = serde_json::to_value(definition)?;
             if let Value::Object(fields) = &mut entry {
-                fields.retain(|key, value| !matches!(key.as_str(), "samples" | "source") && !is_default(value));
+                fields.retain(|key, value| !matches!(key.as_str(), "samples" | "source" | "stated") && !is_default(value));
             }
             entries.push(entry);
         }

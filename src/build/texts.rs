@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use super::code::{File, Result};
+use super::code::{File, Result, text};
 
 /// The `en` and `zh` blocks of a catalogue entry, with keys of the author's choice.
 #[derive(Deserialize)]
@@ -17,10 +17,10 @@ struct Texts {
 /// One module for each file: `rules/crashloop.yaml` becomes `rules_crashloop`.
 pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
     let mut code = String::new();
-    for File { path, text } in files {
-        let stem = path.strip_prefix(folder)?.with_extension("");
+    for file in files {
+        let stem = file.path.strip_prefix(folder)?.with_extension("");
         let name: Vec<_> = stem.iter().map(|part| part.to_string_lossy()).collect();
-        let items = items(text).map_err(|error| format!("{}: {error}", path.display()))?;
+        let items = items(&file.text).map_err(|error| file.error(error))?;
         code += &format!("pub(crate) mod {} {{\n{items}}}\n", name.join("_"));
     }
     Ok(code)
@@ -34,11 +34,9 @@ fn items(yaml: &str) -> Result<String> {
     let mut code = String::new();
     for (key, english) in &en {
         let chinese = zh.remove(key).ok_or_else(|| format!("`{key}` has no Chinese text"))?;
-        if slots(english) != slots(&chinese) {
-            return Err(format!("the two languages of `{key}` use different values").into());
-        }
+        let text = text(english, &chinese).map_err(|error| format!("`{key}`: {error}"))?;
         let fields: Vec<String> = slots(english).iter().map(|slot| format!("pub {slot}: ()")).collect();
-        code += &format!("pub(crate) const {key}: crate::base::i18n::Text = crate::text!({english:?}, {chinese:?});\n");
+        code += &format!("pub(crate) const {key}: crate::base::i18n::Text = {text};\n");
         code += &format!("#[allow(dead_code)] pub(crate) struct {key} {{ {} }}\n", fields.join(", "));
     }
     zh.keys().next().map_or(Ok(code), |key| Err(format!("`{key}` has no English text").into()))

@@ -20,6 +20,8 @@ pub(crate) struct Chain {
     pub target: Target,
     /// Whether the entry's texts were written for another speaker, and no other entry matches.
     pub is_for_other_speaker: bool,
+    /// Whether a parser has named the entry, so that no pattern was matched.
+    pub is_stated: bool,
 }
 
 /// Who wrote a message, and what the rest of the text shows.
@@ -36,7 +38,7 @@ pub(crate) struct Context<'a> {
 impl Chain {
     /// The chain of a single entry.
     pub(crate) fn of(meaning: Meaning) -> Self {
-        Self { outer: meaning, inner: None, target: Target::default(), is_for_other_speaker: false }
+        Self { outer: meaning, inner: None, target: Target::default(), is_for_other_speaker: false, is_stated: false }
     }
 
     /// The innermost meaning.
@@ -81,7 +83,22 @@ pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
     };
     let target = Target::in_message(normalised.get(..end(inner.unwrap_or(outer))).unwrap_or_default());
     let meaning = |it: &Match| with_variant(it.meaning.clone(), text, context);
-    Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker })
+    Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker, is_stated: false })
+}
+
+/// The chain of a message whose entry and values a parser has stated. The cause of a wrapper is in its slot `reason`.
+pub(crate) fn stated(outer: Meaning, context: Context<'_>) -> Chain {
+    let reason = outer.slot("reason").filter(|_| outer.entry.role() == Role::Wrapper).unwrap_or_default();
+    let is_cause = |it: &Chain| is_alarm(it.cause().entry) && matches!(it.cause().entry.role(), Role::Cause | Role::Generic);
+    let inside = read(&reason, context).filter(is_cause);
+    let slots = outer.slots.clone();
+    let holds = |fact: &str| slots.iter().any(|(slot, _)| *slot == fact) || (context.holds)(fact);
+    Chain {
+        inner: inside.as_ref().map(|it| it.cause().clone()),
+        target: inside.map(|it| it.target).unwrap_or_default(),
+        is_stated: true,
+        ..Chain::of(with_variant(outer, &reason, Context { holds: &holds, ..context }))
+    }
 }
 
 /// If the lead match is harmless, prefers a fault in another clause of the same list.

@@ -41,6 +41,8 @@ pub(crate) struct Definition {
     pub matches_info: bool,
     #[serde(alias = "says", deserialize_with = "one_or_many")]
     pub patterns: Vec<String>,
+    /// The slots that a parser fills in, for an entry without patterns.
+    pub stated: Option<Vec<String>>,
     #[serde(alias = "not", deserialize_with = "one_or_many")]
     pub unless: Vec<String>,
     pub en: Option<Texts>,

@@ -5,6 +5,7 @@ use crate::catalogue::Meaning;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::{flags_step, hanging_links, service_links, storage_links};
 use crate::diagnose::finding::{Draft, Finding, Proof, Step};
+use crate::diagnose::read::Input;
 use crate::diagnose::wording::{Worded, Wording};
 use crate::diagnose::{entry_fix, kubectl_errors};
 use crate::model::cluster::{Cluster, KubectlMessage};
@@ -28,43 +29,43 @@ pub mod prelude {
 /// Links a terminating pod to a pod that waits for its volume.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn holds(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    hanging_links::holds(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    hanging_links::holds(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// Links the only node that is not Ready to pods that got stuck together.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn lost_with(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    hanging_links::lost_with(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    hanging_links::lost_with(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// The cause is about the Service or pod that a program cannot reach.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn link_called_service(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    service_links::link_called_service(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    service_links::link_called_service(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// Both are about one Ingress.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn link_same_ingress(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    service_links::link_same_ingress(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    service_links::link_same_ingress(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// The pods are the driver's plugin on the node of the waiting pod.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn link_node_plugin(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    storage_links::link_node_plugin(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    storage_links::link_node_plugin(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// The pods are the provisioner of the claim.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn link_provisioner(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    storage_links::link_provisioner(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    storage_links::link_provisioner(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// The effect is about the cause's claim, or about a pod that uses it.
 #[deprecated(note = "use `Rule::explains`")]
 pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    storage_links::same_claim(cluster, &cause.into(), &effect.into()).map(|it| it.phrase())
+    storage_links::same_claim(&Input::read(cluster), &cause.into(), &effect.into()).map(|it| it.phrase())
 }
 
 /// `kubectl describe` of a control-plane pod, for its flags.

@@ -6,7 +6,7 @@ use crate::catalogue::entries::entry;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnose;
 use crate::diagnose::finding::{Confidence, Finding};
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::rule_with_id;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::cluster::Cluster;
@@ -49,7 +49,7 @@ pub fn unexplained(cluster: &Cluster, said: &[MatchedStatement<'_>], found: &[Fi
 /// Whether the text shows that a statement is no longer true.
 #[deprecated(note = "use `Diagnosis::history`")]
 pub fn is_over(cluster: &Cluster, it: &Statement<'_>) -> bool {
-    Messages::read(cluster).all.iter().any(|message| message.statement.span == it.span && !message.is_open())
+    Input::read(cluster).messages.iter().any(|message| message.statement.span == it.span && !message.is_open())
 }
 
 /// Whether a finding quotes the line of a statement.

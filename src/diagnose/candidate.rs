@@ -70,6 +70,11 @@ impl Candidate {
         self.severity >= Severity::Warning
     }
 
+    /// Whether it is about hardening, not about a fault.
+    pub(crate) fn is_posture(&self) -> bool {
+        self.rule.is_some_and(|rule| rule.posture)
+    }
+
     /// The chain that supplies the text of the finding, if any.
     pub(crate) fn chain(&self) -> Option<&Chain> {
         self.reading.as_ref().filter(|it| !it.is_only_reason).map(|it| &it.chain)

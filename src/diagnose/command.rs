@@ -154,7 +154,7 @@ pub(crate) fn fit(cluster: &Cluster, step: &mut Step) -> bool {
             }
         }
     }
-    let is_safe = command.is_safe_to_suggest();
+    let is_safe = command.is_safe_to_suggest() && !command.lacks_name();
     if step.place == Place::Kubectl {
         command = command.with_access(&cluster.access);
     }

@@ -5,8 +5,8 @@ use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Suggestion;
 use crate::diagnose::depth::Depth;
+use crate::diagnose::read::Input;
 use crate::diagnose::wording::Wording;
-use crate::model::cluster::Cluster;
 
 /// A rule as its file defines it.
 #[derive(Clone, Copy)]
@@ -21,14 +21,16 @@ pub(crate) struct Rule {
     /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.
     pub site: &'static [Site],
     pub tags: &'static [Tag],
+    /// Whether the catalogue's entry with the same id supplies its candidates, their site and their tags.
+    pub is_entry: bool,
     /// All its candidates. [`Rule::candidates`] adds the id and the depth.
-    pub check: fn(&Cluster) -> Vec<Candidate>,
+    pub check: fn(&Input<'_>) -> Vec<Candidate>,
     /// Whether it is about hardening, not about faults.
     pub posture: bool,
     /// The candidates of other rules that its own explain.
     pub explains: &'static [Link],
     /// The impact and the alternative causes for an incident whose root is this rule's candidate.
-    pub story: fn(&Cluster, root: &Candidate) -> Story,
+    pub story: fn(&Input<'_>, root: &Candidate) -> Story,
 }
 
 impl Rule {
@@ -39,19 +41,22 @@ impl Rule {
         depth: Depth::Cause,
         site: &[],
         tags: &[],
+        is_entry: false,
         check: |_| Vec::new(),
         posture: false,
         explains: &[],
         story: |_, _| Story::default(),
     };
 
-    pub(crate) fn candidates(&'static self, cluster: &Cluster) -> impl Iterator<Item = Candidate> {
-        (self.check)(cluster).into_iter().map(|it| Candidate { id: self.id, depth: self.depth, rule: Some(self), ..it })
+    pub(crate) const ENTRY: Self = Self { is_entry: true, ..Self::DEFAULT };
+
+    pub(crate) fn candidates(&'static self, input: &Input<'_>) -> impl Iterator<Item = Candidate> {
+        (self.check)(input).into_iter().map(|it| Candidate { id: self.id, depth: self.depth, rule: Some(self), ..it })
     }
 }
 
 /// Why an effect follows from a cause; `None` if it does not.
-pub(crate) type Because = fn(&Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording>;
+pub(crate) type Because = fn(&Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording>;
 
 /// A causal link: the rule that declares it is the cause.
 #[derive(Clone, Copy)]

@@ -1,4 +1,4 @@
-//! The fix of a catalogue entry. Both `render` and the rules that quote a log use it.
+//! The fix of a catalogue entry. Both `advise` and the rules that quote a log use it.
 
 use crate::catalogue::Meaning;
 use crate::catalogue::schema::Tag;

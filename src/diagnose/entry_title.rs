@@ -7,7 +7,7 @@ use crate::catalogue::complaint::is_of_people;
 use crate::catalogue::entry::slots;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
-use crate::diagnose::read::{Message, Messages, fact_about};
+use crate::diagnose::read::{Input, Message, fact_about};
 use crate::diagnose::wording::Wording;
 
 /// Longest quote in a title.
@@ -16,34 +16,30 @@ const MAX_QUOTE_CHARS: usize = 140;
 const REASON_SLOTS: [&str; 3] = ["reason", "error", "message"];
 
 /// What is wrong, without the name of the object.
-pub(crate) fn without_subject(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain) -> Wording {
-    let Some(inner) = &chain.inner else { return of_one(messages, message, chain, &chain.outer) };
+pub(crate) fn without_subject(input: &Input<'_>, message: &Message<'_>, chain: &Chain) -> Wording {
+    let Some(inner) = &chain.inner else { return of_one(input, message, chain, &chain.outer) };
     // The program's own words say more than a fallback entry.
-    let cause = if inner.entry.general { quote(message) } else { of_one(messages, message, chain, inner) };
+    let cause = if inner.entry.general { quote(message) } else { of_one(input, message, chain, inner) };
     let value = |name: &str| {
-        if REASON_SLOTS.contains(&name) {
-            Some(cause.clone())
-        } else {
-            slot(messages, message, chain, &chain.outer, name).map(Wording::Value)
-        }
+        if REASON_SLOTS.contains(&name) { Some(cause.clone()) } else { slot(input, message, chain, &chain.outer, name).map(Wording::Value) }
     };
     let action = Wording::of_entry(chain.outer.entry, |text| text.title, &value);
     if slots(chain.outer.entry.en.title).any(|(name, _)| REASON_SLOTS.contains(&name)) { action } else { action.with_reason(cause) }
 }
 
 /// The value of a slot: from the pattern, else from the rest of the message, else from the rest of the text.
-pub(crate) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning, name: &str) -> Option<String> {
+pub(crate) fn slot(input: &Input<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning, name: &str) -> Option<String> {
     // A pattern takes the word before an error for its address, but that can be the class of an exception.
     let is_class = |value: &String| name == "address" && (value.ends_with("Error") || value.ends_with("Exception"));
     let of_pattern = meaning.slot(name).filter(|value| !is_class(value));
     let of_target = || chain.target.slot(name).filter(|_| std::ptr::eq(meaning, chain.cause()) && meaning.entry.is_generic());
-    of_pattern.or_else(of_target).or_else(|| fact_about(messages.cluster, message.statement.object.as_ref(), name))
+    of_pattern.or_else(of_target).or_else(|| fact_about(input.cluster, message.statement.object.as_ref(), name))
 }
 
-fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Wording {
+fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Wording {
     // Only the last link of a chain of errors fits a title.
     let value = |name: &str| {
-        slot(messages, message, chain, meaning, name)
+        slot(input, message, chain, meaning, name)
             .map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
             .map(Wording::Value)
     };

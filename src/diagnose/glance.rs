@@ -16,6 +16,7 @@ use crate::diagnose::typed_command::is_same_host;
 use crate::diagnose::{hanging, rule_with_id};
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
+use crate::model::object_ref::NODE;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_status};
@@ -85,7 +86,7 @@ pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool 
     let Place::Node(node) = &step.place else { return false };
     let command = Command::parse(&step.command);
     let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Command::parse(typed))).peekable();
-    node != "NODE" && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
+    node != NODE && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 
 /// The earliest dated sign of an incident, which may have begun before that. Restarts are ignored, because only the last one has a time.

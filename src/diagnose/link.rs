@@ -12,7 +12,7 @@ use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::link::related::Related;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::texts::link as texts;
 
 /// A cause and its effect, by their indices among the candidates.
@@ -47,25 +47,25 @@ impl Cascade {
 }
 
 /// Chooses the cause of each candidate: the most certain, severe and deep one that closes no cycle.
-pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes {
-    let cluster = messages.cluster;
+pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
+    let cluster = input.cluster;
     let index = Index::new(cluster, candidates);
-    let mut edges = declared(cluster, &index, candidates);
+    let mut edges = declared(input, &index, candidates);
     let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
     // Only a deeper cause can reverse a link that a rule declares: a failed probe does not explain what it probes.
     let is_allowed = |edge: &Edge| {
         let depth = |at: usize| candidates.get(at).map(|it| it.depth);
         !known.contains(&(edge.effect, edge.cause)) || depth(edge.cause) > depth(edge.effect).max(Some(Depth::Failure))
     };
-    edges.extend(implicit::edges(messages, &index, candidates).into_iter().filter(is_allowed));
-    edges.extend(answers::edges(messages, candidates));
+    edges.extend(implicit::edges(input, &index, candidates).into_iter().filter(is_allowed));
+    edges.extend(answers::edges(input, candidates));
     let strength = |at: usize| candidates.get(at).map(|it| (it.confidence, it.severity, it.depth));
     edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
     let roots: Vec<usize> = (0..candidates.len()).filter(|at| !causes.of.contains_key(at)).collect();
     causes.node_groups = node_groups::groups(cluster, candidates, &roots);
-    let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(waits_for_both(messages, candidates)).collect();
+    let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(waits_for_both(input, candidates)).collect();
     for edge in peers {
         causes.choose(edge);
     }
@@ -117,8 +117,8 @@ impl Causes {
 }
 
 /// The links that rules declare.
-fn declared(cluster: &Cluster, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
-    let mut related = Related::new(cluster, index, candidates);
+fn declared(input: &Input<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
+    let mut related = Related::new(input, index, candidates);
     let mut edges = Vec::new();
     for (cause, candidate) in candidates.iter().enumerate() {
         for link in candidate.rule.iter().flat_map(|rule| rule.explains) {
@@ -133,9 +133,9 @@ fn declared(cluster: &Cluster, index: &Index, candidates: &[Candidate]) -> Vec<E
 const BEFORE_START: &[&str] = &["FailedMount", "FailedMapVolume", "FailedAttachVolume", "Failed"];
 
 /// A pod that waits for two things is one incident, and starts only when both are fixed.
-fn waits_for_both(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
+fn waits_for_both(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     let blocks_start = |it: &Candidate| {
-        let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at)).map(|message| &message.statement);
+        let mut quoted = it.messages.iter().filter_map(|at| input.message(*at)).map(|message| &message.statement);
         it.is_alarm()
             && it.subject.kind == Kind::Pod
             && quoted.any(|own| own.object.as_ref() == Some(&it.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason)))

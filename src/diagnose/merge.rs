@@ -15,25 +15,26 @@ use crate::diagnose::candidate::Reading;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
-use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::read::{Input, Message};
 use crate::diagnose::trace::{Decision, Trace};
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
 const MAX_PASSING_COUNT: u64 = 20;
 
 /// The candidates that remain, the most severe first.
-pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
-    let (mut of_rules, of_entries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| it.rule.is_some());
-    of_rules.retain(|it| {
-        let is_passing = it.depth == Depth::Failure && is_passing(messages, it);
+pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    // A candidate rests either on the meaning of one message, or on a check of objects that may quote several.
+    let (mut checks, meanings) = candidates.into_iter().partition::<Vec<_>, _>(|it| it.reading.is_none());
+    checks.retain(|it| {
+        let is_passing = it.depth == Depth::Failure && is_passing(input, it);
         is_passing.then(|| trace.note(it, Decision::Passing)).is_none()
     });
-    let of_entries = yield_to_rules(messages, &mut of_rules, of_entries, trace);
-    let of_entries = http_answers::yield_to_bodies(messages, of_entries, trace);
-    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries), trace);
-    let of_entries = bare_status::yield_to_causes(messages, &of_rules, of_entries, trace);
-    let mut all = explain_failures(messages, of_rules, of_entries, trace);
-    weigh_lone_messages(messages, &mut all, trace);
+    let meanings = yield_to_checks(input, &mut checks, meanings, trace);
+    let meanings = http_answers::yield_to_bodies(input, meanings, trace);
+    let meanings = yield_to_meanings(input.cluster, duplicates::join_same_meaning(input, meanings), trace);
+    let meanings = bare_status::yield_to_causes(input, &checks, meanings, trace);
+    let mut all = explain_failures(input, checks, meanings, trace);
+    weigh_lone_messages(input, &mut all, trace);
     all.sort_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)
 }
@@ -44,30 +45,30 @@ fn order(it: &Candidate) -> impl Ord + '_ {
 }
 
 /// Whether a failure is based only on messages that are normal for a short time, and has not lasted longer than that.
-fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
+fn is_passing(input: &Input<'_>, candidate: &Candidate) -> bool {
     let has_lasted = |id: &ObjectRef| {
-        let pod = messages.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false));
+        let pod = input.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false));
         pod.and_then(|pod| pod.age_secs.as_ref()).is_some_and(|age| age.value > RECENT_SECS)
     };
     let is_harmless = |it: &Message<'_>| {
         it.statement.count < MAX_PASSING_COUNT && it.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info))
     };
     !candidate.messages.is_empty()
-        && candidate.messages.iter().filter_map(|at| messages.get(*at)).all(is_harmless)
+        && candidate.messages.iter().filter_map(|at| input.message(*at)).all(is_harmless)
         && !candidate.objects().any(has_lasted)
 }
 
 /// Drops the entries that a rule covers in more detail. An entry for a line that the rule quotes is kept as the rule's reason.
-fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
-    let index = Index::new(messages.cluster, of_rules);
-    let autoscalers: Vec<_> = messages.cluster.others_of(&Kind::HorizontalPodAutoscaler).take(2).collect();
+fn yield_to_checks(input: &Input<'_>, checks: &mut [Candidate], meanings: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let index = Index::new(input.cluster, checks);
+    let autoscalers: Vec<_> = input.cluster.others_of(&Kind::HorizontalPodAutoscaler).take(2).collect();
     let only_autoscaler = autoscalers.first().filter(|_| autoscalers.len() == 1).map(|it| it.id.clone());
     let mut kept = Vec::new();
-    for mut candidate in of_entries {
-        let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) else { continue };
-        let Some(at) = better_rule(messages, &index, of_rules, &candidate, reading, message) else {
+    for mut candidate in meanings {
+        let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, input.message(it.message)?))) else { continue };
+        let Some(at) = better_check(input, &index, checks, &candidate, reading, message) else {
             // A rule about the same line may know the object that the line does not name.
-            let subjects = index.quoting(reading.message).iter().filter_map(|at| of_rules.get(*at)).map(|it| &it.subject);
+            let subjects = index.quoting(reading.message).iter().filter_map(|at| checks.get(*at)).map(|it| &it.subject);
             let subjects = subjects.chain(only_autoscaler.as_ref().filter(|_| candidate.has_tag(Tag::OfAutoscaler)));
             let is_unnamed = candidate.subject.kind == Kind::Cluster || candidate.subject.is_stand_in();
             if let Some(subject) = subjects.into_iter().find(|id| is_unnamed && id.kind != Kind::Cluster) {
@@ -76,7 +77,7 @@ fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entrie
             kept.push(candidate);
             continue;
         };
-        let Some(rule) = of_rules.get_mut(at) else { continue };
+        let Some(rule) = checks.get_mut(at) else { continue };
         trace.note(&candidate, Decision::MergedInto(rule.id));
         if rule.reading.is_some() || !rule.is_alarm() || !rule.messages.contains(&reading.message) || reading.chain.is_vague() {
             continue;
@@ -102,17 +103,17 @@ fn wrapper_knows_more(chain: &Chain, rule: &str) -> bool {
     chain.inner.as_ref().is_some_and(|inner| outer.covers(inner.entry)) && !outer.rule.split_whitespace().any(|id| id == rule)
 }
 
-fn better_rule(
-    messages: &Messages<'_>,
+fn better_check(
+    input: &Input<'_>,
     index: &Index,
-    of_rules: &[Candidate],
+    checks: &[Candidate],
     candidate: &Candidate,
     reading: &Reading,
     message: &Message<'_>,
 ) -> Option<usize> {
     let on_line = index.quoting(reading.message);
-    let on_workload = message.statement.object.as_ref().map_or(&[][..], |id| index.about(messages.cluster, id));
-    let rules = |indices: &[usize]| indices.iter().filter_map(|at| Some((*at, of_rules.get(*at)?))).collect::<Vec<_>>();
+    let on_workload = message.statement.object.as_ref().map_or(&[][..], |id| index.about(input.cluster, id));
+    let rules = |indices: &[usize]| indices.iter().filter_map(|at| Some((*at, checks.get(*at)?))).collect::<Vec<_>>();
     // A message that no entry knows yields to any alarm about its workload.
     if message.chain.is_none() {
         return on_line.first().copied().or_else(|| rules(on_workload).into_iter().find(|(_, it)| it.is_alarm()).map(|(at, _)| at));
@@ -123,7 +124,7 @@ fn better_rule(
     if candidate.is_vague() {
         // A finding about several pods quotes the log of one.
         let quotes_same =
-            |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|own| own.statement.text == message.statement.text);
+            |it: &Candidate| it.messages.iter().filter_map(|at| input.message(*at)).any(|own| own.statement.text == message.statement.text);
         let same = || rules(on_workload).into_iter().find(|(_, it)| quotes_same(it)).map(|(at, _)| at);
         if let Some(at) = on_line.first().copied().or_else(same) {
             return Some(at);
@@ -134,7 +135,7 @@ fn better_rule(
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
     let is_named = |it: &Candidate| it.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
-    let node = message.statement.object.as_ref().and_then(|id| messages.cluster.pods.get(id)?.node.as_ref());
+    let node = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id)?.node.as_ref());
     let is_about_node = |it: &Candidate| it.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
     let mut declared = ids.iter().flat_map(|id| rules(index.with_id(id)));
     let applies = |(at, it): &(usize, &Candidate)| {
@@ -144,18 +145,19 @@ fn better_rule(
 }
 
 /// Drops the entries that another entry about the same object supersedes.
-fn yield_to_entries(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+fn yield_to_meanings(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let index = Index::new(cluster, &candidates);
     let better = |candidate: &Candidate| {
         let chain = candidate.chain()?;
-        let finding = candidate;
         // The last line of a program names no object.
-        let is_same =
-            |other: &&Candidate| finding.subject.kind == Kind::Cluster || other.objects().any(|id| finding.objects().any(|own| own == id));
+        let is_same = |other: &&Candidate| {
+            candidate.subject.kind == Kind::Cluster || other.objects().any(|id| candidate.objects().any(|own| own == id))
+        };
         let declared = chain.outer.entry.rule.split_whitespace().flat_map(|id| index.with_id(id)).filter_map(|at| candidates.get(*at));
         // An entry without a pattern only says that something is wrong.
-        let known = index.about(cluster, &finding.subject).iter().filter_map(|at| candidates.get(*at));
-        let known = known.filter(|it| finding.subject.kind != Kind::Cluster && !has_pattern(candidate) && has_pattern(it) && it.is_alarm());
+        let known = index.about(cluster, &candidate.subject).iter().filter_map(|at| candidates.get(*at));
+        let known =
+            known.filter(|it| candidate.subject.kind != Kind::Cluster && !has_pattern(candidate) && has_pattern(it) && it.is_alarm());
         declared.filter(is_same).chain(known).next().map(|it| it.id)
     };
     let verdicts: Vec<Option<&str>> = candidates.iter().map(better).collect();
@@ -170,22 +172,17 @@ fn yield_to_entries(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut T
 }
 
 fn has_pattern(candidate: &Candidate) -> bool {
-    candidate.chain().is_some_and(|chain| !chain.outer.entry.says.is_empty())
+    candidate.chain().is_some_and(|chain| chain.is_stated || !chain.outer.entry.says.is_empty())
 }
 
 /// A rule that names a failed operation takes the words of the entry that explains it. It keeps its id, which dismissals and links store.
-fn explain_failures(
-    messages: &Messages<'_>,
-    of_rules: Vec<Candidate>,
-    mut of_entries: Vec<Candidate>,
-    trace: &mut Trace,
-) -> Vec<Candidate> {
-    let index = Index::new(messages.cluster, &of_entries);
+fn explain_failures(input: &Input<'_>, checks: Vec<Candidate>, mut meanings: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let index = Index::new(input.cluster, &meanings);
     let mut kept = Vec::new();
-    let mut objects = vec![duplicates::Objects::new(); of_entries.len()];
-    for mut rule in of_rules {
-        let found = Some(&rule).filter(|it| it.depth == Depth::Failure).and_then(|it| explanation(messages, &index, &of_entries, it));
-        let Some((entry, objects)) = found.and_then(|at| of_entries.get_mut(at).zip(objects.get_mut(at))) else {
+    let mut objects = vec![duplicates::Objects::new(); meanings.len()];
+    for mut rule in checks {
+        let found = Some(&rule).filter(|it| it.depth == Depth::Failure).and_then(|it| explanation(input, &index, &meanings, it));
+        let Some((entry, objects)) = found.and_then(|at| meanings.get_mut(at).zip(objects.get_mut(at))) else {
             if rule.depth == Depth::Failure {
                 let reason = rule.reading.as_ref().map(|it| it.chain.cause().entry.role().into());
                 // Without a message, only a status is known.
@@ -195,8 +192,9 @@ fn explain_failures(
             continue;
         };
         trace.note(entry, Decision::MergedInto(rule.id));
+        let is_first = objects.is_empty();
         duplicates::absorb(entry, &rule, objects);
-        entry.severity = if entry.rule.is_some() { entry.severity.max(rule.severity) } else { rule.severity };
+        entry.severity = if is_first { rule.severity } else { entry.severity.max(rule.severity) };
         // A generic cause does not say what failed, but the rule does.
         if let Some(reading) = entry.reading.as_mut().filter(|it| it.chain.inner.is_none() && entry.depth == Depth::GenericCause) {
             reading.is_only_reason = true;
@@ -204,31 +202,31 @@ fn explain_failures(
         }
         (entry.id, entry.rule) = (rule.id, rule.rule);
     }
-    kept.extend(of_entries);
+    kept.extend(meanings);
     kept
 }
 
 /// The entry that explains a rule's failure: one for the same line, or else one for the same kind of message from the same workload.
-fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate], rule: &Candidate) -> Option<usize> {
-    let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).collect::<Vec<_>>();
+fn explanation(input: &Input<'_>, index: &Index, meanings: &[Candidate], rule: &Candidate) -> Option<usize> {
+    let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| input.message(*at)).collect::<Vec<_>>();
     let reasons: Vec<Option<&str>> = quoted(rule).iter().map(|it| it.statement.reason).collect();
     let is_same_kind =
         |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
     let on_line = rule.messages.iter().flat_map(|at| index.quoting(*at));
-    let on_workload = rule.objects().flat_map(|id| index.about(messages.cluster, id));
-    let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_kind)));
+    let on_workload = rule.objects().flat_map(|id| index.about(input.cluster, id));
+    let on_workload = on_workload.filter(|at| meanings.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_kind)));
     let deepest = |indices: &mut dyn Iterator<Item = &usize>| {
-        let usable = indices.filter_map(|at| Some((*at, of_entries.get(*at)?))).filter(|(_, it)| it.is_alarm() || rule.is_alarm());
+        let usable = indices.filter_map(|at| Some((*at, meanings.get(*at)?))).filter(|(_, it)| it.is_alarm() || rule.is_alarm());
         usable.min_by_key(|(_, it)| (!it.is_alarm(), Reverse(it.depth))).map(|(at, _)| at)
     };
     deepest(&mut { on_line }).or_else(|| deepest(&mut { on_workload }))
 }
 
 /// Keeps the user's own description only if the output shows no fault. Raises a lone note to a warning if it was logged as an error.
-fn weigh_lone_messages(messages: &Messages<'_>, candidates: &mut Vec<Candidate>, trace: &mut Trace) {
+fn weigh_lone_messages(input: &Input<'_>, candidates: &mut Vec<Candidate>, trace: &mut Trace) {
     let is_hearsay = |it: &Candidate| it.depth == Depth::Hearsay;
-    let has_unknown_error = messages.all.iter().any(|it| it.is_open() && it.chain.is_none() && it.statement.is_loud());
-    let shows_objects = shows_objects(messages.cluster);
+    let has_unknown_error = input.messages.iter().any(|it| it.is_open() && it.chain.is_none() && it.statement.is_loud());
+    let shows_objects = shows_objects(input.cluster);
     if has_unknown_error || candidates.iter().any(|it| it.is_alarm() && !is_hearsay(it)) {
         candidates.retain(|it| is_hearsay(it).then(|| trace.note(it, Decision::Hearsay)).is_none());
     } else if shows_objects {
@@ -237,7 +235,7 @@ fn weigh_lone_messages(messages: &Messages<'_>, candidates: &mut Vec<Candidate>,
     if shows_objects || candidates.iter().any(Candidate::is_alarm) {
         return;
     }
-    let is_error = |at: &usize| messages.get(*at).is_some_and(|it| it.statement.level >= Level::Error);
+    let is_error = |at: &usize| input.message(*at).is_some_and(|it| it.statement.level >= Level::Error);
     for candidate in candidates.iter_mut().filter(|it| is_possible_fault(it) && it.messages.iter().any(is_error)) {
         candidate.severity = Severity::Warning;
     }

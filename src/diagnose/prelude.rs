@@ -9,6 +9,7 @@ pub(crate) use crate::diagnose::depth::Depth;
 pub(crate) use crate::diagnose::edit::Edit;
 pub(crate) use crate::diagnose::finding::{Confidence, Proof, Severity};
 pub(crate) use crate::diagnose::hazard::LastResort;
+pub(crate) use crate::diagnose::read::Input;
 pub(crate) use crate::diagnose::wording::{Worded, Wording, say};
 pub(crate) use crate::model::cluster::{Cluster, Other};
 pub(crate) use crate::model::object_ref::ObjectRef;

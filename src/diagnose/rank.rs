@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 
 use crate::base::order::Set;
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::node::Node;

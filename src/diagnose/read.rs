@@ -1,6 +1,8 @@
 //! The first stage: determines once, for every message, who wrote it, what it means and whether it still applies.
 
 pub(crate) mod innermost_error;
+pub(crate) mod node_trouble;
+mod queries;
 pub(crate) mod recency;
 pub(crate) mod scheduler;
 pub(crate) mod speaker;
@@ -44,14 +46,14 @@ pub(crate) enum Record<'a> {
     Other,
 }
 
-/// All messages of a cluster.
-pub(crate) struct Messages<'a> {
+/// What the rules and the later stages work on: a cluster, and its messages as this stage has read them.
+pub(crate) struct Input<'a> {
     pub cluster: &'a Cluster,
     /// Sorted by their place in the text.
-    pub all: Vec<Message<'a>>,
+    pub messages: Vec<Message<'a>>,
 }
 
-impl<'a> Messages<'a> {
+impl<'a> Input<'a> {
     pub(crate) fn read(cluster: &'a Cluster) -> Self {
         let timeline = Timeline::new(cluster);
         // `statements` lists events and log facts in the order of the model.
@@ -67,18 +69,18 @@ impl<'a> Messages<'a> {
             if let Record::Log(fact) = record {
                 statement.object = standing::object_of_log(cluster, fact).or(statement.object);
             }
-            let chain = chain_of(cluster, &statement, speaker, speaker::is_application(cluster, &statement, record));
+            let chain = chain_of(cluster, &statement, record, speaker);
             let standing = timeline.standing(&statement, record, chain.as_ref());
             Message { statement, record, origin, speaker, chain, standing }
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
         all.sort_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);
-        Self { cluster, all }
+        Self { cluster, messages: all }
     }
 
-    pub(crate) fn get(&self, at: usize) -> Option<&Message<'a>> {
-        self.all.get(at)
+    pub(crate) fn message(&self, at: usize) -> Option<&Message<'a>> {
+        self.messages.get(at)
     }
 
     /// The indices of the messages that a candidate quotes, in the order of its evidence.
@@ -95,14 +97,23 @@ impl<'a> Messages<'a> {
     /// The messages at a quoted place. Bytes count, not lines, because a whole list of objects can be one line of JSON.
     pub(crate) fn on_line(&self, line: Span, candidate: &Candidate) -> Vec<usize> {
         let span = |it: &Message<'_>| it.statement.span;
-        let end = self.all.partition_point(|it| (span(it).source, span(it).start) <= (line.source, line.end.saturating_add(ROW_BYTES)));
-        let before = self.all.iter().enumerate().take(end).rev();
+        let end =
+            self.messages.partition_point(|it| (span(it).source, span(it).start) <= (line.source, line.end.saturating_add(ROW_BYTES)));
+        let before = self.messages.iter().enumerate().take(end).rev();
         let near = before.take_while(|(_, it)| span(it).source == line.source && span(it).end.saturating_add(ROW_BYTES) >= line.start);
         let is_quoted = |it: &Message<'_>| {
             let is_own = it.statement.object.as_ref().is_none_or(|object| candidate.objects().any(|id| id == object));
             span(it).start < line.end && line.start < span(it).end || span(it).line == line.line && is_own
         };
         near.filter(|(_, it)| is_quoted(it)).map(|(at, _)| at).collect()
+    }
+}
+
+impl std::ops::Deref for Input<'_> {
+    type Target = Cluster;
+
+    fn deref(&self) -> &Cluster {
+        self.cluster
     }
 }
 
@@ -127,7 +138,7 @@ impl Message<'_> {
     }
 }
 
-fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speaker>, is_application: bool) -> Option<Chain> {
+fn chain_of(cluster: &Cluster, statement: &Statement<'_>, record: Record<'_>, speaker: Option<Speaker>) -> Option<Chain> {
     // Normal events may well matter, but log lines at level info seldom do.
     let level = if statement.carrier == Carrier::Log { statement.level } else { Level::Unknown };
     let circumstances = Circumstances { program: statement.program, reason: statement.reason, level };
@@ -135,7 +146,12 @@ fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speake
         Some((name, wanted)) => fact_about(cluster, statement.object.as_ref(), name).is_some_and(|value| value == wanted),
         None => fact_about(cluster, statement.object.as_ref(), fact).is_some(),
     };
-    chain::read(statement.text, chain::Context { circumstances, speaker, is_application, holds: &holds })
+    let context =
+        chain::Context { circumstances, speaker, is_application: speaker::is_application(cluster, statement, record), holds: &holds };
+    match record {
+        Record::Log(fact) if let Some(meaning) = fact.stated_meaning(cluster) => Some(chain::stated(meaning, context)),
+        _ => chain::read(statement.text, context),
+    }
 }
 
 /// What the rest of the text shows about a message's object. Variants of entries ask for these facts, and use them as slots.

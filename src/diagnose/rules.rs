@@ -1,5 +1,8 @@
 //! The list of rules: one file each, the control plane first.
 
+mod of_entries;
+
+use self::of_entries::ENTRIES;
 use crate::diagnose::definition::Rule;
 use crate::diagnose::render::single_rule::publish;
 use crate::diagnose::rule;
@@ -15,14 +18,14 @@ macro_rules! id {
 }
 
 macro_rules! rules {
-    ($($name:ident),* $(,)?) => {
+    ($($name:ident),* ; $($entry:literal),*) => {
         $(mod $name;)*
 
         /// Every rule, as the stages run it.
-        pub(crate) static DEFINITIONS: &[Rule] = &[$(Rule { id: id!($name), ..$name::RULE }),*];
+        pub(crate) static DEFINITIONS: &[Rule] = &[$(Rule { id: id!($name), ..$name::RULE },)* $(ENTRIES[$entry]),*];
 
         /// Every rule.
-        pub static RULES: &[rule::Rule] = &[$(publish!(id!($name), $name::RULE)),*];
+        pub static RULES: &[rule::Rule] = &[$(publish!(id!($name), $name::RULE),)* $(publish!(ENTRIES[$entry].id, ENTRIES[$entry])),*];
     };
 }
 
@@ -60,17 +63,14 @@ rules! {
     scheduler_crashloop,
     static_pod_missing,
     etcd_nospace_alarm,
-    etcd_endpoint_unhealthy,
-    etcd_data_corrupt,
     etcd_initial_cluster_state_existing_wrong,
     etcd_cert_expired,
-    etcd_clock_drift,
     etcd_leader_changes,
+    etcd_endpoint_unhealthy,
     etcd_slow_fsync,
     apiserver_etcd_unreachable,
     apiserver_request_timeout_etcd,
     apiserver_flag_file_not_mounted,
-    priority_and_fairness_reject,
     leader_election_churn,
     client_cert_expired,
     readyz_check_failed,
@@ -80,7 +80,6 @@ rules! {
     webhook_backend_down,
     webhook_timeout_slow,
     webhook_ca_mismatch,
-    metrics_server_kubelet_san,
     apiservice_unavailable,
     namespace_terminating_stuck,
     metrics_api_missing_cascade,
@@ -254,5 +253,6 @@ rules! {
     istio_host_not_in_gateway,
     spec_trap,
     stock_image_misused,
-    well_known_name_misspelt,
+    well_known_name_misspelt;
+    0, 1, 2, 3
 }

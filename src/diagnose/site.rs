@@ -57,7 +57,7 @@ pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Wherea
 
 /// The ends that the rule or entry with this id declares.
 fn declared(id: &str) -> Option<(Site, Option<Site>)> {
-    let site = rule_with_id(id).map(|it| it.site).or_else(|| Some(entry(id)?.site()))?;
+    let site = rule_with_id(id).filter(|it| !it.is_entry).map(|it| it.site).or_else(|| Some(entry(id)?.site()))?;
     Some((*site.first()?, site.get(1).copied()))
 }
 

@@ -47,6 +47,12 @@ pub(crate) enum Wording {
     /// A text whose commands contain these values, which need quotes in a shell.
     Quoting(Box<Self>, Vec<String>),
     Joined(Joint, Box<[Self; 2]>),
+    /// A title and the name of its subject, which may be empty.
+    About {
+        title: Box<Self>,
+        who: Box<Self>,
+        is_harmless: bool,
+    },
     /// A text that the model or a user of the library has already written in both languages.
     Finished(Phrase),
 }
@@ -122,6 +128,11 @@ impl Wording {
     /// This title with a reason, unless the title already contains it.
     pub(crate) fn with_reason(self, reason: Self) -> Self {
         Self::Joined(Joint::Reason, Box::new([self, reason]))
+    }
+
+    /// This title, with the name of its subject unless it already contains that.
+    pub(crate) fn about(self, who: Self, is_harmless: bool) -> Self {
+        Self::About { title: Box::new(self), who: Box::new(who), is_harmless }
     }
 
     fn in_slot(self, slot: &str) -> Self {

@@ -292,6 +292,10 @@ impl Sink for Builder {
         self.logs.next_line = (clock, from_journal);
     }
 
+    fn log_values(&mut self, values: Vec<(&'static str, String)>) {
+        self.logs.next_values = Some(values).filter(|_| !self.ignored());
+    }
+
     fn unit(&mut self, report: UnitReport) {
         if !self.ignored() && self.budget.take(Resource::Objects, 1) {
             self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));

@@ -86,6 +86,21 @@ impl Other {
         self.fields.part(&place).filter_map(move |(key, seen)| Some((key.get(start..)?, seen)))
     }
 
+    /// The values of all fields, in any form.
+    pub(crate) fn values(&self) -> impl Iterator<Item = &Seen<String>> {
+        self.fields.values()
+    }
+
+    /// Whether it was pasted as YAML or JSON, in which an absent field is really absent.
+    pub(crate) fn is_structured(&self) -> bool {
+        self.fields.contains_key("metadata.name")
+    }
+
+    /// Whether it was pasted as YAML or JSON from an API server, and not as a manifest.
+    pub(crate) fn is_live(&self) -> bool {
+        self.fields.contains_key("metadata.creationTimestamp")
+    }
+
     /// The labels in a selector or a map of labels, and their line; `None` if no form shows any.
     pub(crate) fn labels_at(&self, path: &str) -> Option<(Vec<(&str, &str)>, Span)> {
         if let Some(seen) = self.printed(path) {
@@ -171,7 +186,7 @@ impl Cluster {
     /// Whether an object has had this many seconds to settle. A description or an API object alone does not show its age: then only
     /// a recent event shows that it is still changing. A manifest was never created.
     pub(crate) fn has_had_time(&self, it: &Other, secs: i64) -> bool {
-        let is_manifest = it.fields.contains_key("metadata.name") && !it.fields.contains_key("metadata.creationTimestamp");
+        let is_manifest = it.is_structured() && !it.is_live();
         match self.age_of(it) {
             Some(age) => age >= secs,
             None => !is_manifest && !self.events_about(&it.id).any(|event| event.age_secs.is_some_and(|age| age < secs)),

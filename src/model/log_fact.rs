@@ -115,6 +115,12 @@ impl LogFact {
         crate::catalogue::find(&self.message, self.circumstances())
     }
 
+    /// Its meaning, if its reader has recognised it.
+    pub(crate) fn stated_meaning(&self, cluster: &Cluster) -> Option<Meaning> {
+        let slots = cluster.provenance.series(self.span)?.values.clone()?;
+        Some(Meaning { entry: crate::catalogue::entries::entry(&self.signature)?, slots })
+    }
+
     pub(super) fn circumstances(&self) -> Circumstances<'_> {
         Circumstances { program: self.program.as_deref(), reason: None, level: self.level }
     }

@@ -54,6 +54,8 @@ pub(crate) struct Series {
     pub silent_secs: Option<i64>,
     /// Number of lines that follow it.
     pub lines_after: u32,
+    /// If its reader has recognised it: the slots of the entry that its signature names.
+    pub values: Option<Vec<(&'static str, String)>>,
 }
 
 impl Provenance {

@@ -78,6 +78,9 @@ pub trait Sink {
     /// The time of the log line in the next record, or of the last line of a log that ends, and whether the line names a host.
     fn log_time(&mut self, _clock: Option<Clock>, _from_journal: bool) {}
 
+    /// The reader itself has recognised the log line in the next record. These are the slots of the entry that its signature names.
+    fn log_values(&mut self, _values: Vec<(&'static str, String)>) {}
+
     /// systemd reports a state of a unit.
     fn unit(&mut self, _report: UnitReport) {}
 

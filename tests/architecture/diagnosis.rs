@@ -27,7 +27,7 @@ fn a_rule_imports_no_rule() {
 }
 
 /// The rules, and the stages before `render`.
-const ENGINE: [&str; 8] = ["rules", "families", "read", "collect", "merge", "link", "rank", "candidate"];
+const ENGINE: [&str; 10] = ["rules", "families", "read", "collect", "merge", "link", "rank", "judge", "advise", "candidate"];
 
 fn engine() -> Vec<Source> {
     let is_engine =
@@ -46,6 +46,70 @@ fn no_stage_before_render_handles_a_phrase_or_a_finding() {
         }
     }
     report("rules and stages work with candidates and wordings", violations);
+}
+
+/// The rules and the code that they share.
+fn rules() -> Vec<Source> {
+    engine()
+        .into_iter()
+        .filter(|it| ["src/diagnose/rules/", "src/diagnose/families/"].iter().any(|path| it.path.starts_with(path)))
+        .collect()
+}
+
+/// Only `read` decides whether a message is still true, so a rule must ask its `Input` for messages.
+#[test]
+fn no_rule_reads_events_or_logs_directly() {
+    let mut violations = Vec::new();
+    for source in rules() {
+        let places = direct_reads(source.product_code());
+        violations.extend(places.into_iter().map(|at| format!("{}:{}: use a method of `Input`", source.path, source.line(at))));
+    }
+    report("rules get their messages from `read`", violations);
+}
+
+/// Offsets at which a list of messages is used as a field, or an index of them is asked on anything but the input.
+fn direct_reads(code: &str) -> Vec<usize> {
+    let receiver = |at: usize| code[..at].strip_suffix('.').map(str::trim_end);
+    let is_field = |name: &str, at: usize| !code[at + name.len()..].starts_with('(');
+    let mut places = Vec::new();
+    for name in ["events", "logs", "log_texts"] {
+        places.extend(words(code, name).filter(|at| receiver(*at).is_some() && is_field(name, *at)));
+    }
+    for name in ["events_about", "logs_named", "logs_meaning", "logs_in", "logs_about", "log_texts_in"] {
+        places.extend(words(code, name).filter(|at| receiver(*at).is_some_and(|it| !it.ends_with("input"))));
+    }
+    places.extend(words(code, "messages").filter(|at| receiver(*at).is_some_and(|it| it.ends_with("cluster"))));
+    places
+}
+
+#[test]
+fn direct_reads_are_recognised() {
+    for code in ["input.events.iter()", "&pod.events", "cluster\n  .logs\n  .iter()", "cluster.events_about(id)", "input.cluster.messages"]
+    {
+        assert_eq!(direct_reads(code).len(), 1, "{code}");
+    }
+    assert!(direct_reads("input.events().chain(input\n  .events_about(id)); let logs = input.logs_meaning(a); it.messages").is_empty());
+}
+
+/// `src/model/fields/printed.rs` maps each API path to its columns, so that a rule works on every form of an object.
+#[test]
+fn no_rule_looks_up_a_printed_name() {
+    let table = sources("src/model/fields").into_iter().find(|it| it.path.ends_with("printed.rs")).unwrap();
+    let printed: Vec<&String> = table.literals.iter().map(|(_, text)| text).filter(|it| it.starts_with(char::is_uppercase)).collect();
+    assert!(printed.len() > 100, "only {} names", printed.len());
+    let mut violations = Vec::new();
+    for source in rules() {
+        let code = source.product_code();
+        let is_lookup = |at: usize| {
+            let before = code.get(..at).unwrap_or_default().trim_end_matches(['"', '[', '&']);
+            ["fields.get(", "fields.contains_key(", "at(", "field(", "field_text(", "field_number(", "below("]
+                .iter()
+                .any(|it| before.ends_with(it))
+        };
+        let lookups = source.literals.iter().filter(|(at, text)| printed.contains(&text) && is_lookup(*at));
+        violations.extend(lookups.map(|(at, text)| format!("{}:{}: use the API path of `{text}`", source.path, source.line(*at))));
+    }
+    report("rules read fields by API path", violations);
 }
 
 /// Every sentence for a user has a Chinese version, while the English in a rule is what it looks for in the input.

@@ -33,7 +33,8 @@ fn each(check: impl Fn(&Entry) -> Vec<String>) {
 #[test]
 fn every_entry_has_a_pattern_and_a_sample() {
     // The samples of entries that only rules read are in `tests/input/logs/signatures.txt`.
-    let bare = definitions().filter(|it| it.patterns.is_empty() || it.samples.is_empty() && !it.id.is_empty());
+    let bare =
+        definitions().filter(|it| it.stated.is_none()).filter(|it| it.patterns.is_empty() || it.samples.is_empty() && !it.id.is_empty());
     none(bare.map(|it| it.id).filter(|id| !WITHOUT_WORDING.contains(&id.as_str())).collect());
 }
 
@@ -116,7 +117,9 @@ fn every_entry_has_both_languages() {
 
 #[test]
 fn every_slot_that_is_used_is_in_every_pattern() {
+    let stated: BTreeMap<String, Vec<String>> = definitions().filter_map(|it| Some((it.id, it.stated?))).collect();
     each(|entry| {
+        let is_stated = |name: &str| stated.get(entry.id).is_some_and(|slots| slots.iter().any(|it| it == name));
         let texts = [entry.en, entry.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
         // A command needs its slots in only one pattern, because it is omitted when a value is unknown.
         let used: BTreeSet<&str> = texts.flat_map(|text| slots(text).filter(|(_, other)| !other).map(|(name, _)| name)).collect();
@@ -127,7 +130,10 @@ fn every_slot_that_is_used_is_in_every_pattern() {
                 .map(move |name| format!("`{{{name}}}` is not in `{says}`: write {{{name}|other words}}"))
         });
         let commands = entry.next.iter().flat_map(|Command { run, .. }| slots(run).map(|(name, _)| name));
-        let unknown = commands.filter(|name| !OF_OBJECT.contains(name) && !entry.says.iter().any(|says| known(says, name)));
+        let unknown =
+            commands.filter(|name| !OF_OBJECT.contains(name) && !is_stated(name) && !entry.says.iter().any(|says| known(says, name)));
+        let unstated = used.iter().filter(|name| stated.contains_key(entry.id) && !is_stated(name));
+        let missing = missing.chain(unstated.map(|name| format!("`{{{name}}}` is not in `stated`")));
         missing.chain(unknown.map(|name| format!("no wording has `{{{name}}}` of a command"))).collect()
     });
 }
@@ -170,8 +176,11 @@ fn ids_are_unique_kebab_case_and_resolvable() {
         .iter()
         .filter(|it| !kebab(if it.id.is_empty() { it.sign } else { it.id }))
         .map(|it| format!("{}: not in kebab-case", it.id));
-    let rules =
-        entries().iter().filter(|it| is_rule(it.id)).map(|it| format!("{}: a rule has that id; name it with `superseded_by:`", it.id));
+    let listed_as_rules = std::fs::read_to_string("src/diagnose/rules/of_entries.rs").unwrap();
+    let rules = entries()
+        .iter()
+        .filter(|it| is_rule(it.id) && !listed_as_rules.contains(&format!("id: {:?}", it.id)))
+        .map(|it| format!("{}: a rule has that id; name it with `superseded_by:`", it.id));
     let unknown = entries().iter().flat_map(|it| {
         it.rule.split_whitespace().filter(|id| !is_rule(id) && entry(id).is_none()).map(|id| format!("{}: nothing is called `{id}`", it.id))
     });

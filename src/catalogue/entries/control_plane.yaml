@@ -397,7 +397,8 @@
   samples:
     - 'rejected stream from remote peer because it was removed'
 
-- id: etcd-damaged
+- id: etcd-data-corrupt
+  aliases: etcd-damaged
   source: etcd-io/etcd api/v3rpc/rpctypes/error.go
   severity: critical
   site: [etcd]
@@ -405,7 +406,6 @@
   speakers: cluster
   tags: [blocks-api]
   signal: etcd-data-corrupt
-  superseded_by: etcd-data-corrupt
   matches_info: true
   patterns:
     - 'etcdserver: corrupt cluster'
@@ -431,6 +431,12 @@
     why: 常见原因是断电、磁盘写满或磁盘故障。containerd 等使用 bbolt 或 Raft 的程序在自身数据损坏时，也会输出其中一些错误。
     fix: 如果错误来自 etcd，确定受影响的成员（`etcdctl alarm list` 会显示 CORRUPT 告警对应的成员），并备份其数据目录。
   last_resort:
+    # After `kubeadm init` and every upgrade, the manifest names this member alone: kubernetes/kubernetes cmd/kubeadm/app/phases/etcd/local.go.
+    - needs: down
+      component: etcd
+      distribution: kubeadm
+      en: 'If the others have quorum, run `kubeadm reset` on that node and rejoin it as a control-plane node. Do not just empty the directory: the member may then start a new, empty cluster. Without a healthy majority, restore a snapshot; changes made since the snapshot are lost.'
+      zh: 如果其他成员仍构成多数派，在该节点上执行 `kubeadm reset`，再作为控制平面节点重新加入。不要只清空目录：该成员可能因此启动一个新的空集群。如果健康成员不足多数，则从快照恢复；快照之后的更改会丢失。
     - needs: down
       component: etcd
       en: If the others have quorum, remove it and add it again with an empty directory. Otherwise restore the latest snapshot; later changes are lost.
@@ -439,10 +445,24 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd'
       en: whether other members are healthy
       zh: 其他成员是否健康
+    - node: ls -l /var/lib/etcd/member/snap /var/lib/etcd/member/wal; dmesg | grep -iE 'i/o error|ext4|xfs' | tail
+      en: whether the disk reports errors
+      zh: 磁盘是否报错
+  variants:
+    - when: {programs: [etcd]}
+      en:
+        title: the data of an etcd member is corrupt
+        why: The usual causes are a power failure during a write, a disk that acknowledges writes too early, or a data directory restored from a different point in time. The cluster's data is safe as long as a majority of members are healthy.
+        fix: Back up the member's data directory, usually /var/lib/etcd, and check that a majority of members are healthy.
+      zh:
+        title: etcd 成员的数据已损坏
+        why: 常见原因：写入时断电、磁盘过早确认写入，或恢复了其他时间的数据目录。只要多数成员正常，集群数据就是安全的。
+        fix: 备份该成员的数据目录（通常是 /var/lib/etcd），并确认多数成员健康。
   samples:
     - 'walpb: crc mismatch'
 
-- id: etcd-clocks
+- id: etcd-clock-drift
+  aliases: etcd-clocks
   source: etcd-io/etcd server/etcdserver/api/rafthttp/probing_status.go
   severity: warning
   site: [etcd]
@@ -450,7 +470,6 @@
   speakers: cluster
   tags: [blocks-api]
   signal: etcd-clock-drift
-  superseded_by: etcd-clock-drift
   patterns:
     - 'prober found high clock drift'
     - 'the clock difference against peer {peer} is too high'
@@ -463,9 +482,9 @@
     why: etcd 本身能够容忍，但更大的时钟偏差可能导致证书和令牌校验失败。网络延迟过高也会使测得的偏差变大。
     fix: 在所有控制平面节点上启用时间同步（chronyd）。
   next:
-    - node: 'timedatectl'
-      en: whether the clock is correct and synchronized
-      zh: 时钟是否准确并已同步
+    - node: chronyc tracking || timedatectl status
+      en: 'on each control-plane node: the clock''s sync status and offset'
+      zh: 在每个控制平面节点上执行：时钟是否同步，偏差多少？
   samples:
     - 'prober found high clock drift'
 
@@ -4498,8 +4517,7 @@
   site: [etcd]
   role: state
   speakers: cluster
-  patterns:
-    - 'etcdctl lists the member at «{peer}» as unstarted'
+  stated: [peer]
   en:
     title: 'the etcd member at {peer} was added but has not started'
     why: 'The member has never joined. Unless it is a learner, it already counts towards the quorum, so the cluster tolerates fewer failures.'
@@ -4508,8 +4526,6 @@
     title: '{peer} 上的 etcd 成员已添加，但尚未启动'
     why: '该成员从未加入。除非它是 learner，否则已计入法定人数，集群能容忍的故障因此更少。'
     fix: '在该主机上以 --initial-cluster-state=existing 启动 etcd；如果已放弃加入，用 `etcdctl member remove` 移除该条目。'
-  samples:
-    - 'etcdctl lists the member at «https://10.0.0.12:2380» as unstarted'
 
 - id: etcd-data-dir
   source: etcd-io/etcd server/etcdserver/bootstrap.go
@@ -5156,9 +5172,7 @@
   speakers: [installer]
   programs: [installer, ansible, sealos, kk, kind, minikube]
   requires_program: true
-  patterns:
-    - 'on {node} the installer ran «{command...}», which failed: {reason...}'
-    - 'the installer ran «{command...}», which failed: {reason...}'
+  stated: [node, command, reason]
   en:
     title: 'the command “{command}” failed on {node|the host}'
     why: 'The installer only passes on this command''s result. Output: {reason|not included}.'
@@ -5194,8 +5208,6 @@
         - node: 'journalctl -u kubelet -n 50 --no-pager'
           en: 'why the kubelet or the control plane does not start'
           zh: 'kubelet 或控制平面为何没有启动'
-  samples:
-    - 'on 10.0.0.12 the installer ran «bash prepare.sh», which failed: the loom is not threaded'
 
 - id: installer-step-failed
   source: unconfirmed

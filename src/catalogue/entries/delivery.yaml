@@ -1408,8 +1408,7 @@
   severity: warning
   role: state
   speakers: any
-  patterns:
-    - 'the tool lists «{item}» as {states...}'
+  stated: [item, states]
   en:
     title: 'the state of {item} is {states}'
     why: This output shows the state but not its cause.
@@ -1445,8 +1444,6 @@
         - run: 'helm history {item}'
           en: 'why the last revision failed'
           zh: 最后一个修订版本为何失败
-  samples:
-    - 'the tool lists «billing» as Degraded'
 
 - id: helm-uninstall-unfinished
   source: unconfirmed
@@ -1476,9 +1473,7 @@
   severity: info
   role: state
   speakers: any
-  patterns:
-    - 'the output ends in a wait for the object «{what...}»'
-    - 'the output ends in a wait for «{what...}»'
+  stated: [what, awaited]
   en:
     title: 'the command is still waiting for {what}'
     why: 'The output ends without an error or a result. A wait of several minutes may mean that {what} is stuck.'
@@ -1488,7 +1483,7 @@
     why: '输出结束时既没有错误，也没有结果。如果等待了几分钟，{what} 可能已卡住。'
     fix: '在另一个终端中检查 {what}。只有它仍有进展时，延长超时才有用。'
   variants:
-    - when: {contains: [the object «]}
+    - when: {facts: [awaited]}
       en:
         title: 'the command is still waiting for {what}'
         why: 'The output ends without an error or a result. A wait of several minutes may mean that {what} is stuck.'
@@ -1502,8 +1497,6 @@
         - run: 'kubectl get pods{in}'
           en: 'which pods are Pending, crashing or not ready'
           zh: '哪些 Pod 处于 Pending、崩溃或未就绪'
-  samples:
-    - 'the output ends in a wait for «the loom to warm up»'
 
 - id: helm-name-in-use
   source: helm/helm pkg/action/install.go
@@ -3267,12 +3260,13 @@
   samples:
     - 'unable to get a valid timestamp for metric point for container "web" in pod shop/web-1 on node "node-1", discarding data: no non-zero timestamp on either CPU or memory'
 
-- id: metrics-server-kubelet-certificate
-  source: unconfirmed
-  severity: critical
+- id: metrics-server-kubelet-san
+  aliases: metrics-server-kubelet-certificate
+  source: kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs
+  severity: warning
   role: cause
   speakers: any
-  superseded_by: metrics-server-kubelet-san
+  signal: metrics-server-kubelet-san
   patterns:
     - 'Failed to scrape node … x509: cannot validate certificate for {address} because it doesn''t contain any IP SANs'
     - 'Failed to scrape node … x509: certificate signed by unknown authority'
@@ -3280,13 +3274,15 @@
   en:
     title: metrics-server cannot verify a kubelet's certificate, so that node's metrics are unavailable
     why: By default, kubelet serving certificates are self-signed and do not include the node's IP address. A certificate may also have expired.
-    fix: Enable serverTLSBootstrap in the kubelet configuration and approve the CSRs. On test clusters only, --kubelet-insecure-tls skips verification.
+    fix: 'Set `serverTLSBootstrap: true` in every node''s kubelet configuration, restart the kubelets and approve their requests (signer kubernetes.io/kubelet-serving). In a test cluster, you can instead run metrics-server with `--kubelet-insecure-tls`, which disables certificate verification.'
   zh:
     title: metrics-server 无法验证某个 kubelet 的证书，因此该节点的指标不可用
     why: kubelet 的服务证书默认是自签名的，且不包含节点的 IP 地址。证书也可能已过期。
-    fix: 在 kubelet 配置中启用 serverTLSBootstrap，并批准 CSR。仅在测试集群上，可用 --kubelet-insecure-tls 跳过验证。
+    fix: '在每个节点的 kubelet 配置中设置 `serverTLSBootstrap: true`，重启 kubelet 并批准其证书请求（签名者 kubernetes.io/kubelet-serving）。测试集群也可以给 metrics-server 加上 `--kubelet-insecure-tls`，但这会关闭证书校验。'
   next:
-    - kubectl get csr
+    - run: kubectl get csr
+      en: are kubelet-serving requests pending?
+      zh: 是否有待批准的 kubelet-serving 请求？
   samples:
     - '"Failed to scrape node" err="Get \"https://10.0.0.12:10250/metrics/resource\": tls: failed to verify certificate: x509: cannot validate certificate for 10.0.0.12 because it doesn''t contain any IP SANs" node="node-1"'
 

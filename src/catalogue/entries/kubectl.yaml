@@ -1715,14 +1715,14 @@
   samples:
     - 'couldn''t get resource list for metrics.k8s.io/v1beta1: the server is currently unable to handle the request'
 
-- id: kube-too-many-requests
+- id: priority-and-fairness-reject
+  aliases: kube-too-many-requests
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: warning
   site: [api-server]
   role: cause
   speakers: any
   signal: priority-and-fairness-reject
-  superseded_by: priority-and-fairness-reject
   patterns:
     - 'the server has received too many requests and has asked us to try again later'
     - 'Error from server (TooManyRequests)'
@@ -4312,8 +4312,7 @@
   severity: warning
   role: cause
   speakers: any
-  patterns:
-    - 'the command line of «{tool}» has an error, unknown flag «{flag}»'
+  stated: [tool, flag]
   en:
     title: 'the flag {flag} is not recognized by {tool}'
     why: 'The flag is misspelled, belongs to another subcommand, or does not exist in this version of {tool}. The command did not run.'
@@ -4322,16 +4321,13 @@
     title: '{tool} 无法识别参数 {flag}'
     why: '该参数拼写有误、属于其他子命令，或在该版本的 {tool} 中不存在。命令没有执行。'
     fix: '修正该参数。在命令后加 `--help` 可列出它的参数。'
-  samples:
-    - 'the command line of «kubectl» has an error, unknown flag «--namespaces»'
 
 - id: cli-unknown-command
   source: spf13/cobra args.go
   severity: warning
   role: cause
   speakers: any
-  patterns:
-    - 'the command line of «{tool}» has an error, unknown subcommand «{command}»'
+  stated: [tool, command]
   en:
     title: 'the subcommand {command} is not recognized by {tool}'
     why: 'The subcommand is misspelled or does not exist in this version of {tool}. The command did not run.'
@@ -4340,16 +4336,13 @@
     title: '{tool} 无法识别子命令 {command}'
     why: '该子命令拼写有误，或在该版本的 {tool} 中不存在。命令没有执行。'
     fix: '修正拼写。在 {tool} 后加 `--help` 可列出它的子命令。'
-  samples:
-    - 'the command line of «velero» has an error, unknown subcommand «bakup»'
 
 - id: cli-flag-value
   source: spf13/pflag flag.go
   severity: warning
   role: cause
   speakers: any
-  patterns:
-    - 'the command line of «{tool}» has an error, bad value for «{flag}»'
+  stated: [tool, flag]
   en:
     title: 'the flag {flag} of {tool} has a missing or invalid value'
     why: 'The value was left out or has the wrong type. An unset shell variable also leaves a flag without its value. The command did not run.'
@@ -4358,8 +4351,6 @@
     title: '{tool} 的参数 {flag} 缺少取值或取值无效'
     why: '取值被遗漏或类型不对。未设置的 shell 变量也会使参数缺少取值。命令没有执行。'
     fix: '为 {flag} 提供有效的取值。在命令后加 `--help` 可查看该参数接受的值。'
-  samples:
-    - 'the command line of «kubectl» has an error, bad value for «--tail»'
 
 - id: rollout-not-supported
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/objectpauser.go
@@ -4876,9 +4867,7 @@
   role: state
   speakers: any
   superseded_by: [deleted-still-there, deletion-waits, namespace-terminating-stuck, pod-terminating-stuck, volume-terminating-stuck]
-  patterns:
-    - 'interrupted while deleting {type} «{item}» in {place}'
-    - 'interrupted while deleting {type} «{item}»'
+  stated: [type, item, place]
   en:
     title: 'kubectl was interrupted while waiting for {item} to be deleted'
     why: kubectl prints "deleted" immediately, then waits until the object is gone. A long wait usually means that a finalizer's controller is missing or cannot finish.
@@ -4891,8 +4880,6 @@
     - run: 'kubectl get {type} {item} -n {place|default} -o jsonpath=''{.metadata.finalizers}'''
       en: 'whether it still exists, and its finalizers'
       zh: '它是否仍然存在，以及它的 finalizer'
-  samples:
-    - 'interrupted while deleting namespace «trial»'
 
 - id: api-server-refused-by-port
   source: unconfirmed

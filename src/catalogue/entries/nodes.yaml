@@ -1834,7 +1834,7 @@
     - 'panic: page {page} already freed'
     - 'panic: freepages: failed to get all reachable pages'
     - 'panic: assertion failed: Page expected to be: {page}'
-  superseded_by: [etcd-data-corrupt, etcd-damaged]
+  superseded_by: etcd-data-corrupt
   en:
     title: a local bbolt database is corrupt, so the process that uses it crashes on startup
     why: Usually a power failure or a full disk interrupted a write.
@@ -1893,8 +1893,7 @@
   site: [runtime]
   role: state
   speakers: cluster
-  patterns:
-    - 'the runtime lists container «{container}» ({id}) as {fault}'
+  stated: [container, id, fault]
   en:
     title: 'container {container} is {fault}'
     why: The container list shows only the state. The reason is in the container's log.
@@ -1921,8 +1920,6 @@
         - node: 'docker logs --tail 30 {id}'
           en: 'why it fails'
           zh: '它为何失败'
-  samples:
-    - 'the runtime lists container «web» (0a1b2c3d4e5f6) as restarting'
 
 - id: runtime-layer-damaged
   source: containerd/containerd pkg/rootfs/apply.go
@@ -3305,8 +3302,7 @@
   speakers: any
   programs: [df]
   requires_program: true
-  patterns:
-    - 'df: {path} has used {share} of its {what}'
+  stated: [path, share, what]
   en:
     title: '{path} has used {share} of its {what}'
     why: By default, the kubelet evicts pods when its file system has less than 10% of its space (15% if it also holds the images) or 5% of its inodes free. On a full disk, writes fail and etcd or the kubelet can stop.
@@ -3319,9 +3315,6 @@
     - node: 'du -xhd1 {path} | sort -h | tail'
       en: the largest directories
       zh: 最大的目录
-  samples:
-    - 'df: /var/lib/etcd has used 100% of its space'
-    - 'df: / has used 97% of its inodes'
 
 - id: etcd-manifest-missing
   source: unconfirmed
@@ -3333,7 +3326,7 @@
   programs: [ls]
   requires_program: true
   superseded_by: etcd-member-missing
-  patterns: 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
+  stated: []
   en:
     title: this host has no manifest for etcd
     why: The kubelet starts etcd from `/etc/kubernetes/manifests/etcd.yaml`. The API server's manifest is present, but etcd's is not. This is expected with an external etcd.
@@ -3346,8 +3339,6 @@
     - node: 'ls -l /etc/kubernetes /var/lib/etcd'
       en: whether the file was moved, and whether the data is there
       zh: 文件是否被移走，数据是否还在
-  samples:
-    - 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
 
 - id: node-problem-detector
   source: kubernetes/node-problem-detector pkg/util/helpers.go

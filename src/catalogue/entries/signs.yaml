@@ -63,10 +63,6 @@
   programs: kube-apiserver
   requires_program: true
   patterns: 'open /… no such file or directory'
-- signal: metrics-server-kubelet-san
-  patterns:
-    - Failed to scrape node … doesn't contain any IP SANs
-    - unable to fully scrape metrics … doesn't contain any IP SANs
 - signal: controlplane-container-exits
   programs: kubelet
   patterns: [restarting failed container=etcd, restarting failed container=kube-apiserver]

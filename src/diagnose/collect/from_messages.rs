@@ -6,32 +6,33 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Speaker};
 use crate::diagnose::candidate::Reading;
 use crate::diagnose::collect::self_reported;
-use crate::diagnose::entry_title;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
-use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::read::{Input, Message};
 use crate::diagnose::texts::collect_from_messages as texts;
+use crate::diagnose::{DEFINITIONS, entry_title};
 use crate::model::statement::Carrier;
 
 /// One candidate for each open message. Entries without a title only mark noise and are skipped.
-pub(super) fn candidates<'a>(messages: &'a Messages<'_>) -> impl Iterator<Item = Candidate> + 'a {
-    messages.all.iter().enumerate().filter(|(_, message)| message.is_open()).filter_map(|(at, message)| {
-        let chain = message.chain.clone().or_else(|| self_reported::chain(messages.cluster, message))?;
-        (!chain.outer.entry.en.title.is_empty()).then(|| candidate(messages, at, message, chain))
+pub(super) fn candidates<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Candidate> + 'a {
+    input.messages.iter().enumerate().filter(|(_, message)| message.is_open()).filter_map(|(at, message)| {
+        let chain = message.chain.clone().or_else(|| self_reported::chain(input.cluster, message))?;
+        (!chain.outer.entry.en.title.is_empty()).then(|| candidate(input, at, message, chain))
     })
 }
 
-pub(super) fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: Chain) -> Candidate {
+pub(super) fn candidate(input: &Input<'_>, at: usize, message: &Message<'_>, chain: Chain) -> Candidate {
     // "Normal for a minute" stops being normal when the text shows twenty.
     let is_wait = chain.harm() == Harm::Info && chain.outer.entry.role() == Role::State && message.standing != Standing::Recurring;
-    let overdue_secs = message.lasted_secs(messages.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);
-    let severity = if overdue_secs.is_some() { Severity::Warning } else { severity(messages, at, message, &chain) };
+    let overdue_secs = message.lasted_secs(input.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);
+    let severity = if overdue_secs.is_some() { Severity::Warning } else { severity(input, at, message, &chain) };
     let subject = subject(message, &chain).unwrap_or_else(ObjectRef::cluster);
-    let title = entry_title::without_subject(messages, message, &chain);
+    let title = entry_title::without_subject(input, message, &chain);
     let draft = Candidate::with_severity(severity, title).confidence(confidence(message, &chain)).about(&subject);
     let proved = draft.proof(Proof::new(message.statement.span, note(message.statement.carrier)));
     Candidate {
         id: chain.outer.entry.id,
+        rule: DEFINITIONS.iter().find(|rule| rule.is_entry && rule.id == chain.outer.entry.id),
         depth: chain.cause().entry.role().into(),
         reading: Some(Reading { message: at, chain, is_only_reason: false, overdue_secs }),
         messages: vec![at],
@@ -39,7 +40,7 @@ pub(super) fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_
     }
 }
 
-fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &Chain) -> Severity {
+fn severity(input: &Input<'_>, at: usize, message: &Message<'_>, chain: &Chain) -> Severity {
     let of_entry = match chain.harm() {
         Harm::Critical => Severity::Critical,
         Harm::Warning => Severity::Warning,
@@ -51,16 +52,16 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
         Standing::Recurring => Severity::Warning,
         // The line was collected in bulk, and no object state shows an impact.
         Standing::Unknown if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Warning,
-        _ if installer_went_on(messages, at, message) || is_leftover_task(messages.cluster, &message.statement) => Severity::Info,
+        _ if installer_went_on(input, at, message) || is_leftover_task(input.cluster, &message.statement) => Severity::Info,
         _ => Severity::Critical,
     };
     of_entry.min(ceiling)
 }
 
 /// Whether an installer logged the line as a warning and then continued. Such a line is not why the run failed.
-fn installer_went_on(messages: &Messages<'_>, at: usize, message: &Message<'_>) -> bool {
+fn installer_went_on(input: &Input<'_>, at: usize, message: &Message<'_>) -> bool {
     let span = message.statement.span;
-    let mut later = messages.all.iter().skip(at + 1).take_while(|it| it.statement.span.source == span.source);
+    let mut later = input.messages.iter().skip(at + 1).take_while(|it| it.statement.span.source == span.source);
     let is_warning = message.statement.carrier == Carrier::Log && message.statement.level == Level::Warning;
     is_warning
         && matches!(message.speaker, None | Some(Speaker::Installer))

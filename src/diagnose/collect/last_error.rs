@@ -9,23 +9,23 @@ use crate::catalogue::schema::Speaker;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::collect::from_messages;
 use crate::diagnose::read::innermost_error::headline;
-use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::read::{Input, Message};
 use crate::model::provenance::Provenance;
 
 /// Longest error in a title.
 const MAX_TITLE_CHARS: usize = 160;
 
 /// The candidate for the last message, unless another candidate is an alarm or quotes it.
-pub(super) fn candidate(messages: &Messages<'_>, others: &[Candidate]) -> Option<Candidate> {
-    let (at, message) = messages.all.iter().enumerate().next_back()?;
+pub(super) fn candidate(input: &Input<'_>, others: &[Candidate]) -> Option<Candidate> {
+    let (at, message) = input.messages.iter().enumerate().next_back()?;
     let is_unknown_error = message.chain.is_none() && message.is_open() && message.statement.level >= Level::Error;
     let is_answered = others.iter().any(|it| it.is_alarm() || it.messages.contains(&at));
-    if !is_unknown_error || is_answered || !ends_last_command(&messages.cluster.provenance, message) {
+    if !is_unknown_error || is_answered || !ends_last_command(&input.cluster.provenance, message) {
         return None;
     }
     let error = truncate(headline(&message.statement.text.replace("\\\"", "\"")).trim().trim_end_matches('.'), MAX_TITLE_CHARS);
     let chain = Chain::of(Meaning { entry: entry("command-ends-in-error")?, slots: vec![("said", error)] });
-    Some(from_messages::candidate(messages, at, message, chain))
+    Some(from_messages::candidate(input, at, message, chain))
 }
 
 fn ends_last_command(provenance: &Provenance, message: &Message<'_>) -> bool {

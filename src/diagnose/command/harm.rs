@@ -3,6 +3,7 @@
 use crate::base::strings::MASK;
 use crate::diagnose::command::call::{Role, Word};
 use crate::diagnose::command::{Call, Command, Program};
+use crate::model::object_ref::{CONTAINER_NAME, NAME, NODE, POD};
 
 /// Output formats of kubectl that show no field values.
 const TABLES: [&str; 2] = ["wide", "name"];
@@ -15,6 +16,13 @@ impl Command {
         // The certificate in a Secret is public, and `openssl x509` prints nothing else.
         let shows_certificate = self.calls.last().is_some_and(|call| call.arguments().starts_with(&["openssl", "x509"]));
         self.calls.iter().all(|call| !call.has_invalid_value() && !call.grants_to_default() && (shows_certificate || !call.reads_secret()))
+    }
+
+    /// Whether it has a placeholder where kubectl expects a name. No object can have a name in capitals.
+    pub(crate) fn lacks_name(&self) -> bool {
+        let calls = self.calls.iter().filter(|call| call.program() == Program::Kubectl);
+        let mut words = calls.flat_map(|call| call.texts().take_while(|word| *word != "--"));
+        words.any(|word| word.rsplit(['/', '=']).next().is_some_and(|name| [POD, NODE, NAME, CONTAINER_NAME].contains(&name)))
     }
 
     /// The program and its verb, to name a command that must not be shown whole: `kubectl describe …`.

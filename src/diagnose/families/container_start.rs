@@ -13,9 +13,9 @@ const RUNTIME: &[&str] =
     &["OCI runtime", "unable to start container process", "starting container process caused", "failed to create containerd task"];
 
 /// The runtime's error about a container of the pod that it could not start, from its state or the newest event.
-pub fn start_error(pod: &Pod) -> Option<Seen<String>> {
+pub fn start_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
     let own = |text: &str| RUNTIME.iter().any(|it| text.contains(it));
-    let event = newest_event(pod.events.iter().filter(|it| it.reason == "Failed" && own(&it.message)));
+    let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Failed" && own(&it.message)));
     // With these reasons, the message always comes from the runtime.
     let refused = |reason: &Option<Seen<String>>| {
         reason.as_ref().is_some_and(|it| matches!(it.value.as_str(), "StartError" | "ContainerCannotRun" | "RunContainerError"))

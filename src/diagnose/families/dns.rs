@@ -47,29 +47,29 @@ pub fn no_nodes(cluster: &Cluster) -> bool {
 }
 
 /// A line of a pod's log that says that a name could not be resolved.
-pub fn lookup_failed<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a LogFact> {
-    cluster
+pub fn lookup_failed<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
+    input
         .logs_named(&pod.name)
         .filter(|it| matches!(it.signature.as_str(), "host-unknown" | "dns-no-answer"))
         .find(|it| is_from_pod(it, pod))
 }
 
 /// The finding is about a DNS server itself.
-pub fn is_server(cluster: &Cluster, _: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let server = servers(cluster).iter().any(|pod| pod.id == effect.subject);
+pub fn is_server(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let server = servers(input).iter().any(|pod| pod.id == effect.subject);
     server.then(|| say!(cluster_dns_pod))
 }
 
 /// The finding is about a program that fails without DNS.
-pub fn misses_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    if let Some(because) = is_server(cluster, cause, effect) {
+pub fn misses_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    if let Some(because) = is_server(input, cause, effect) {
         return Some(because);
     }
-    if all_down(cluster).is_empty() {
+    if all_down(input).is_empty() {
         return None;
     }
     let mut pods = effect.objects();
-    if pods.any(|pod| lookup_failed(cluster, pod).is_some()) {
+    if pods.any(|pod| lookup_failed(input, pod).is_some()) {
         return Some(say!(log_shows_failed));
     }
     // A program that answers 503 is running.
@@ -78,11 +78,11 @@ pub fn misses_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Op
             && Probe::that_failed(&it.message) == Some(Probe::Readiness)
             && answer(&it.message) == Some(Answer::Status(503))
     };
-    let pod = cluster.pods.get(&effect.subject)?;
-    (effect.id == "readiness-failing" && pod.events.iter().any(answers)).then(|| say!(running_but_returns))
+    let pod = input.pods.get(&effect.subject)?;
+    (effect.id == "readiness-failing" && input.events_of(pod).any(answers)).then(|| say!(running_but_returns))
 }
 
 /// The finding is about a program that runs but is not ready while DNS is down.
-pub fn may_miss_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    misses_it(cluster, cause, effect).or_else(|| (!all_down(cluster).is_empty()).then(|| say!(applications_cannot_reach)))
+pub fn may_miss_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    misses_it(input, cause, effect).or_else(|| (!all_down(input).is_empty()).then(|| say!(applications_cannot_reach)))
 }

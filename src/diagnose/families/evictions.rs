@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
+use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::read::standing::is_old;
-use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::query::workload::{workload_of, youngest_sibling};
@@ -21,19 +21,19 @@ pub struct Wave<'a> {
 }
 
 /// The namespace and name of each workload in a wave of evictions.
-pub fn evicted_workloads(cluster: &Cluster) -> BTreeSet<(Option<&str>, String)> {
-    waves(cluster).iter().flat_map(|it| &it.pods).map(|(pod, ..)| (pod.id.namespace.as_deref(), workload_of(pod))).collect()
+pub fn evicted_workloads<'a>(input: &'a Input<'_>) -> BTreeSet<(Option<&'a str>, String)> {
+    waves(input).iter().flat_map(|it| &it.pods).map(|(pod, ..)| (pod.id.namespace.as_deref(), workload_of(pod))).collect()
 }
 
 /// The recent waves without a known kind of pressure.
-pub fn waves(cluster: &Cluster) -> Vec<Wave<'_>> {
+pub fn waves<'a>(input: &'a Input<'_>) -> Vec<Wave<'a>> {
     let mut by_node: BTreeMap<&str, Vec<(&Pod, i64, Span)>> = BTreeMap::new();
     let mut seen: BTreeSet<(Option<&str>, String)> = BTreeSet::new();
-    for pod in cluster.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted") {
-        let Some(node) = pod.node.as_ref().filter(|node| !names_pressure(cluster, &node.value)) else { continue };
+    for pod in input.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted") {
+        let Some(node) = pod.node.as_ref().filter(|node| !names_pressure(input, &node.value)) else { continue };
         // A ReplicaSet may have many evicted pods. One is enough.
         if seen.insert((pod.id.namespace.as_deref(), workload_of(pod)))
-            && let Some((ago, line)) = evicted_ago(cluster, pod)
+            && let Some((ago, line)) = evicted_ago(input, pod)
         {
             by_node.entry(node.value.as_str()).or_default().push((pod, ago, line));
         }
@@ -47,14 +47,14 @@ pub fn waves(cluster: &Cluster) -> Vec<Wave<'_>> {
 }
 
 /// Whether conditions or a kubelet log name the pressure. Other rules report that.
-fn names_pressure(cluster: &Cluster, node: &str) -> bool {
-    let conditions = cluster.nodes.get(node).map(|it| &it.conditions);
+fn names_pressure(input: &Input<'_>, node: &str) -> bool {
+    let conditions = input.nodes.get(node).map(|it| &it.conditions);
     conditions.is_some_and(|it| it.iter().any(|(name, it)| name.ends_with("Pressure") && it.value.status == "True"))
-        || cluster.logs.iter().any(|it| it.signature.ends_with("-pressure"))
+        || input.logs().any(|it| it.signature.ends_with("-pressure"))
 }
 
 /// How long ago it was evicted, by its event, else by the age of its replacement.
-fn evicted_ago(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
-    let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).and_then(|it| Some((it.age_secs?, it.span)));
-    event.or_else(|| youngest_sibling(cluster, pod).and_then(|it| Some((it.age_secs.as_ref()?.value, pod_line(it)))))
+fn evicted_ago(input: &Input<'_>, pod: &Pod) -> Option<(i64, Span)> {
+    let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Evicted")).and_then(|it| Some((it.age_secs?, it.span)));
+    event.or_else(|| youngest_sibling(input, pod).and_then(|it| Some((it.age_secs.as_ref()?.value, pod_line(it)))))
 }

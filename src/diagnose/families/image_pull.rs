@@ -7,12 +7,13 @@ use crate::catalogue::container_start::{self, Setback, setback};
 pub(crate) use crate::catalogue::schema::PullFailure as Refusal;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::{Command, command};
+use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::model::pod::Pod;
 
 /// The newest pull error of a pod, from its events or its waiting container.
-pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
-    let event = newest_event(pod.events.iter().filter(|it| setback(&it.message) == Some(Setback::PullFailed)));
+pub fn pull_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
+    let event = newest_event(input.events_of(pod).filter(|it| setback(&it.message) == Some(Setback::PullFailed)));
     let waits = pod
         .containers
         .iter()
@@ -29,11 +30,11 @@ pub(crate) fn classify_pull_error(message: &str) -> Option<Refusal> {
 }
 
 /// The image that a pod waits for, from its error, its waiting container or an event such as `Back-off pulling image "…"`.
-pub fn image_to_pull(pod: &Pod) -> Option<String> {
+pub fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
     let quoted = |it: &str| container_start::image(it).map(str::to_owned);
     let waited_for =
-        || pod.events.iter().filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
-    let named = pull_error(pod).and_then(|it| quoted(&it.value)).or_else(waited_for);
+        || input.events_of(pod).filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
+    let named = pull_error(input, pod).and_then(|it| quoted(&it.value)).or_else(waited_for);
     let waits = |it: &&crate::model::pod::Container| it.reason.as_ref().is_some_and(|reason| reason.value.contains("Image"));
     named.or_else(|| pod.containers.iter().find(waits)?.image.as_ref().map(|it| it.value.clone()))
 }

@@ -34,14 +34,14 @@ pub fn awaited_service(container: &Container) -> Option<(&str, &Seen<String>)> {
 }
 
 /// The init container waits for these pods: its command names a Service that selects them or has their name.
-pub fn link_awaited_pods(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let waiting = cluster.pods.get(&effect.subject)?;
+pub fn link_awaited_pods(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let waiting = input.pods.get(&effect.subject)?;
     let (host, _) = awaited_service(running_init_container(waiting)?)?;
     let service = ObjectRef { kind: Kind::Service, namespace: waiting.id.namespace.clone(), name: host.to_owned() };
-    let selected = selector_of(cluster, &service).is_some();
+    let selected = selector_of(input, &service).is_some();
     let serves = |pod: &Pod| {
-        if selected { is_pod_behind(cluster, pod, &service) } else { pod.id.namespace == service.namespace && workload_of(pod) == host }
+        if selected { is_pod_behind(input, pod, &service) } else { pod.id.namespace == service.namespace && workload_of(pod) == host }
     };
-    let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
+    let mut pods = cause.objects().filter_map(|id| input.pods.get(id));
     pods.any(serves).then(|| say!(init_container_waiting, service = host))
 }

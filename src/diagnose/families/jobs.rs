@@ -2,29 +2,30 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
-use crate::model::cluster::{Cluster, Other};
+use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_of;
 use crate::model::workload::Outcome;
 
 /// Why a Job failed, and the line that says so. Source: the Job controller's reasons `BackoffLimitExceeded` and `DeadlineExceeded`.
-pub fn job_failure(cluster: &Cluster, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {
+pub fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {
     match shown.and_then(Other::outcome) {
         Some(Outcome::Complete) => return None,
         Some(Outcome::Failed(reason, span)) => return Some((reason.to_owned(), span)),
         None => {}
     }
     let gave_up = |it: &&crate::model::event::Event| matches!(it.reason.as_str(), "BackoffLimitExceeded" | "DeadlineExceeded");
-    newest_event(cluster.events_about(job).filter(gave_up)).map(|it| (it.reason.clone(), it.span))
+    newest_event(input.events_about(job).filter(gave_up)).map(|it| (it.reason.clone(), it.span))
 }
 
 /// Whether the text shows that the Job of a pod has finished.
-pub fn is_job_finished(cluster: &Cluster, pod: &Pod) -> bool {
+pub fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
     let own =
         |job: &&Other| job.id.kind == Kind::Job && pod.id.name.strip_prefix(job.id.name.as_str()).is_some_and(|it| it.starts_with('-'));
-    cluster.others.values().filter(own).any(|job| job_failure(cluster, &job.id, Some(job)).is_some() || is_complete(job))
+    input.others.values().filter(own).any(|job| job_failure(input, &job.id, Some(job)).is_some() || is_complete(job))
 }
 
 /// Whether a Job has completed.

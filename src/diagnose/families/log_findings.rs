@@ -5,20 +5,9 @@ use std::collections::BTreeSet;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::{self, Resolution, Standing};
 use crate::diagnose::texts::families_log_findings as texts;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::query::pods::list_names;
-
-/// The log facts with one meaning that are still current.
-pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFact> {
-    cluster.logs_meaning(signature).filter(|it| !is_past(cluster, it)).collect()
-}
-
-/// Whether the lines are resolved, and so are not evidence of a current fault.
-pub fn is_past(cluster: &Cluster, fact: &LogFact) -> bool {
-    matches!(standing::of_log(cluster, fact), Standing::Resolved(resolution) if resolution != Resolution::Isolated)
-}
 
 /// The total number of log lines.
 pub fn line_count(facts: &[&LogFact]) -> u64 {
@@ -73,9 +62,9 @@ pub fn is_from_pod(fact: &LogFact, pod: &ObjectRef) -> bool {
 }
 
 /// The worst line in the log of a pod, if that was pasted. Warnings and lines without a level count if the catalogue knows them.
-pub fn worst_line<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a LogFact> {
+pub fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
     let bad = |it: &LogFact| it.is_error() || matches!(it.level, Level::Unknown | Level::Warning) && !it.signature.is_empty();
-    let own = cluster.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && bad(it) && !is_past(cluster, it) && !is_noise(it));
+    let own = input.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && bad(it) && !is_noise(it));
     own.max_by_key(|it| (it.level != Level::Warning, !it.signature.is_empty(), it.level, it.last_span))
 }
 

@@ -15,11 +15,11 @@ fn group(cause: &Candidate) -> Option<&str> {
 }
 
 /// The autoscaler uses the API that does not answer.
-pub fn link_unread_metrics(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub fn link_unread_metrics(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let group = group(cause)?;
     let asks = |id: &ObjectRef| {
-        let failed = |it: &&crate::model::event::Event| it.object.as_ref() == Some(id) && it.reason.starts_with("FailedGet");
-        match cluster.events.iter().filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX)) {
+        let failed = |it: &&crate::model::event::Event| it.reason.starts_with("FailedGet");
+        match input.events_about(id).filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX)) {
             // Without requests there is no percentage, even if the metrics API works.
             Some(event) if Said::RequestMissing.is_in(&event.message) => false,
             Some(event) if group == "metrics.k8s.io" => {
@@ -28,7 +28,7 @@ pub fn link_unread_metrics(cluster: &Cluster, cause: &Candidate, effect: &Candid
             Some(event) => event.message.contains(group),
             // `cpu: <unknown>/80%`; until 1.26 `<unknown>/80%`, also for CPU or memory.
             None => {
-                let targets = cluster.others.get(id).and_then(|it| it.column("summary.metrics")).map_or("", |it| it.value.as_str());
+                let targets = input.others.get(id).and_then(|it| it.column("summary.metrics")).map_or("", |it| it.value.as_str());
                 group == "metrics.k8s.io" && targets.contains("<unknown>") && targets.contains('%')
             }
         }

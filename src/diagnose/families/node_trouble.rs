@@ -1,131 +1,28 @@
-//! Why a node is not Ready. Several rules share the cases, so that each node has one finding.
+//! What the rules about nodes that are not Ready share.
 
 use crate::base::span::Span;
 use crate::diagnose::families::service_log::is_up;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::is_silent;
 use crate::diagnose::texts::families_node_trouble as texts;
-use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
-use crate::model::query::pods::{pod_line, pod_reason};
-
-/// Why a node is not Ready.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
-    /// Its kubelet has stopped reporting.
-    Silent,
-    /// Its kubelet reports that the pod network is not ready.
-    Network,
-    /// The only sign is that its network agent fails.
-    NetworkAgent,
-    /// Its kubelet reports that the container runtime does not answer.
-    Runtime,
-    /// The text shows no reason.
-    Unknown,
-}
-
-/// Whether a node has stopped reporting.
-pub(crate) fn is_silent(cluster: &Cluster, node: &Node) -> bool {
-    matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)))
-}
-
-/// Why a node is not Ready, and the clearest line.
-pub fn node_trouble(cluster: &Cluster, node: &Node) -> Option<(Trouble, Span)> {
-    if node.is_ready() != Some(false) {
-        return None;
-    }
-    let status = node.status.as_ref()?;
-    // A description may be older than the table and still say True.
-    if let Some(ready) = node.conditions.get("Ready").filter(|it| it.value.status != "True") {
-        let message = ready.value.message.as_deref().unwrap_or_default();
-        if ready.value.status == "Unknown" {
-            return Some((Trouble::Silent, ready.span));
-        }
-        if RUNTIME.iter().any(|words| message.contains(words)) {
-            return Some((Trouble::Runtime, ready.span));
-        }
-        if NETWORK.iter().any(|words| message.contains(words)) {
-            return Some((Trouble::Network, ready.span));
-        }
-    }
-    if let Some(taint) = node.taints.iter().flatten().find(|it| it.value.starts_with("node.kubernetes.io/unreachable")) {
-        return Some((Trouble::Silent, taint.span));
-    }
-    for (signature, trouble) in [("node-runtime-down", Trouble::Runtime), ("node-cni-not-initialised", Trouble::Network)] {
-        if let Some(fact) = kubelet_facts(cluster, node, signature).next() {
-            return Some((trouble, fact.last_span));
-        }
-    }
-    if let Some(agent) = failing_agent(cluster, node) {
-        return Some((Trouble::NetworkAgent, pod_line(agent)));
-    }
-    Some((Trouble::Unknown, status.span))
-}
-
-/// What the kubelet writes into the Ready condition. Source: kubelet `runtime.go` (`errors`), `kubelet.go` (`updateRuntimeUp`).
-const RUNTIME: [&str; 4] = ["container runtime is down", "PLEG is not healthy", "container runtime not ready", "RuntimeReady=false"];
-const NETWORK: [&str; 5] = [
-    "cni plugin not initialized",
-    "network plugin is not ready",
-    "NetworkPluginNotReady",
-    "cni config uninitialized",
-    "NetworkReady=false",
-];
-
-/// Facts from the kubelet log of this node: by its host name, or because there is only one node.
-pub fn kubelet_facts<'a>(cluster: &'a Cluster, node: &'a Node, signature: &'static str) -> impl Iterator<Item = &'a LogFact> {
-    let name = node.id.name.as_str();
-    let alone = cluster.nodes.len() == 1;
-    let own = move |host: &str| alone || host == name || host.split('.').next() == name.split('.').next();
-    cluster.logs.iter().filter(move |it| {
-        let kubelet = it.program.as_deref().is_none_or(|program| program.starts_with("kubelet")) && it.namespace.is_none();
-        it.signature == signature && kubelet && it.name.as_deref().map_or(alone, own)
-    })
-}
+use crate::model::object_ref::NODE;
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.
-pub fn nodes_from_logs(cluster: &Cluster, signature: &str) -> Vec<(Node, Span)> {
+pub fn nodes_from_logs(input: &Input<'_>, signature: &str) -> Vec<(Node, Span)> {
     let of_kubelet = |it: &&LogFact| it.namespace.is_none() && it.program.as_deref().is_some_and(|program| program.starts_with("kubelet"));
-    let facts = cluster.logs.iter().filter(|it| it.signature == signature && it.count > 1 && cluster.nodes.is_empty()).filter(of_kubelet);
+    let facts = input.logs().filter(|it| it.signature == signature && it.count > 1 && input.nodes.is_empty()).filter(of_kubelet);
     // Some such lines are normal at every start.
-    let facts = facts.filter(|it| !is_up(cluster, it));
+    let facts = facts.filter(|it| !is_up(input, it));
     let mut found: Vec<(Node, Span)> = Vec::new();
     for fact in facts {
-        let name = fact.name.as_deref().unwrap_or("NODE");
+        let name = fact.name.as_deref().unwrap_or(NODE);
         if found.iter().all(|(node, _)| node.id.name != name) {
             found.push((Node::new(name), fact.last_span));
         }
     }
     found
-}
-
-/// The network agents on a node, if the text shows where they run.
-pub fn agents_on<'a>(cluster: &'a Cluster, node: &'a Node) -> impl Iterator<Item = &'a Pod> {
-    let alone = cluster.nodes.len() == 1;
-    let name = node.id.name.as_str();
-    // With a single node, pods without a known node must be on it.
-    let open = alone.then(|| cluster.pods.values().filter(|pod| pod.node.is_none())).into_iter().flatten();
-    cluster.pods_on(name).chain(open).filter(|pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Cni))
-}
-
-/// The network agent on a node, if it fails.
-pub fn failing_agent<'a>(cluster: &'a Cluster, node: &'a Node) -> Option<&'a Pod> {
-    agents_on(cluster, node).find(|pod| is_failing(pod))
-}
-
-/// Whether a pod is failing, as opposed to not being ready yet.
-pub fn is_failing(pod: &Pod) -> bool {
-    matches!(
-        pod_reason(pod),
-        "CrashLoopBackOff"
-            | "Error"
-            | "ImagePullBackOff"
-            | "ErrImagePull"
-            | "CreateContainerConfigError"
-            | "CreateContainerError"
-            | "RunContainerError"
-            | "StartError"
-    )
 }
 
 /// Nodes that stop reporting within this time probably have a common cause. The node controller checks every 5 seconds and waits 50 for

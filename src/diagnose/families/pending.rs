@@ -72,37 +72,34 @@ pub fn pending_by_verdict(cluster: &Cluster, wanted: Verdict) -> Vec<Stuck<'_>> 
 }
 
 /// Pods that only appear in the scheduler's events.
-fn unlisted(cluster: &Cluster) -> Vec<Pod> {
+fn unlisted(input: &Input<'_>) -> Vec<Pod> {
     let mut found: BTreeMap<(Option<&str>, String), Pod> = BTreeMap::new();
-    for event in cluster.events.iter().filter(|it| it.reason == "FailedScheduling") {
-        let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
-        let placed = cluster.events_about(id).any(|it| it.reason == "Scheduled");
-        if placed || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
+    for event in input.events().filter(|it| it.reason == "FailedScheduling") {
+        let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !input.pods.contains_key(id)) else { continue };
+        let placed = input.history_of(id).any(|it| it.reason == "Scheduled");
+        if placed || input.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
             continue;
         }
-        let pod = Pod { sightings: vec![event.span], ..Pod::new(id.clone()) };
-        let workload = workload_of(&pod);
-        // All events are kept; the last one counts.
-        let of = found.entry((id.namespace.as_deref(), workload)).or_insert(pod);
-        of.events.extend(Some(event.clone()).filter(|_| of.id == *id));
+        let pod = || Pod { sightings: vec![event.span], ..input.pod_from_events(id) };
+        found.entry((id.namespace.as_deref(), workload_of(&Pod::new(id.clone())))).or_insert_with(pod);
     }
     found.into_values().collect()
 }
 
 /// The findings of the rule for one verdict.
-pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
-    let unlisted = unlisted(cluster);
+pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
+    let unlisted = unlisted(input);
     let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
-    let unlisted_stuck = unlisted_stuck.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted);
-    let all = pending_by_verdict(cluster, wanted).into_iter().chain(unlisted_stuck);
+    let unlisted_stuck = unlisted_stuck.filter(|it| verdict(input, it.pod, &it.refusal) == wanted);
+    let all = pending_by_verdict(input, wanted).into_iter().chain(unlisted_stuck);
     if wanted != Verdict::Insufficient {
-        return all.map(|stuck| finding(cluster, &stuck, words(cluster, &stuck))).collect();
+        return all.map(|stuck| finding(input, &stuck, words(input, &stuck))).collect();
     }
     let mut by_reason: Vec<(Wording, Vec<Candidate>)> = Vec::new();
     for stuck in all {
-        let words = words(cluster, &stuck);
+        let words = words(input, &stuck);
         let tail = words.tail.clone();
-        let found = finding(cluster, &stuck, words);
+        let found = finding(input, &stuck, words);
         let is_same = |other: &Candidate| is_same_shortage(&found, other);
         match by_reason.iter_mut().find(|(known, group)| *known == tail && group.first().is_some_and(is_same)) {
             Some((_, group)) => group.push(found),
@@ -308,11 +305,11 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate 
 }
 
 /// Pods wait because of the taint that Kubernetes puts on nodes that are not ready.
-pub fn node_taint(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let pod = cluster.pods.get(&effect.subject)?;
+pub fn node_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let pod = input.pods.get(&effect.subject)?;
     let refusal = refusal(pod).filter(|it| matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
     let own = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
-    let node = cluster.nodes.get(cause.subject.name.as_str())?;
+    let node = input.nodes.get(cause.subject.name.as_str())?;
     let named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(own);
     let shown = refusal.of_kind(RefusalReason::Taint).next().is_some()
         && untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(own));

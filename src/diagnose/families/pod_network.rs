@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::diagnose::families::dns::no_nodes;
+use crate::diagnose::read::Input;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -18,10 +19,10 @@ pub fn is_absent(cluster: &Cluster) -> bool {
 }
 
 /// Whether the DNS pods wait for a missing pod network.
-pub fn dns_waits(cluster: &Cluster, pods: &[&Pod]) -> bool {
+pub fn dns_waits(input: &Input<'_>, pods: &[&Pod]) -> bool {
     let waiting = !pods.is_empty() && pods.iter().all(|pod| matches!(pod_reason(pod), "Pending" | "ContainerCreating"));
-    let otherwise = pods.iter().flat_map(|pod| &pod.events).any(fails_otherwise);
-    waiting && !otherwise && !no_nodes(cluster) && is_absent(cluster)
+    let otherwise = pods.iter().flat_map(|pod| input.events_of(pod)).any(fails_otherwise);
+    waiting && !otherwise && !no_nodes(input) && is_absent(input)
 }
 
 /// Whether the sandbox failed for a reason other than the network.

@@ -1,10 +1,11 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
 use crate::base::span::Span;
-use crate::diagnose::families::node_trouble::kubelet_facts;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::kubelet_facts;
 use crate::diagnose::texts::families_pressure as texts;
 use crate::model::node::Node;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::{pod_line, pod_status};
 
 /// The texts for one kind of pressure.
@@ -20,11 +21,11 @@ pub struct Words {
 }
 
 /// Findings from the node condition, else from the kubelet log.
-pub fn check(cluster: &Cluster, rule: &'static str, condition: &str, words: &Words) -> Vec<Candidate> {
-    let mut found: Vec<Candidate> = cluster.nodes.values().filter_map(|node| by_node(cluster, rule, condition, node, words)).collect();
+pub fn check(input: &Input<'_>, rule: &'static str, condition: &str, words: &Words) -> Vec<Candidate> {
+    let mut found: Vec<Candidate> = input.nodes.values().filter_map(|node| by_node(input, rule, condition, node, words)).collect();
     // A kubelet's log without a list of nodes.
-    if cluster.nodes.is_empty()
-        && let Some(fact) = cluster.logs.iter().find(|it| it.signature == rule)
+    if input.nodes.is_empty()
+        && let Some(fact) = input.logs().find(|it| it.signature == rule)
     {
         let subject = fact.name.as_deref().map_or_else(ObjectRef::cluster, ObjectRef::node);
         let proof = Proof::new(fact.span, say!(note_kubelet_log));
@@ -62,6 +63,6 @@ fn finding(subject: ObjectRef, confidence: Confidence, evidence: Proof<Wording>,
         .also(also)
         .why((words.why)())
         .fix((words.fix)())
-        .steps(if who_is_named { (words.next)(&name) } else { (words.next)("NODE") })
+        .steps(if who_is_named { (words.next)(&name) } else { (words.next)(NODE) })
         .proof(evidence)
 }

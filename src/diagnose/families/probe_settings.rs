@@ -5,6 +5,7 @@ use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::catalogue::said::Said;
 use crate::diagnose::families::probes::{budget_of, failed_probe};
 use crate::diagnose::families::termination::out_of_memory;
+use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::model::event::Event;
 use crate::model::pod::{Container, Pod};
@@ -42,23 +43,23 @@ pub(crate) struct Misconfigured<'a> {
 }
 
 /// The first probe of a pod that fails because of its settings.
-pub(crate) fn misconfigured(pod: &Pod) -> Option<Misconfigured<'_>> {
+pub(crate) fn misconfigured<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<Misconfigured<'a>> {
     let is_core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     if is_core || pod.is_over() || pod.containers.iter().any(out_of_memory) {
         return None;
     }
-    ["Startup", "Liveness", "Readiness"].into_iter().find_map(|probe| of_probe(pod, probe))
+    ["Startup", "Liveness", "Readiness"].into_iter().find_map(|probe| of_probe(input, pod, probe))
 }
 
-fn of_probe<'a>(pod: &'a Pod, probe: &'static str) -> Option<Misconfigured<'a>> {
-    let failure = failed_probe(pod, probe)?;
+fn of_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &'static str) -> Option<Misconfigured<'a>> {
+    let failure = failed_probe(input, pod, probe)?;
     let container = container_of(pod, probe, failure);
     let definition = container.and_then(|it| it.probes.get(probe));
     let is_kill = |it: &&Event| it.reason == "Killing" && Probe::that_killed(&it.message) == Probe::named(probe);
-    let kill = newest_event(pod.events.iter().filter(is_kill));
+    let kill = newest_event(input.events_of(pod).filter(is_kill));
     let mistake = wrong_protocol(&failure.message).or_else(|| {
         let container = container.filter(|_| Said::ProbeUnanswered.is_in(&failure.message))?;
-        wrong_port(pod, container, probe, failure).or_else(|| no_time(container, probe, kill?))
+        wrong_port(input, pod, container, probe, failure).or_else(|| no_time(container, probe, kill?))
     })?;
     // A probe that passes now only failed while something else answered on its port.
     let has_passed = probe == "Readiness" && pod.is_ready() == Some(true);
@@ -84,13 +85,13 @@ fn wrong_protocol(message: &str) -> Option<Mistake<'static>> {
     }
 }
 
-fn wrong_port<'a>(pod: &Pod, container: &'a Container, probe: &str, failure: &Event) -> Option<Mistake<'a>> {
+fn wrong_port<'a>(input: &Input<'_>, pod: &Pod, container: &'a Container, probe: &str, failure: &Event) -> Option<Mistake<'a>> {
     let is_declared = |port: &str| pod.containers.iter().any(|it| declares(it, port));
     let probed = port_of(container, probe).filter(|port| !is_declared(port))?;
     let failures = failure.count.filter(|count| *count >= MIN_FAILURES)?;
     // The other probes do not run until the startup probe has passed.
     let others = ["Liveness", "Readiness"].into_iter().filter(|other| *other != probe && probe != "Startup");
-    let mut passing = others.filter(|other| failed_probe(pod, other).is_none_or(|it| it.count.unwrap_or(1) * 2 < failures));
+    let mut passing = others.filter(|other| failed_probe(input, pod, other).is_none_or(|it| it.count.unwrap_or(1) * 2 < failures));
     let working = passing.find_map(|other| port_of(container, other).filter(|port| is_declared(port)))?;
     Some(Mistake::Port { probed, working })
 }

@@ -6,8 +6,8 @@ use crate::diagnose::texts::families_probes as texts;
 use crate::model::event::Event;
 
 /// The newest event in which a probe of that name (`Readiness`, `Liveness`, `Startup`) failed.
-pub fn failed_probe<'a>(pod: &'a Pod, probe: &str) -> Option<&'a Event> {
-    newest_event(pod.events.iter().filter(|it| it.reason == "Unhealthy" && it.message.starts_with(probe)))
+pub fn failed_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &str) -> Option<&'a Event> {
+    newest_event(input.events_of(pod).filter(|it| it.reason == "Unhealthy" && it.message.starts_with(probe)))
 }
 
 /// What the answer to a probe says about the cause.

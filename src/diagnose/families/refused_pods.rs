@@ -20,23 +20,23 @@ pub const LACKING_PODS: &[Link] = &[
 ];
 
 /// The effect is only about the workload whose pods are rejected.
-fn same_workload(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn same_workload(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let rejected = workload(&cause.subject);
     effect.objects().all(|id| *id == rejected).then(|| say!(pods_cannot_created))
 }
 
 /// The Service selects the workload, by its labels or else by its name.
-fn selects(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn selects(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let (workload, service) = (&cause.subject, &effect.subject);
-    let by_labels = || selects_pods_of(cluster, service, cluster.others.get(workload)?);
+    let by_labels = || selects_pods_of(input, service, input.others.get(workload)?);
     let is_selected = workload.namespace == service.namespace && by_labels().unwrap_or(workload.name == service.name);
     is_selected.then(|| say!(pods_service_selects))
 }
 
 /// A webhook rejects the pods that the rollout waits for.
-pub fn rejected_by_webhook(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub fn rejected_by_webhook(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let named = |message: &str| FailedCall::read(message).and_then(|call| called_service(&call)).is_some_and(|id| id == cause.subject);
-    let rejections = refused(cluster, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
+    let rejections = refused(input, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
     let is_cause =
         rejections.map(|it| it.event).any(|event| named(&event.message) || cause.evidence.iter().any(|line| line.span == event.span));
     is_cause.then(|| say!(webhook_rejects_rollout))
@@ -51,10 +51,10 @@ pub struct Refused<'a> {
 }
 
 /// The workloads with an event that contains one of these words, unless they have all their pods by now.
-pub fn refused<'a>(cluster: &'a Cluster, words: &[&str]) -> Vec<Refused<'a>> {
+pub fn refused<'a>(input: &'a Input<'_>, words: &[&str]) -> Vec<Refused<'a>> {
     let mut found: BTreeMap<ObjectRef, &Event> = BTreeMap::new();
-    for event in cluster.events.iter().filter(|it| it.reason == "FailedCreate" && words.iter().any(|word| it.message.contains(word))) {
-        let Some(id) = event.object.as_ref().filter(|id| !complete(cluster, id)) else { continue };
+    for event in input.events().filter(|it| it.reason == "FailedCreate" && words.iter().any(|word| it.message.contains(word))) {
+        let Some(id) = event.object.as_ref().filter(|id| !complete(input, id)) else { continue };
         let best = found.entry(workload(id)).or_insert(event);
         if event.age_secs < best.age_secs {
             *best = event;

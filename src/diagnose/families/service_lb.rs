@@ -31,15 +31,15 @@ fn ports(service: &Other) -> Vec<(&str, &str)> {
         let (numbers, protocol) = it.rsplit(' ').next()?.split_once('/')?;
         Some((numbers.split(':').next()?, protocol))
     });
-    let of_object = service.fields.iter().filter(|(path, _)| path.starts_with("spec.ports.")).filter_map(|(path, seen)| {
-        let protocol = service.fields.get(format!("{}.protocol", path.strip_suffix(".port")?).as_str());
+    let of_object = service.below("spec.ports").filter_map(|(path, seen)| {
+        let protocol = service.at(&format!("spec.ports.{}.protocol", path.strip_suffix(".port")?));
         Some((seen.value.as_str(), protocol.map_or("TCP", |it| it.value.as_str())))
     });
     printed.chain(of_object).collect()
 }
 
 /// The waiting pods are those of the Service's load balancer.
-pub(crate) fn link_own_pods(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn link_own_pods(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let is_own = effect.objects().all(|id| service_of(id) == Some(cause.subject.name.as_str()));
     is_own.then(|| say!(k3s_runs_pods))
 }

@@ -3,11 +3,13 @@
 use crate::base::span::Span;
 use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::starts_after;
 use crate::diagnose::texts::families_service_log as texts;
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_status;
 use crate::model::unit::{Activity, Unit};
 
@@ -49,11 +51,6 @@ pub(crate) fn duty(name: &str) -> Option<Duty> {
 pub fn is_up(cluster: &Cluster, fact: &LogFact) -> bool {
     cluster.nodes.get(&fact.node(cluster).name).and_then(Node::is_ready) == Some(true)
         || starts_after(cluster, fact.name.as_deref(), fact.last_span)
-}
-
-fn starts_after(cluster: &Cluster, host: Option<&str>, line: Span) -> bool {
-    let later = |it: &LogFact| it.last_span.source == line.source && it.last_span.start > line.start && it.name.as_deref() == host;
-    cluster.logs.iter().any(|it| it.signature == "node-service-up" && later(it))
 }
 
 /// The node of a unit: by its host's name or address, else the only node; the cluster if neither is known.
@@ -115,15 +112,15 @@ fn is_replaced(cluster: &Cluster, unit: &Unit) -> bool {
 }
 
 /// The last log line in which a unit's program gave the reason for its exit.
-pub(crate) fn last_word<'a>(cluster: &'a Cluster, unit: &Unit) -> Option<&'a LogFact> {
-    cluster.logs.iter().filter(|it| it.is_last_word() && unit.wrote(it)).max_by_key(|it| it.last_span)
+pub(crate) fn last_word<'a>(input: &'a Input<'_>, unit: &Unit) -> Option<&'a LogFact> {
+    input.log_history().filter(|it| it.is_last_word() && unit.wrote(it)).max_by_key(|it| it.last_span)
 }
 
 /// The pods that cannot run because a unit is down.
-pub(crate) fn pods_hit(cluster: &Cluster, unit: &Unit) -> Vec<ObjectRef> {
-    let is_unscheduled = |pod: &&Pod| pod_status(pod) == "Pending" && pod.node.is_none() && pod.events.is_empty();
+pub(crate) fn pods_hit(input: &Input<'_>, unit: &Unit) -> Vec<ObjectRef> {
+    let is_unscheduled = |pod: &&Pod| pod_status(pod) == "Pending" && pod.node.is_none() && !input.has_events(pod);
     match duty(&unit.name) {
-        Some(Duty::Scheduler) => cluster.noteworthy_pods().filter(is_unscheduled).map(|pod| pod.id.clone()).collect(),
+        Some(Duty::Scheduler) => input.noteworthy_pods().filter(is_unscheduled).map(|pod| pod.id.clone()).collect(),
         _ => Vec::new(),
     }
 }
@@ -154,15 +151,15 @@ pub(crate) const OF_UNIT: &[Link] = &[
 ];
 
 /// The effect is about the node whose kubelet wrote the log.
-fn same_node(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     (effect.subject == cause.subject).then(|| say!(node_kubelet))
 }
 
 /// The duty of the service that a finding is about.
-fn duty_in(cluster: &Cluster, finding: &Candidate) -> Option<Duty> {
+fn duty_in(input: &Input<'_>, finding: &Candidate) -> Option<Duty> {
     let is_quoted = |line: Span| finding.evidence.iter().any(|it| it.span == line);
-    let unit = cluster.provenance.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
-    duty(unit.or_else(|| cluster.logs.iter().find(|it| is_quoted(it.last_span))?.program.as_deref())?)
+    let unit = input.provenance.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
+    duty(unit.or_else(|| input.log_history().find(|it| is_quoted(it.last_span))?.program.as_deref())?)
 }
 
 /// Whether the effect is on the cause's node. A service on an unknown host is on the only node that is not ready.
@@ -174,32 +171,32 @@ fn is_there(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> bool {
     effect.subject == *node || effect.subject.kind == Kind::Cluster || effect.objects().all(runs_there)
 }
 
-fn carries_node(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let carries = matches!(duty_in(cluster, cause)?, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
-    (carries && is_there(cluster, cause, effect)).then(|| say!(node_ready_only))
+fn carries_node(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let carries = matches!(duty_in(input, cause)?, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
+    (carries && is_there(input, cause, effect)).then(|| say!(node_ready_only))
 }
 
-fn runs_containers(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let is_runtime = duty_in(cluster, cause)? == Duty::Runtime;
-    (is_runtime && is_there(cluster, cause, effect)).then(|| say!(node_container_runtime))
+fn runs_containers(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let is_runtime = duty_in(input, cause)? == Duty::Runtime;
+    (is_runtime && is_there(input, cause, effect)).then(|| say!(node_container_runtime))
 }
 
-fn is_needed_by(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let pair = (duty_in(cluster, cause)?, duty_in(cluster, effect)?);
+fn is_needed_by(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let pair = (duty_in(input, cause)?, duty_in(input, effect)?);
     let is_needed = matches!(pair, (Duty::Runtime, Duty::Kubelet) | (Duty::Etcd, Duty::ApiServer));
-    (is_needed && is_there(cluster, cause, effect)).then(|| say!(cannot_start_without))
+    (is_needed && is_there(input, cause, effect)).then(|| say!(cannot_start_without))
 }
 
-fn schedules(cluster: &Cluster, cause: &Candidate, _: &Candidate) -> Option<Wording> {
-    (duty_in(cluster, cause)? == Duty::Scheduler).then(|| say!(only_scheduler_assigns))
+fn schedules(input: &Input<'_>, cause: &Candidate, _: &Candidate) -> Option<Wording> {
+    (duty_in(input, cause)? == Duty::Scheduler).then(|| say!(only_scheduler_assigns))
 }
 
-fn serves_api(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let serves = match duty_in(cluster, cause)? {
+fn serves_api(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let serves = match duty_in(input, cause)? {
         Duty::ApiServer | Duty::Etcd => true,
         // These run the API server, or its static pod, on a control-plane node.
         Duty::Kubelet | Duty::Distribution | Duty::Runtime | Duty::Support => {
-            effect.subject.kind == Kind::Cluster && cluster.nodes.get(&cause.subject.name).is_none_or(Node::is_control_plane)
+            effect.subject.kind == Kind::Cluster && input.nodes.get(&cause.subject.name).is_none_or(Node::is_control_plane)
         }
         _ => false,
     };
@@ -207,8 +204,8 @@ fn serves_api(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Optio
 }
 
 /// The effect is about the pod with this log, or about its workload.
-pub fn same_pod(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let workload = |id: &ObjectRef| cluster.pods.get(id).map(crate::model::query::workload::workload_of);
+pub fn same_pod(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let workload = |id: &ObjectRef| input.pods.get(id).map(crate::model::query::workload::workload_of);
     let own = workload(&cause.subject)?;
     (workload(&effect.subject)? == own).then(|| say!(log_shows_reason))
 }
@@ -223,5 +220,5 @@ pub(crate) fn service_on(service: &str, node: &ObjectRef) -> Wording {
 
 /// The host for a command.
 pub(crate) fn host_name(node: &ObjectRef) -> &str {
-    if node.kind == Kind::Node { &node.name } else { "NODE" }
+    if node.kind == Kind::Node { &node.name } else { NODE }
 }

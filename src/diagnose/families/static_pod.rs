@@ -15,28 +15,28 @@ use crate::model::query::workload::replica_set;
 const GRACE_SECS: i64 = 120;
 
 /// A finding for each pod of `role` that is not ready. `impact` gets the number of others that are ready.
-pub fn not_ready(cluster: &Cluster, role: Role, impact: impl Fn(usize) -> Wording) -> Vec<Candidate> {
-    let others_ready = |pod: &Pod| pods_of(cluster, role).filter(|it| it.id != pod.id && it.is_ready() == Some(true)).count();
+pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wording) -> Vec<Candidate> {
+    let others_ready = |pod: &Pod| pods_of(input, role).filter(|it| it.id != pod.id && it.is_ready() == Some(true)).count();
     let mut res: Vec<Candidate> = Vec::new();
     let mut nodes = Vec::new();
     // Events alone do not show READY.
     let fails = |pod: &&Pod| pod.is_ready().map_or_else(|| pod_reason(pod).contains("BackOff"), |ready| !ready);
-    for pod in pods_of(cluster, role).filter(fails) {
+    for pod in pods_of(input, role).filter(fails) {
         // In a hosted control plane it runs as a Deployment, whose pod names have no node.
         let named = pod.id.name.strip_prefix(&format!("{}-", product(pod))).unwrap_or_default();
         let node = if hosted(pod) { String::new() } else { named.to_owned() };
-        let node_down = cluster.nodes.get(&node).and_then(crate::model::node::Node::is_ready) == Some(false);
+        let node_down = input.nodes.get(&node).and_then(crate::model::node::Node::is_ready) == Some(false);
         let fresh = pod.age_secs.as_ref().is_some_and(|age| age.value < GRACE_SECS) && !pod_reason(pod).contains("BackOff");
         // The state of a pod on a silent node is unknown, unless its log has a fatal error.
-        let unknown = node_down && log_findings::worst_line(cluster, &pod.id).is_none_or(|it| it.level < Level::Fatal);
+        let unknown = node_down && log_findings::worst_line(input, &pod.id).is_none_or(|it| it.level < Level::Fatal);
         if fresh || unknown || pod_status(pod) == "Completed" {
             continue;
         }
         let others = others_ready(pod);
         let alone = others == 0 || matches!(role, Role::ApiServer | Role::Etcd);
         let severity = if alone { Severity::Critical } else { Severity::Warning };
-        let mut found = finding(pod, severity, &node, &impact(others));
-        if let Some(words) = log_findings::worst_line(cluster, &pod.id) {
+        let mut found = finding(input, pod, severity, &node, &impact(others));
+        if let Some(words) = log_findings::worst_line(input, &pod.id) {
             found.evidence = found.evidence.and(words.last_span, say!(note_log_line));
             let log_quote = say!(why_log_says, said = log_findings::excerpt(&words.message));
             found.why = log_quote.then(&found.why);
@@ -69,12 +69,12 @@ fn product(pod: &Pod) -> &str {
     pod.component.as_ref().map_or("", |it| it.product.as_str())
 }
 
-fn finding(pod: &Pod, severity: Severity, node: &str, impact: &Wording) -> Candidate {
+fn finding(input: &Input<'_>, pod: &Pod, severity: Severity, node: &str, impact: &Wording) -> Candidate {
     let name = product(pod);
     let state = pod_status(pod);
     let count = pod.restarts.as_ref().map_or(0, |it| it.value.count);
     let mut evidence = Proof::new(pod_line(pod), say!(note_not_ready, state));
-    for event in pod.events.iter().filter(|it| it.kind == "Warning") {
+    for event in input.events_of(pod).filter(|it| it.kind == "Warning") {
         evidence = evidence.and(event.span, say!(note_event_pod));
     }
     let since = since(pod);

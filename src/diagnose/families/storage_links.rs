@@ -13,12 +13,12 @@ pub(crate) const WAITING_PODS: &[Link] =
     &[Link::new("pvc-unbound", same_claim).tied(Tie::Claim), Link::new("sched-no-event", same_claim).tied(Tie::Claim)];
 
 /// Pods wait because their claim has no volume.
-pub fn same_claim(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let pods = effect.also.iter().chain([&effect.subject]).filter_map(|id| cluster.pods.get(id));
+pub fn same_claim(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let pods = effect.also.iter().chain([&effect.subject]).filter_map(|id| input.pods.get(id));
     // A table does not show the volumes of a pod. Then the scheduler's reason or the name of the claim connects them.
     let fits = |pod: &Pod| effect.id == "pvc-unbound" || cause.subject.name.contains(workload_name(pod));
     let uses = |pod: &Pod| {
-        let claims = claims_of(cluster, pod);
+        let claims = claims_of(input, pod);
         let is_unknown = claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty();
         pod.id.namespace == cause.subject.namespace && (claims.contains(&cause.subject.name) || is_unknown && fits(pod))
     };
@@ -27,12 +27,12 @@ pub fn same_claim(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> O
 }
 
 /// The pods are the provisioner of the claim.
-pub fn link_provisioner(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let by_event = cluster.events_about(&effect.subject).find_map(event_driver);
-    let class = || storage_class(cluster.others.get(&effect.subject)?);
+pub fn link_provisioner(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let by_event = input.events_about(&effect.subject).find_map(event_driver);
+    let class = || storage_class(input.others.get(&effect.subject)?);
     let by_class = || {
         let class = class()?;
-        let all = cluster.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
+        let all = input.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
         all.known_at("provisioner").map(|it| it.value.as_str())
     };
     let driver = by_event.or_else(by_class)?;
@@ -41,23 +41,21 @@ pub fn link_provisioner(cluster: &Cluster, cause: &Candidate, effect: &Candidate
         let named = |word: &&str| pod.id.name.contains(word) || pod.id.namespace.as_deref().is_some_and(|it| it.contains(word));
         (pod.id.name.contains("provisioner") || pod.id.name.contains("controller")) && words.iter().any(named)
     };
-    let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
+    let mut pods = cause.objects().filter_map(|id| input.pods.get(id));
     pods.any(its).then(|| say!(pods_belong_provisions, driver))
 }
 
 /// The pods are the driver's plugin on the node of the waiting pod.
-pub fn link_node_plugin(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let about = |it: &&Event| it.object.as_ref() == Some(&effect.subject);
+pub fn link_node_plugin(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let driver = |it: &'_ Event| it.message.split_once("driver name ").and_then(|(_, rest)| rest.split(' ').next()).map(str::to_owned);
-    let own = || cluster.pods.get(&effect.subject).into_iter().flat_map(|pod| &pod.events);
-    let driver = cluster.events.iter().filter(about).chain(own()).find_map(driver)?;
+    let driver = input.events_about(&effect.subject).find_map(driver)?;
     let words = driver_name_parts(&driver);
-    let node = cluster.pods.get(&effect.subject)?.node.as_ref()?;
+    let node = input.pods.get(&effect.subject)?.node.as_ref()?;
     let its = |pod: &Pod| {
         let named = words.iter().any(|word| pod.id.name.contains(word)) && !pod.id.name.contains("controller");
         named && pod.id.name != effect.subject.name && pod.node.as_ref().is_some_and(|it| it.value == node.value)
     };
-    let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
+    let mut pods = cause.objects().filter_map(|id| input.pods.get(id));
     pods.any(its).then(|| say!(plugin_node, driver))
 }
 

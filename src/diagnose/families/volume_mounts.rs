@@ -60,11 +60,11 @@ pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
 }
 
 /// The pods with the given problem, by workload.
-pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_>> {
+pub fn mount_problems<'a>(input: &'a Input<'_>, wanted: MountProblem) -> Vec<Trouble<'a>> {
     let mut by_pod: BTreeMap<ObjectRef, (&Event, MountProblem)> = BTreeMap::new();
-    for (at, event) in cluster.events.iter().enumerate() {
+    for event in input.events() {
         let Some(of) = sort(event) else { continue };
-        let Some(id) = about(cluster, at, event).filter(|id| still(cluster, id, event)) else { continue };
+        let Some(id) = about(input, event).filter(|id| still(input, id)) else { continue };
         let best = by_pod.entry(id).or_insert((event, of));
         let rank = |it: &Event, of: MountProblem| (of == MountProblem::TimedOut, it.age_secs.unwrap_or(i64::MAX));
         if rank(event, of) < rank(best.0, best.1) {
@@ -73,7 +73,7 @@ pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_
     }
     let mut by_workload: BTreeMap<(Option<String>, String), Trouble<'_>> = BTreeMap::new();
     for (id, (event, _)) in by_pod.iter().filter(|(_, (_, of))| *of == wanted) {
-        let pod = cluster.pods.get(id);
+        let pod = input.pods.get(id);
         let workload = pod.map_or_else(|| workload_of(&Pod::new(id.clone())), workload_of);
         let trouble =
             by_workload.entry((id.namespace.clone(), workload)).or_insert_with(|| Trouble { id: id.clone(), pod, also: Vec::new(), event });
@@ -92,22 +92,18 @@ pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_
 }
 
 /// The pod of an event. If only the events were pasted, the first line may name it.
-fn about(cluster: &Cluster, at: usize, event: &Event) -> Option<ObjectRef> {
+fn about(input: &Input<'_>, event: &Event) -> Option<ObjectRef> {
     if let Some(id) = &event.object {
         return Some(id.clone()).filter(|id| id.kind == Kind::Pod);
     }
-    let before = cluster.events.get(..at)?.iter().rev();
+    let before = input.events_before(event);
     let placed = before.take_while(|it| it.object.is_none() && it.span.source == event.span.source).find(|it| it.reason == "Scheduled")?;
     let (namespace, name) = placed.message.strip_prefix("Successfully assigned ")?.split(' ').next()?.split_once('/')?;
     Some(ObjectRef::pod(Some(namespace), name))
 }
 
 /// Whether the pod still waits: it is not known to run, to be gone, or to have started since.
-fn still(cluster: &Cluster, id: &ObjectRef, event: &Event) -> bool {
-    let later = |it: &Event| it.reason == "Started" && it.age_secs.zip(event.age_secs).is_some_and(|(it, this)| it < this);
-    if cluster.events_about(id).any(later) {
-        return false;
-    }
+fn still(cluster: &Cluster, id: &ObjectRef) -> bool {
     match cluster.pods.get(id) {
         Some(pod) => match pod_status(pod) {
             "" | "Pending" | "ContainerCreating" | "PodInitializing" => true,
@@ -123,7 +119,7 @@ pub fn volume(event: &Event) -> &str {
 }
 
 /// The node that is not ready has the volume: its old pod is still there.
-pub fn held_there(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let on = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.node.as_ref()).is_some_and(|node| node.value == cause.subject.name);
+pub fn held_there(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let on = |id: &ObjectRef| input.pods.get(id).and_then(|pod| pod.node.as_ref()).is_some_and(|node| node.value == cause.subject.name);
     effect.also.iter().any(on).then(|| say!(pod_uses_volume))
 }

@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
-use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::families_webhook as texts;
 use crate::model::query::replicas::{selects, shown_selector};
 use crate::model::query::workload::workload_of;
@@ -62,14 +60,14 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 }
 
 /// The webhooks that fail in one way.
-pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> {
-    let kubectl_errors = cluster.messages.iter().map(|it| (it.text.as_str(), it.span));
+pub fn failing_webhooks<'a>(input: &'a Input<'_>, wanted: Failure) -> Vec<Failing<'a>> {
+    let kubectl_errors = input.answers().map(|it| (it.text.as_str(), it.span));
 
-    let events = cluster.events.iter().filter(|it| !it.age_secs.is_some_and(is_old)).map(|it| (it.message.as_str(), it.span));
-    let logs = cluster.logs.iter().filter(|it| !is_past(cluster, it)).map(|it| (it.message.as_str(), it.last_span));
+    let events = input.events().map(|it| (it.message.as_str(), it.span));
+    let logs = input.logs().map(|it| (it.message.as_str(), it.last_span));
     // A controller keeps the last refusal in a condition of its object, after the events have expired.
     let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];
-    let fields = workloads.iter().flat_map(|kind| cluster.others_of(kind)).flat_map(|it| it.fields.iter());
+    let fields = workloads.iter().flat_map(|kind| input.others_of(kind)).flat_map(|it| it.below("status.conditions"));
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: BTreeMap<&str, Failing<'_>> = BTreeMap::new();
     for (text, span) in kubectl_errors.chain(events).chain(logs).chain(conditions) {
@@ -91,7 +89,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
             slot.spans.push(span);
         }
     }
-    res.into_values().map(|it| Failing { ignored: it.ignored || policy_of(cluster, it.name) == Some("Ignore"), ..it }).collect()
+    res.into_values().map(|it| Failing { ignored: it.ignored || policy_of(input, it.name) == Some("Ignore"), ..it }).collect()
 }
 
 /// The Service that a call went to.
@@ -103,7 +101,7 @@ pub(crate) fn called_service(call: &FailedCall<'_>) -> Option<ObjectRef> {
 pub fn configuration<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a ObjectRef> {
     let kinds = [Kind::ValidatingWebhookConfiguration, Kind::MutatingWebhookConfiguration];
     let mut all = cluster.others.values().filter(|it| kinds.contains(&it.id.kind));
-    all.find(|it| it.fields.iter().any(|(path, value)| path.starts_with("webhooks.") && value.value == webhook)).map(|it| &it.id)
+    all.find(|it| it.below("webhooks").any(|(_, value)| value.value == webhook)).map(|it| &it.id)
 }
 
 /// The `failurePolicy` of a webhook, if the text shows its configuration.
@@ -159,9 +157,9 @@ pub fn is_pod_behind(cluster: &Cluster, pod: &Pod, service: &ObjectRef) -> bool 
 }
 
 /// The cause is about the Service that the API server calls, or about a workload behind it that has no ready pod.
-pub(crate) fn link_service(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn link_service(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let service = Some(&effect.subject).filter(|id| id.kind == Kind::Service)?;
-    let is_down = |id: &ObjectRef| cluster.others.get(id).and_then(Other::replicas).is_some_and(|replicas| replicas.ready == 0);
+    let is_down = |id: &ObjectRef| input.others.get(id).and_then(Other::replicas).is_some_and(|replicas| replicas.ready == 0);
     let is_behind = |id: &ObjectRef| id.namespace == service.namespace && id.name.split('-').next() == service.name.split('-').next();
     cause.objects().any(|id| id == service || is_behind(id) && is_down(id)).then(|| say!(api_server_calls, service = service.name))
 }

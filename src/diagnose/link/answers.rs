@@ -3,19 +3,20 @@
 use crate::diagnose::finding::Place;
 use crate::diagnose::link::Edge;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::texts::link_answers as texts;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::model::object_ref::NODE;
 
-pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
+pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     let questions = questions(candidates);
     let mut edges = Vec::new();
     let is_cause = |it: &Candidate| it.rule.is_none() && it.is_alarm() && it.depth == Depth::Cause && !it.is_vague();
     for (cause, candidate) in candidates.iter().enumerate().filter(|(_, it)| is_cause(it)) {
-        let Some(origin) = candidate.reading.as_ref().and_then(|it| messages.get(it.message)?.origin) else { continue };
+        let Some(origin) = candidate.reading.as_ref().and_then(|it| input.message(it.message)?.origin) else { continue };
         // A journal names its host in every line.
-        let of_line = node_of_host(messages.cluster, Some(candidate.subject.name.as_str()));
-        let host = node_of_host(messages.cluster, origin.host.as_deref()).or(of_line);
+        let of_line = node_of_host(input.cluster, Some(candidate.subject.name.as_str()));
+        let host = node_of_host(input.cluster, origin.host.as_deref()).or(of_line);
         let typed = Command::parse(&origin.command);
         let is_answered = |it: &&Question<'_>| it.command.was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
         let answered: Vec<&Question<'_>> = questions.iter().filter(is_answered).collect();
@@ -40,7 +41,7 @@ fn questions(candidates: &[Candidate]) -> Vec<Question<'_>> {
     let open = candidates.iter().enumerate().filter(|(_, it)| is_open(it));
     let steps = open.flat_map(|(at, it)| it.next.iter().map(move |step| (at, step)));
     let questions = steps.filter_map(|(candidate, step)| match &step.place {
-        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: &step.command }),
+        Place::Node(node) if node != NODE => Some(Question { candidate, node, command: &step.command }),
         _ => None,
     });
     questions.collect()

@@ -9,14 +9,14 @@ use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::link::Edge;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::texts::link_implicit as texts;
 use crate::model::query::pods::pod_status;
 
-pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
-    let cluster = messages.cluster;
+pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
+    let cluster = input.cluster;
     // These can be explained by something about another object.
-    let reaches_out = |it: &Candidate| it.has_tag(Tag::WaitsForClaim) || is_unnamed_outcome(it) || is_state_in_log(messages, it);
+    let reaches_out = |it: &Candidate| it.has_tag(Tag::WaitsForClaim) || is_unnamed_outcome(it) || is_state_in_log(input, it);
     let open: Vec<usize> = candidates.iter().enumerate().filter(|(_, it)| reaches_out(it)).map(|(at, _)| at).collect();
     let mut edges = Vec::new();
     for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
@@ -28,15 +28,15 @@ pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candid
             near.extend(0..candidates.len());
         }
         for (effect_at, effect) in near.into_iter().filter(|at| *at != cause_at).filter_map(|at| Some((at, candidates.get(at)?))) {
-            let because = because(messages, cause, effect, shares_workload.contains(&effect_at));
+            let because = because(input, cause, effect, shares_workload.contains(&effect_at));
             edges.extend(because.map(|because| Edge { cause: cause_at, effect: effect_at, because }));
         }
     }
     edges
 }
 
-fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Wording> {
-    let cluster = messages.cluster;
+fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Wording> {
+    let cluster = input.cluster;
     if cause.has_tag(Tag::WaitsForClaim) || effect.has_tag(Tag::WaitsForClaim) {
         let is_near = cause.subject.namespace == effect.subject.namespace || effect.subject.kind == Kind::Cluster;
         let of_claim = cause.objects().any(|id| id.kind == Kind::PersistentVolumeClaim);
@@ -45,12 +45,12 @@ fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, share
     // An entry declares no effects, so a message about a claim gets the link that the rules about claims have.
     let is_about_claim = cause.rule.is_none() && cause.subject.kind == Kind::PersistentVolumeClaim;
     if is_about_claim && effect.id == "pvc-unbound" {
-        return same_claim(cluster, cause, effect);
+        return same_claim(input, cause, effect);
     }
-    if is_same_node_outage(messages, cause, effect) {
+    if is_same_node_outage(input, cause, effect) {
         return Some(say!(pods_notready_node));
     }
-    if is_state_in_log(messages, effect) && peers_are_down(cluster, cause, effect) {
+    if is_state_in_log(input, effect) && peers_are_down(cluster, cause, effect) {
         return Some(say!(workload_other_members));
     }
     // A rule that only compares objects declares its effects itself.
@@ -66,37 +66,37 @@ fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, share
     if taints_every_node(cluster, cause, effect) {
         return Some(say!(every_node_taint));
     }
-    let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure || logs_why_probe_fails(messages, cause, effect);
+    let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure || logs_why_probe_fails(input, cause, effect);
     let explains = match effect.depth {
         Depth::Outcome if is_unnamed_outcome(effect) && !shares_workload => {
             cause.severity == Severity::Critical && cause.subject.kind == Kind::Node
         }
         Depth::Outcome => shares_workload && !cause.is_vague(),
         // A warning explains a critical state only if its program logged it as an error.
-        Depth::State => shares_workload && (cause.severity >= effect.severity || is_logged_error(messages, cause)),
+        Depth::State => shares_workload && (cause.severity >= effect.severity || is_logged_error(input, cause)),
         _ => shares_workload && !cause.is_vague() && cause.severity >= effect.severity,
     };
     (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then(|| say!(own_messages_report))
 }
 
 /// A probe sees only a status or a refused connection from outside, so an error in the container's own log is the deeper reason.
-fn logs_why_probe_fails(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate) -> bool {
-    let message = |it: &Candidate| messages.get(it.reading.as_ref()?.message);
+fn logs_why_probe_fails(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> bool {
+    let message = |it: &Candidate| input.message(it.reading.as_ref()?.message);
     effect.depth == Depth::GenericCause
         && cause.depth >= Depth::GenericCause
         && message(effect).is_some_and(|it| it.statement.reason == Some("Unhealthy"))
         && message(cause).is_some_and(|it| it.speaker == Some(Speaker::Pod))
-        && is_logged_error(messages, cause)
+        && is_logged_error(input, cause)
 }
 
 /// Whether both are `NodeNotReady` events, of a node and of pods that the text does not place on another node.
-fn is_same_node_outage(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate) -> bool {
+fn is_same_node_outage(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> bool {
     let is_event_of = |it: &Candidate, kind: &Kind| {
-        let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at));
+        let mut quoted = it.messages.iter().filter_map(|at| input.message(*at));
         it.rule.is_none() && it.subject.kind == *kind && quoted.any(|message| message.statement.reason == Some("NodeNotReady"))
     };
     let is_elsewhere = |id: &ObjectRef| {
-        let node = messages.cluster.pods.get(id).and_then(|pod| pod.node.as_ref());
+        let node = input.cluster.pods.get(id).and_then(|pod| pod.node.as_ref());
         node.is_some_and(|node| cause.objects().all(|own| own.name != node.value))
     };
     is_event_of(cause, &Kind::Node) && is_event_of(effect, &Kind::Pod) && !effect.objects().any(is_elsewhere)
@@ -114,13 +114,13 @@ fn is_unnamed_outcome(it: &Candidate) -> bool {
     it.depth == Depth::Outcome && it.subject.kind == Kind::Cluster
 }
 
-fn is_state_in_log(messages: &Messages<'_>, it: &Candidate) -> bool {
+fn is_state_in_log(input: &Input<'_>, it: &Candidate) -> bool {
     it.depth == Depth::State
-        && it.reading.as_ref().and_then(|it| messages.get(it.message)).is_some_and(|it| it.speaker == Some(Speaker::Pod))
+        && it.reading.as_ref().and_then(|it| input.message(it.message)).is_some_and(|it| it.speaker == Some(Speaker::Pod))
 }
 
-fn is_logged_error(messages: &Messages<'_>, it: &Candidate) -> bool {
-    !it.is_vague() && it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.level >= Level::Error)
+fn is_logged_error(input: &Input<'_>, it: &Candidate) -> bool {
+    !it.is_vague() && it.messages.iter().filter_map(|at| input.message(*at)).any(|it| it.statement.level >= Level::Error)
 }
 
 /// Whether the cause is about other members of the effect's `StatefulSet`, which do not run: `db-1` and `db-2` for `db-0`.

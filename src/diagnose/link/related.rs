@@ -11,7 +11,7 @@ type Places<'a> = BTreeMap<Option<&'a str>, Vec<usize>>;
 
 /// The indexes of each effect rule, built when a cause first needs them.
 pub(super) struct Related<'a> {
-    cluster: &'a Cluster,
+    input: &'a Input<'a>,
     index: &'a Index,
     candidates: &'a [Candidate],
     claims: BTreeMap<&'static str, ClaimUsers<'a>>,
@@ -19,13 +19,13 @@ pub(super) struct Related<'a> {
 }
 
 impl<'a> Related<'a> {
-    pub(super) fn new(cluster: &'a Cluster, index: &'a Index, candidates: &'a [Candidate]) -> Self {
-        Self { cluster, index, candidates, claims: BTreeMap::new(), places: BTreeMap::new() }
+    pub(super) fn new(input: &'a Input<'a>, index: &'a Index, candidates: &'a [Candidate]) -> Self {
+        Self { input, index, candidates, claims: BTreeMap::new(), places: BTreeMap::new() }
     }
 
     /// The candidates that follow from a cause by one link, ascending, each with the reason.
     pub(super) fn effects(&mut self, cause: &Candidate, link: &Link) -> Vec<(usize, Wording)> {
-        let (cluster, index, candidates) = (self.cluster, self.index, self.candidates);
+        let (input, index, candidates) = (self.input, self.index, self.candidates);
         let all: &'a [usize] = index.with_id(link.effect);
         if all.is_empty() {
             return Vec::new();
@@ -33,17 +33,17 @@ impl<'a> Related<'a> {
         let findings = all.iter().filter_map(move |at| candidates.get(*at).map(|it| (*at, it)));
         // One effect can have thousands of pods, so here the index gives the answer itself.
         if link.tie == Some(Tie::Claim) {
-            let users = self.claims.entry(link.effect).or_insert_with(|| ClaimUsers::new(cluster, findings));
+            let users = self.claims.entry(link.effect).or_insert_with(|| ClaimUsers::new(input, findings));
             return users.of(&cause.subject).into_iter().map(|at| (at, uses_claim())).collect();
         }
-        let follows = |at: usize| -> Option<(usize, Wording)> { Some((at, (link.because)(cluster, cause, candidates.get(at)?)?)) };
+        let follows = |at: usize| -> Option<(usize, Wording)> { Some((at, (link.because)(input, cause, candidates.get(at)?)?)) };
         let Some((tie, names)) = link.tie.and_then(|tie| Some((tie, places_of_cause(cause, tie)?))) else {
             return all.iter().copied().filter_map(follows).collect();
         };
         let places: &Places<'_> = self.places.entry((link.effect, tie)).or_insert_with(|| {
             let mut places: Places<'a> = BTreeMap::new();
             for (at, effect) in findings {
-                places.entry(place_of_effect(cluster, effect, tie)).or_default().push(at);
+                places.entry(place_of_effect(input, effect, tie)).or_default().push(at);
             }
             places
         });

@@ -3,35 +3,30 @@
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::merge::index::Index;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 use crate::diagnose::trace::{Decision, Trace};
 use crate::model::query::pods::pod_reason;
 
 /// Drops an entry that only repeats the status of pods, if the rule about that status also quotes a message with the cause.
-pub(super) fn yield_to_causes(
-    messages: &Messages<'_>,
-    of_rules: &[Candidate],
-    of_entries: Vec<Candidate>,
-    trace: &mut Trace,
-) -> Vec<Candidate> {
-    let rules = Index::new(messages.cluster, of_rules);
-    let entries = Index::new(messages.cluster, &of_entries);
+pub(super) fn yield_to_causes(input: &Input<'_>, checks: &[Candidate], meanings: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let rules = Index::new(input.cluster, checks);
+    let entries = Index::new(input.cluster, &meanings);
     let has_cause = |at: usize| {
-        let mut quoting = entries.quoting(at).iter().filter_map(|entry| of_entries.get(*entry));
-        !is_bare_status(messages, at) && quoting.any(|it| it.depth == Depth::Cause && it.is_alarm() && !it.is_vague())
+        let mut quoting = entries.quoting(at).iter().filter_map(|entry| meanings.get(*entry));
+        !is_bare_status(input, at) && quoting.any(|it| it.depth == Depth::Cause && it.is_alarm() && !it.is_vague())
     };
     let explained_by = |at: usize| {
-        let mut quoting = rules.quoting(at).iter().filter_map(|rule| of_rules.get(*rule));
+        let mut quoting = rules.quoting(at).iter().filter_map(|rule| checks.get(*rule));
         quoting.find(|it| it.depth == Depth::Failure && it.messages.iter().any(|own| has_cause(*own)))
     };
     let better = |candidate: &Candidate| {
         let rule = explained_by(*candidate.messages.first()?)?;
-        let is_redundant = candidate.messages.iter().all(|at| is_bare_status(messages, *at) && explained_by(*at).is_some());
+        let is_redundant = candidate.messages.iter().all(|at| is_bare_status(input, *at) && explained_by(*at).is_some());
         is_redundant.then_some(rule.id)
     };
-    let verdicts: Vec<Option<&str>> = of_entries.iter().map(better).collect();
+    let verdicts: Vec<Option<&str>> = meanings.iter().map(better).collect();
     let mut kept = Vec::new();
-    for (candidate, verdict) in of_entries.into_iter().zip(verdicts) {
+    for (candidate, verdict) in meanings.into_iter().zip(verdicts) {
         if let Some(id) = verdict {
             trace.note(&candidate, Decision::MergedInto(id));
         } else {
@@ -42,9 +37,9 @@ pub(super) fn yield_to_causes(
 }
 
 /// Whether the message contains nothing but the status of its pod.
-fn is_bare_status(messages: &Messages<'_>, at: usize) -> bool {
-    messages.get(at).is_some_and(|message| {
-        let pod = message.statement.object.as_ref().and_then(|id| messages.cluster.pods.get(id));
+fn is_bare_status(input: &Input<'_>, at: usize) -> bool {
+    input.message(at).is_some_and(|message| {
+        let pod = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id));
         pod.is_some_and(|pod| message.statement.text.strip_prefix("Error: ") == Some(pod_reason(pod)))
     })
 }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Messages;
+use crate::diagnose::read::Input;
 
 /// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.
 pub(super) type Objects = BTreeSet<ObjectRef>;
@@ -13,9 +13,9 @@ pub(super) type Objects = BTreeSet<ObjectRef>;
 const MAX_QUOTES: usize = 7;
 
 /// One candidate for all messages with the same meaning and the same values, led by the clearest.
-pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Candidate>) -> Vec<Candidate> {
+pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate>) -> Vec<Candidate> {
     let clarity = |it: &Candidate| {
-        let statement = &messages.get(*it.messages.first()?)?.statement;
+        let statement = &input.message(*it.messages.first()?)?.statement;
         Some((Reverse(it.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), statement.span))
     };
     candidates.sort_by_key(clarity);
@@ -62,7 +62,7 @@ pub(super) fn absorb(into: &mut Candidate, other: &Candidate, objects: &mut Obje
     if objects.is_empty() {
         objects.extend(into.objects().cloned());
     }
-    if other.rule.is_some() || into.evidence.iter().count() < MAX_QUOTES {
+    if other.chain().is_none() || into.evidence.iter().count() < MAX_QUOTES {
         other.evidence.iter().for_each(|it| into.evidence.add(it.span, it.note.clone()));
     }
     for object in other.objects().filter(|id| id.kind != Kind::Cluster) {

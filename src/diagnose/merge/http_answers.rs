@@ -6,14 +6,14 @@ use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::merge::duplicates::{Objects, absorb};
-use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::read::{Input, Message};
 use crate::diagnose::trace::{Decision, Trace};
 
 /// The headers and the relevant part of the body are within this many lines of the status line.
 const MAX_ANSWER_LINES: u32 = 40;
 
 /// Merges each status line into the specific cause in the same response, which is then at least as severe.
-pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+pub(super) fn yield_to_bodies(input: &Input<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let is_specific =
         |it: &Candidate| it.depth == Depth::Cause && !it.is_vague() && it.chain().is_some_and(|chain| chain.harm() != Harm::None);
     let by_message = |specific: bool| -> BTreeMap<usize, usize> {
@@ -23,7 +23,7 @@ pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candi
     let (causes, others) = (by_message(true), by_message(false));
     let mut merged = BTreeSet::new();
     for (message, at) in others {
-        let Some(body) = rest_of_answer(messages, message).find_map(|it| causes.get(&it)) else { continue };
+        let Some(body) = rest_of_answer(input, message).find_map(|it| causes.get(&it)) else { continue };
         let Some(status) = candidates.get(at).cloned() else { continue };
         let Some(body) = candidates.get_mut(*body) else { continue };
         trace.note(&status, Decision::MergedInto(body.id));
@@ -35,11 +35,11 @@ pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candi
 }
 
 /// The indices of the messages that follow a status line in its response; none after any other message.
-fn rest_of_answer(messages: &Messages<'_>, at: usize) -> std::ops::Range<usize> {
-    let Some(status) = messages.get(at).filter(|it| is_status_line(it.statement.text)) else { return 0..0 };
+fn rest_of_answer(input: &Input<'_>, at: usize) -> std::ops::Range<usize> {
+    let Some(status) = input.message(at).filter(|it| is_status_line(it.statement.text)) else { return 0..0 };
     let run = |it: &Message<'_>| (it.statement.span.source, it.origin.map(|origin| origin.command_line));
     let last_line = status.statement.span.line.saturating_add(MAX_ANSWER_LINES);
-    let later = messages.all.iter().skip(at + 1);
+    let later = input.messages.iter().skip(at + 1);
     let count =
         later.take_while(|it| run(it) == run(status) && it.statement.span.line <= last_line && !is_status_line(it.statement.text)).count();
     at + 1..at + 1 + count

@@ -3,6 +3,7 @@
 use crate::base::kind::Kind;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::{Hop, Outcome, Stage};
+use crate::diagnose::read::Input;
 use crate::diagnose::rule_with_id;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{End, Policies};
@@ -45,7 +46,7 @@ pub(super) fn no_replicas<'a>(mut callees: impl Iterator<Item = &'a End<'a>>) ->
 
 /// The image behind a Service does not listen on the port that its container declares.
 pub(super) fn other_port(cluster: &Cluster, service: &Spec) -> Option<Hop> {
-    let finding = rule_with_id(PORT_RULE)?.candidates(cluster).find(|it| it.subject == service.id)?.finding();
+    let finding = rule_with_id(PORT_RULE)?.candidates(&Input::read(cluster)).find(|it| it.subject == service.id)?.finding();
     let line = finding.evidence.iter().next().map(|it| it.span);
     Some(Hop { stage: Stage::TargetPort, outcome: Outcome::Fails, what: phrase!("{title}.", "{title}。", title = finding.title), line })
 }

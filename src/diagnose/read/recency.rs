@@ -1,6 +1,8 @@
-//! How long ago a container exited, and which of several events is the newest.
+//! How long ago a container exited or a pod was evicted, and which of several events is the newest.
 
 use crate::catalogue::container_start::{Setback, setback};
+use crate::diagnose::read::Input;
+use crate::diagnose::read::standing::is_old;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
@@ -19,6 +21,15 @@ pub(crate) fn ended_ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {
     let own = now.0 - started.unwrap_or(finished.0).max(finished.0) < 60;
     // Both are lower bounds; only a table can show more than the times.
     if own && shown.is_none_or(|it| it <= by_stamp) { waited() } else { Some(shown.unwrap_or(0).max(by_stamp)) }
+}
+
+/// Whether the eviction is recent, by its event or the age of the pod. Older ones only leave objects behind.
+pub(crate) fn is_eviction_recent(input: &Input<'_>, pod: &Pod) -> bool {
+    let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Evicted")).map(|it| it.age_secs);
+    let young = pod.age_secs.as_ref().is_some_and(|it| !is_old(it.value));
+    // If the newest thing in the text is the description of an evicted pod, the user is asking about that eviction.
+    let newest = pod.fields.contains_key("message") && input.now.as_ref().map(|it| it.value) == pod.started.as_ref().map(|it| it.value);
+    young || newest || event.is_some_and(|age| age.is_none_or(|age| !is_old(age)))
 }
 
 /// The newest event: the lowest age, then the last in the text.

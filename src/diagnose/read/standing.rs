@@ -8,7 +8,7 @@ mod rollouts;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use events::{is_recent, lasted_secs};
-pub(crate) use logs::{ends_log, object_of_log, of_log};
+pub(crate) use logs::{ends_log, object_of_log, starts_after};
 
 use crate::base::kind::Kind;
 use crate::base::span::{SourceId, Span};
@@ -114,7 +114,7 @@ impl<'a> Timeline<'a> {
             }
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
-            (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, &|| self.shows_state),
+            (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, self.shows_state),
             (Record::Other, Some(_)) if statement.state.is_some_and(|(name, _)| name == RESIZE_PENDING) => Standing::Current,
             // A container's last exit no longer matters once its pod has recovered.
             (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {

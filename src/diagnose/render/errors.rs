@@ -1,98 +1,32 @@
-//! The errors that are in no finding: those that nothing explains, and those that are resolved.
+//! The errors that are in no finding, as the report lists them.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-
-use crate::base::strings::truncate;
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::schema::Speaker;
+use crate::diagnose::advise::ask_speaker;
 use crate::diagnose::diagnosis::Resolved;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::read::Message;
-use crate::diagnose::read::innermost_error::headline;
+use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::read::standing::Standing;
-use crate::diagnose::render::Reasoned;
-use crate::diagnose::render::advice::ask_speaker;
 use crate::diagnose::render::reasoning::why_resolved;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::object_ref::ObjectRef;
-use crate::model::statement::Carrier;
 use crate::phrase;
 
-const MAX_UNEXPLAINED: usize = 12;
-/// Longer messages do not fit a line.
-const MAX_MESSAGE_CHARS: usize = 160;
-/// Messages are compared by this many of their first words.
-const COMPARED_WORDS: usize = 12;
-
-/// The open errors without a meaning that no finding quotes, the most serious first, each kind once.
-pub(super) fn unexplained(reasoned: &Reasoned<'_>) -> Vec<Unexplained> {
-    let unknown = || unquoted(reasoned).filter(|it| it.chain.is_none() && it.is_open() && !it.statement.text.trim().is_empty());
-    // Every healthy program in a bundle logs some error now and then.
-    let is_ordinary = |it: &Message<'_>| it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected();
-    let mut groups = by_shape(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it)));
-    // Without any other error, use a sentence in which the author reports a problem.
-    if groups.is_empty() && !reasoned.candidates.iter().any(|it| it.is_alarm()) {
-        groups.extend(unknown().filter(|it| it.speaker == Some(Speaker::Person)).last().map(|it| (it, 1)));
-    }
-    groups.sort_by_key(|(Message { statement: it, .. }, count)| {
-        (Reverse(it.level), it.carrier, !tells_of_failure(it.text), Reverse(*count), it.span)
-    });
-    groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| one(message, count)).collect()
-}
-
-/// The resolved errors, the most frequent first, each kind once.
-pub(super) fn history(reasoned: &Reasoned<'_>) -> Vec<Resolved> {
-    let is_error =
-        |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
-    let mut groups = by_shape(unquoted(reasoned).filter(|it| !it.is_open() && is_error(it)));
-    groups.sort_by_key(|(it, count)| (Reverse(*count), it.statement.text));
-    let resolved = |(message, count): (&Message<'_>, u64)| {
-        let Standing::Resolved(resolution) = message.standing else { return None };
-        Some(Resolved {
-            subject: subject(message),
-            count,
-            evidence: Evidence { span: message.statement.span, note: why_resolved(resolution) },
-        })
-    };
-    groups.into_iter().filter_map(resolved).collect()
-}
-
-fn unquoted<'a>(reasoned: &'a Reasoned<'a>) -> impl Iterator<Item = &'a Message<'a>> {
-    let candidates = reasoned.candidates.iter().chain(reasoned.dismissed.iter().map(|(it, _)| it));
-    let quoted: BTreeSet<usize> = candidates.flat_map(|it| &it.messages).copied().collect();
-    reasoned.messages.all.iter().enumerate().filter(move |(at, _)| !quoted.contains(at)).map(|(_, message)| message)
-}
-
-/// The clearest of the messages that differ only in numbers and generated names, with the count of all.
-fn by_shape<'a>(messages: impl Iterator<Item = &'a Message<'a>>) -> Vec<(&'a Message<'a>, u64)> {
-    let clarity = |it: &Message<'_>| (it.statement.level, it.statement.count, it.statement.span);
-    let mut groups = BTreeMap::new();
-    for message in messages {
-        let words = message.statement.text.split_whitespace().take(COMPARED_WORDS);
-        let shape: Vec<&str> = words.map(|word| if word.bytes().any(|byte| byte.is_ascii_digit()) { "#" } else { word }).collect();
-        let (best, count): &mut (_, u64) = groups.entry((message.statement.reason, shape)).or_insert((message, 0));
-        *count = count.saturating_add(message.statement.count);
-        if clarity(message) > clarity(best) {
-            *best = message;
-        }
-    }
-    groups.into_values().collect()
-}
-
-fn one(message: &Message<'_>, count: u64) -> Unexplained {
-    let subject = subject(message);
-    let plain = message.statement.text.replace("\\\"", "\"");
+pub(super) fn unexplained(group: &ErrorGroup<'_>) -> Unexplained {
+    let subject = subject(group);
     Unexplained {
-        message: truncate(headline(&plain).trim().trim_end_matches(':'), MAX_MESSAGE_CHARS),
-        next: ask_speaker(message, &subject).into_iter().collect(),
-        evidence: Evidence { span: message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
+        message: group.summary(),
+        next: ask_speaker(group.message, &subject).map(|it| it.step()).into_iter().collect(),
+        evidence: Evidence { span: group.message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
         subject,
-        count,
+        count: group.count,
     }
 }
 
-fn subject(message: &Message<'_>) -> ObjectRef {
-    message.statement.object.clone().unwrap_or_else(ObjectRef::cluster)
+pub(super) fn resolved(group: &ErrorGroup<'_>) -> Option<Resolved> {
+    let Standing::Resolved(resolution) = group.message.standing else { return None };
+    let evidence = Evidence { span: group.message.statement.span, note: why_resolved(resolution) };
+    Some(Resolved { subject: subject(group), count: group.count, evidence })
+}
+
+fn subject(group: &ErrorGroup<'_>) -> ObjectRef {
+    group.message.statement.object.clone().unwrap_or_else(ObjectRef::cluster)
 }

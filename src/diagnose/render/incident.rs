@@ -11,11 +11,11 @@ use crate::diagnose::rule::Story;
 use crate::phrase;
 
 pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {
-    let cluster = reasoned.messages.cluster;
+    let cluster = reasoned.input.cluster;
     let root = findings.get(cascade.root)?;
     let story_of = |at: usize| {
         let candidate = reasoned.candidates.get(at)?;
-        Some(Story::from((candidate.rule?.story)(cluster, candidate)))
+        Some(Story::from((candidate.rule?.story)(reasoned.input, candidate)))
     };
     let mut story = story_of(cascade.root).unwrap_or_default();
     // A message has no story of its own. What works despite its first effect still works.

@@ -4,19 +4,22 @@ use crate::catalogue::entries::entry;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::render::title::trim_end;
 use crate::diagnose::wording::{Worded, Wording};
 use crate::diagnose::{definition, rule, rule_with_id};
 
 impl Candidate {
-    /// The finding with its sentences. Dangerous advice is not part of them.
+    /// The finding with its sentences.
     pub(crate) fn finding(&self) -> Finding {
+        let mut title = self.title.phrase();
+        trim_end(&mut title);
         Finding {
             rule: self.id.to_owned(),
             severity: self.severity,
             confidence: self.confidence,
             subject: self.subject.clone(),
             also: self.also.clone(),
-            title: self.title.phrase(),
+            title,
             why: self.why.phrase(),
             fix: self.fix.phrase(),
             next: steps(&self.next),

@@ -3,8 +3,9 @@
 use crate::base::i18n::Phrase;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::read::Input;
 use crate::diagnose::rule::{Link, Story};
-use crate::diagnose::{definition, rule_with_id};
+use crate::diagnose::{definition, diagnose, rule_with_id};
 use crate::model::cluster::Cluster;
 
 /// The released form of a rule's definition.
@@ -39,16 +40,20 @@ pub(crate) const fn links<const COUNT: usize>(own: &[definition::Link], because:
 }
 
 pub(crate) fn findings(id: &str, cluster: &Cluster) -> Vec<Finding> {
-    rule_with_id(id).into_iter().flat_map(|rule| rule.candidates(cluster)).map(|it| it.finding()).collect()
+    match rule_with_id(id) {
+        Some(rule) if !rule.is_entry => rule.candidates(&Input::read(cluster)).map(|it| it.finding()).collect(),
+        _ => diagnose(cluster, &[]).findings.into_iter().filter(|it| it.rule == id).collect(),
+    }
 }
 
 /// The id of the effect selects the link.
 pub(crate) fn because(id: &str, cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let (cause, effect) = (Candidate::from(cause), Candidate::from(effect));
     let mut links = rule_with_id(id)?.explains.iter().filter(|link| effect.id.is_empty() || link.effect == effect.id);
-    links.find_map(|link| (link.because)(cluster, &cause, &effect)).map(|it| it.phrase())
+    let input = Input::read(cluster);
+    links.find_map(|link| (link.because)(&input, &cause, &effect)).map(|it| it.phrase())
 }
 
 pub(crate) fn story(id: &str, cluster: &Cluster, root: &Finding) -> Story {
-    rule_with_id(id).map(|rule| (rule.story)(cluster, &root.into()).into()).unwrap_or_default()
+    rule_with_id(id).map(|rule| (rule.story)(&Input::read(cluster), &root.into()).into()).unwrap_or_default()
 }

@@ -1,14 +1,12 @@
 //! Finishes a title: its subject, its first letter and its end.
 
 use crate::base::i18n::Phrase;
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
 use crate::phrase;
 
 /// Prefixes the title with its subject; `who` is empty if the subject is unknown.
-pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase {
+pub(super) fn with_subject(title: Phrase, who: &Phrase, is_harmless: bool) -> Phrase {
     // The titles of harmless entries begin with that word.
-    let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
+    let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| is_harmless);
     match harmless {
         _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => {
             Phrase { en: capitalize(title.en), zh: title.zh }

@@ -3,6 +3,7 @@
 use crate::base::i18n::{Phrase, fill};
 use crate::catalogue::entry::{fill_slots, remove_spaces_in_chinese};
 use crate::diagnose::commands::quote_in;
+use crate::diagnose::render::title::with_subject;
 use crate::diagnose::wording::{Joint, Noun, Values, Wording};
 use crate::model::object_ref::{NAME, NODE, POD};
 use crate::phrase;
@@ -37,17 +38,18 @@ impl Wording {
                     Joint::Reason => with_reason(first, &second),
                 }
             }
+            Self::About { title, who, is_harmless } => with_subject(title.phrase(), &who.phrase(), *is_harmless),
             Self::Finished(phrase) => phrase.clone(),
         }
     }
 }
 
-pub(super) fn join_sentences(first: &Phrase, then: &Phrase) -> Phrase {
+fn join_sentences(first: &Phrase, then: &Phrase) -> Phrase {
     Phrase { en: format!("{} {}", first.en, then.en), zh: format!("{}{}", first.zh, then.zh) }
 }
 
 /// Appends a reason to a title, unless the title already contains it.
-pub(super) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
+fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
     if title.en.contains(&reason.en) { title } else { phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason) }
 }
 

@@ -18,9 +18,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_address: BTreeMap<String, Vec<(&Pod, Seen<String>)>> = BTreeMap::new();
-    for pod in pods_of(cluster, Role::ApiServer) {
+    for pod in pods_of(input, Role::ApiServer) {
         if let Some(flag) = pod.flag("advertise-address").filter(|it| !matches!(it.value.as_str(), "0.0.0.0" | "::")) {
             by_address.entry(flag.value.clone()).or_default().push((pod, flag));
         }

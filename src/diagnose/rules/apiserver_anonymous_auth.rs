@@ -15,8 +15,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    pods_of(cluster, Role::ApiServer)
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    pods_of(input, Role::ApiServer)
         .filter_map(|pod| Some((pod, pod.flag("anonymous-auth").filter(|it| it.value == "true")?)))
         .map(|(pod, set)| {
             Candidate::info(say!(title))

@@ -17,12 +17,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res = Vec::new();
     // Source: kubernetes/kubernetes#136478, released with 1.36: maxage is 366 and maxbackup 100 unless set. Before, both are 0, which
     // keeps every file.
-    let limited = cluster.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(|it| it >= 36);
-    for pod in pods_of(cluster, Role::ApiServer) {
+    let limited = input.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(|it| it >= 36);
+    for pod in pods_of(input, Role::ApiServer) {
         let unset = |name: &str| pod.flag(name).map_or(!limited, |it| it.value == "0");
         let Some(path) = pod.flag("audit-log-path").filter(|it| it.value != "-") else { continue };
         if pod.flag("audit-policy-file").is_none() || !unset("audit-log-maxage") || !unset("audit-log-maxbackup") {

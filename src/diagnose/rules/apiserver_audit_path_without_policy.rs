@@ -16,8 +16,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = pods_of(cluster, Role::ApiServer).filter(|pod| pod.flag("audit-policy-file").is_none());
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = pods_of(input, Role::ApiServer).filter(|pod| pod.flag("audit-policy-file").is_none());
     pods.filter_map(|pod| Some((pod, pod.flag("audit-log-path")?)))
         .map(|(pod, path)| {
             Candidate::info(say!(title))

@@ -16,9 +16,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res = Vec::new();
-    for pod in pods_of(cluster, Role::ApiServer) {
+    for pod in pods_of(input, Role::ApiServer) {
         let mode = pod.flag("authorization-mode");
         // Source: kubernetes/kubernetes, pkg/kubeapiserver/options/authorization.go: AlwaysAllow unless --authorization-config is given.
         let span = match &mode {

@@ -26,11 +26,11 @@ pub(super) const RULE: Rule = Rule {
 /// Entries for a certificate whose validity has not begun.
 const NOT_YET_VALID: [&str; 2] = ["kubeadm-cert-not-yet-valid", "x509-not-yet-valid"];
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
-    let listed = log_findings::current_facts(cluster, "kubeadm-cert-expired");
-    let Some(first) = errors.first() else { return of_list(cluster, &listed) };
-    let address = kubectl_errors::server_address(cluster, &errors);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+    let listed: Vec<_> = input.logs_meaning("kubeadm-cert-expired").collect();
+    let Some(first) = errors.first() else { return of_list(input, &listed) };
+    let address = kubectl_errors::server_address(input, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
     let validity = Validity::read(&first.text);
@@ -40,7 +40,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     }
     // Before Go 1.14, the message does not say which end of the validity was missed.
     let is_ambiguous = validity.now.is_none() && listed.is_empty();
-    let early = cluster.logs.iter().find(|it| is_ambiguous && NOT_YET_VALID.contains(&it.signature.as_str()));
+    let early = input.logs().find(|it| is_ambiguous && NOT_YET_VALID.contains(&it.signature.as_str()));
     if early.is_some() {
         (title, why, fix) = wrong_clock();
     } else if is_ambiguous {
@@ -52,11 +52,11 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     }
     let next = vec![
         command!("kubeadm certs check-expiration; date")
-            .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows_each_control)),
+            .suggest_at(kubectl_errors::control_plane(input, address.as_deref()), say!(shows_each_control)),
         command!("curl -kvI --max-time 5 https://{target} 2>&1 | grep -e date: -e subject: -e issuer:", target)
             .suggest(say!(shows_certificate_actually)),
     ];
-    let mut found = kubectl_errors::candidates(cluster, &errors, Candidate::critical(title).why(why).fix(fix).steps(next));
+    let mut found = kubectl_errors::candidates(input, &errors, Candidate::critical(title).why(why).fix(fix).steps(next));
     if let (Some(found), Some(fact)) = (found.first_mut(), listed.first()) {
         found.evidence = found.evidence.clone().and(fact.span, expired());
     }
@@ -70,7 +70,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 fn managed_words(validity: Validity<'_>) -> (Wording, Wording) {
     let mut why = say!(why_cloud_provider);
     if let Some(now) = validity.now {
-        why = Wording::then(&why, &say!(why_clock_reads, now));
+        why = why.then(&say!(why_clock_reads, now));
     }
     let fix = say!(fix_check_machine);
     (why, fix)
@@ -107,15 +107,15 @@ fn expired() -> Wording {
 }
 
 /// kubeadm issues client and server certificates together, for one year.
-fn both_expired(_: &Cluster, _: &Candidate, _: &Candidate) -> Option<Wording> {
+fn both_expired(_: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     Some(say!(kubeadm_issues_client))
 }
 
 /// The nodes stopped reporting within an hour after it expired.
-fn expired_then(cluster: &Cluster, _: &Candidate, _: &Candidate) -> Option<Wording> {
-    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+fn expired_then(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
     let until = errors.iter().find_map(|it| Stamp::parse(Validity::read(&it.text).ended?))?;
-    let since = lost_together(cluster).into_iter().find_map(ready_changed)?;
+    let since = lost_together(input).into_iter().find_map(ready_changed)?;
     (0..3600).contains(&(since - until.0)).then(|| say!(nodes_stopped_reporting))
 }
 
@@ -128,7 +128,7 @@ fn words(validity: Validity<'_>, at: &str) -> (Wording, Wording, Wording) {
     let mut why = say!(why_kubeadm_certificates);
     if let (Some(until), Some(now)) = (validity.ended, validity.now) {
         let dates = say!(why_certificate_expired, until, now);
-        why = Wording::then(&dates, &why);
+        why = dates.then(&why);
     }
     (
         say!(api_server_certificate_expired, at),

@@ -15,13 +15,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let errors = kubectl_errors::messages_where(input, |it| {
         let other_name = ["certificate is valid for", "doesn't contain any IP SANs", "doesn't match the"];
         kubectl_errors::is_connection_error_of(it, MessageClass::Certificate) && other_name.iter().any(|words| it.text.contains(words))
     });
     let Some(first) = errors.first() else { return Vec::new() };
-    let address = kubectl_errors::server_address(cluster, &errors);
+    let address = kubectl_errors::server_address(input, &errors);
     // The message ends with the address that was requested.
     let requested_host = first.text.rsplit_once(", not ").and_then(|(_, rest)| rest.split([' ', '"']).next()).filter(|it| !it.is_empty());
     let host = requested_host.unwrap_or_else(|| kubectl_errors::host_of(kubectl_errors::server_name(address.as_deref())));
@@ -34,7 +34,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let next = vec![
         kubectl_errors::show_kubeconfig(),
         command!("openssl x509 -noout -ext subjectAltName -in /etc/kubernetes/pki/apiserver.crt")
-            .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows)),
+            .suggest_at(kubectl_errors::control_plane(input, address.as_deref()), say!(shows)),
     ];
-    kubectl_errors::candidates(cluster, &errors, Candidate::warning(say!(title, host)).why(why).fix(say!(fix, host)).steps(next))
+    kubectl_errors::candidates(input, &errors, Candidate::warning(say!(title, host)).why(why).fix(say!(fix, host)).steps(next))
 }

@@ -20,6 +20,6 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    static_pod::not_ready(cluster, Role::ApiServer, |left| if left == 0 { say!(why_no_other) } else { say!(why_requests_api, left) })
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    static_pod::not_ready(input, Role::ApiServer, |left| if left == 0 { say!(why_no_other) } else { say!(why_requests_api, left) })
 }

@@ -21,13 +21,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let errors = kubectl_errors::messages_where(input, |it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
             && kubectl_errors::is_connection_error(it)
     });
     let Some(first) = errors.first() else { return Vec::new() };
-    let address = kubectl_errors::server_address(cluster, &errors);
+    let address = kubectl_errors::server_address(input, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let host = kubectl_errors::host_of(at);
     let (title, why, fix) = words(first, at, host);
@@ -40,12 +40,12 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     if is_resolved {
         next.push(
             command!("crictl ps -a --name 'kube-apiserver|etcd'")
-                .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows_each_control)),
+                .suggest_at(kubectl_errors::control_plane(input, address.as_deref()), say!(shows_each_control)),
         );
     }
     next.push(kubectl_errors::show_kubeconfig());
     let severity = if is_resolved { Severity::Critical } else { Severity::Warning };
-    kubectl_errors::candidates(cluster, &errors, Candidate::with_severity(severity, title).why(why).fix(fix).steps(next))
+    kubectl_errors::candidates(input, &errors, Candidate::with_severity(severity, title).why(why).fix(fix).steps(next))
 }
 
 // In one paste some commands time out while the load balancer refuses others.

@@ -16,8 +16,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = pods_of(cluster, Role::ApiServer).filter(|pod| pod.flag("encryption-provider-config").is_none());
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = pods_of(input, Role::ApiServer).filter(|pod| pod.flag("encryption-provider-config").is_none());
     pods.filter_map(|pod| Some((pod, command_line(pod)?)))
         .map(|(pod, command)| {
             Candidate::info(say!(title))

@@ -17,17 +17,17 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some((shown, servers)) = pods_of(cluster, Role::ApiServer).find_map(|pod| Some((pod, pod.flag("etcd-servers")?))) else {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some((shown, servers)) = pods_of(input, Role::ApiServer).find_map(|pod| Some((pod, pod.flag("etcd-servers")?))) else {
         return Vec::new();
     };
     if !servers.value.split(',').all(|url| url.contains("//127.0.0.1:") || url.contains("//localhost:")) {
         return Vec::new();
     }
     let mut res = Vec::new();
-    for member in &cluster.topology.control_plane {
+    for member in &input.topology.control_plane {
         let (Presence::Seen(id), Presence::Absent { list, .. }) = (&member.api_server, &member.etcd) else { continue };
-        let Some(pod) = cluster.pods.get(id).filter(|pod| pod.is_ready() == Some(false)) else { continue };
+        let Some(pod) = input.pods.get(id).filter(|pod| pod.is_ready() == Some(false)) else { continue };
         let address = servers.value.replace("https://", "").replace("http://", "");
         let same = shown.id == *id;
         let note = if same { say!(note_command_lists) } else { say!(note_command_lists_name, name = shown.id.name) };

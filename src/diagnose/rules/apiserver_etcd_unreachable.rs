@@ -15,15 +15,15 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "apiserver-etcd-unreachable");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("apiserver-etcd-unreachable").collect::<Vec<_>>();
     facts.retain(|it| log_findings::is_from_program(it, "kube-apiserver"));
     // A few attempts fail while both start.
     let Some(first) = facts.first().filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("kube-apiserver-")).unwrap_or("control-plane");
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::critical(say!(title, who))
             .why(say!(why, said = log_findings::excerpt(&first.message)))

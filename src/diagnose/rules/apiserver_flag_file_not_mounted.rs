@@ -15,8 +15,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts = log_findings::current_facts(cluster, "apiserver-flag-file-not-mounted");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<_> = input.logs_meaning("apiserver-flag-file-not-mounted").collect();
     let Some(first) = facts.first() else { return Vec::new() };
     let file = first
         .message
@@ -27,7 +27,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("kube-apiserver-")).unwrap_or("control-plane");
     let folder = file.rsplit_once('/').map_or("/", |(folder, _)| folder);
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::critical(say!(title, who, file)).why(say!(why, file)).fix(say!(fix, folder)).run(
             command!("ls -l {file}; grep -n -e {folder} -e mountPath /etc/kubernetes/manifests/kube-apiserver.yaml", file, folder)

@@ -19,11 +19,11 @@ pub(super) const RULE: Rule = Rule {
 /// Default of --max-requests-inflight. Source: `kube-apiserver --help`, 1.36; unchanged since 1.4.
 const READING: u64 = 400;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res = Vec::new();
     // By default the two are summed to one limit, and which is greater does not matter. Source: `kube-apiserver --help`.
     let apart = |pod: &&Pod| pod.flag("enable-priority-and-fairness").is_some_and(|it| it.value == "false");
-    for pod in pods_of(cluster, Role::ApiServer).filter(apart) {
+    for pod in pods_of(input, Role::ApiServer).filter(apart) {
         let Some(mutating) = pod.flag("max-mutating-requests-inflight") else { continue };
         let reading = pod.flag("max-requests-inflight");
         let Ok(writes) = mutating.value.parse::<u64>() else { continue };

@@ -18,12 +18,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts = log_findings::current_facts(cluster, "apiserver-request-timeout-etcd");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<_> = input.logs_meaning("apiserver-request-timeout-etcd").collect();
     // A full database has a rule of its own.
     let of_etcd =
         |it: &&KubectlMessage| it.class == MessageClass::Etcd && !has_signal(it, "etcd-nospace-alarm") && !Said::DiskFull.is_in(&it.text);
-    let error = cluster.messages.iter().find(of_etcd);
+    let error = input.answers().find(of_etcd);
     let evidence = match (error, facts.first()) {
         (Some(error), _) => Proof::new(error.span, say!(note)),
         (None, Some(fact)) if log_findings::line_count(&facts) >= MIN_LINES => log_findings::log_proof(fact),
@@ -36,7 +36,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             if error.is_some() { Severity::Critical } else { Severity::Warning },
             if no_leader { say!(title_etcd_no) } else { say!(title_api_server) },
         )
-        .also(facts.iter().map(|it| log_findings::log_object(cluster, it)).filter(|it| *it != ObjectRef::cluster()).collect())
+        .also(facts.iter().map(|it| log_findings::log_object(input, it)).filter(|it| *it != ObjectRef::cluster()).collect())
         .why(if no_leader { say!(why_api_server) } else { say!(why_etcd_not) })
         .fix(say!(fix))
         .run(command!("kubectl get --raw '/readyz?verbose'").suggest(say!(shows_etcd_checks)))

@@ -16,9 +16,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // `(get nodes.metrics.k8s.io)`: a name with a group is an aggregated API; the server itself answers.
-    let errors = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(input, |it| {
         it.class == MessageClass::Unavailable
             && !it.text.contains("URL")
             // In that case only a kubelet is unreachable.
@@ -26,13 +26,13 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             && kubectl_errors::unavailable_api_groups(&it.text).next().is_none()
             && !Request::read(&it.text).is_some_and(Request::reads_group)
     });
-    let address = kubectl_errors::server_address(cluster, &errors);
+    let address = kubectl_errors::server_address(input, &errors);
     let next = vec![
         kubectl_errors::show_kubeconfig(),
         command!("curl -k 'https://127.0.0.1:6443/readyz?verbose'")
-            .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows_each_control)),
+            .suggest_at(kubectl_errors::control_plane(input, address.as_deref()), say!(shows_each_control)),
         command!("crictl ps -a --name 'kube-apiserver|etcd'")
-            .suggest_at(kubectl_errors::control_plane(cluster, address.as_deref()), say!(shows_both_running)),
+            .suggest_at(kubectl_errors::control_plane(input, address.as_deref()), say!(shows_both_running)),
     ];
-    kubectl_errors::candidates(cluster, &errors, Candidate::critical(say!(title)).likely().why(say!(why)).fix(say!(fix)).steps(next))
+    kubectl_errors::candidates(input, &errors, Candidate::critical(say!(title)).likely().why(say!(why)).fix(say!(fix)).steps(next))
 }

@@ -20,9 +20,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let stated = cluster.others_of(&Kind::APIService).filter_map(finding);
-    stated.chain(unlisted(cluster)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let stated = input.others_of(&Kind::APIService).filter_map(finding);
+    stated.chain(unlisted(input)).collect()
 }
 
 const METRICS: Because = |_, cause, _| {
@@ -43,7 +43,7 @@ fn reason(it: &Other) -> Option<(&str, &str, Span)> {
         let reason = cell.value.strip_prefix("False")?.trim_matches([' ', '(', ')']);
         return Some((reason, "", cell.span));
     }
-    let field = |path: &str, name: &str| it.fields.get(&format!("{path}.{name}"));
+    let field = |path: &str, name: &str| it.at(&format!("{path}.{name}"));
     (0..4).map(|at| format!("status.conditions.{at}")).find_map(|path| {
         let is = |name: &str, value: &str| field(&path, name).is_some_and(|it| it.value == value);
         let reason = field(&path, "reason")?;
@@ -57,16 +57,16 @@ fn service(it: &Other) -> Option<(&str, &str)> {
     if let Some(cell) = it.column("spec.service") {
         return cell.value.split_once('/');
     }
-    Some((it.fields.get("spec.service.namespace")?.value.as_str(), it.fields.get("spec.service.name")?.value.as_str()))
+    Some((it.at("spec.service.namespace")?.value.as_str(), it.at("spec.service.name")?.value.as_str()))
 }
 
 /// APIs that appear only in kubectl's errors. Every kubectl command first runs discovery against all of them.
-fn unlisted(cluster: &Cluster) -> Vec<Candidate> {
+fn unlisted(input: &Input<'_>) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = Vec::new();
-    for error in cluster.messages.iter().filter(|it| it.class == MessageClass::Unavailable) {
+    for error in input.answers().filter(|it| it.class == MessageClass::Unavailable) {
         for (group, version) in kubectl_errors::unavailable_api_groups(&error.text).filter_map(|it| it.split_once('/')) {
             let id = ObjectRef { kind: Kind::APIService, namespace: None, name: format!("{version}.{group}") };
-            if cluster.others.contains_key(&id) || found.iter().any(|it| it.subject == id) {
+            if input.others.contains_key(&id) || found.iter().any(|it| it.subject == id) {
                 continue;
             }
             let name = id.name.as_str();
@@ -103,14 +103,14 @@ fn finding(it: &Other) -> Option<Candidate> {
         _ => say!(why_api_server_reports, reason),
     };
     let mut evidence = Proof::new(span, say!(note_unavailable, reason));
-    if let Some(text) = it.fields.values().find(|it| !message.is_empty() && it.value == message) {
+    if let Some(text) = it.values().find(|it| !message.is_empty() && it.value == message) {
         evidence = evidence.and(text.span, say!(note_api_server));
     }
     Some(
         Candidate::warning(say!(title_api_unavailable, name, reason))
             .about(&it.id)
             .also(vec![ObjectRef::namespaced(Kind::Service, namespace, service)])
-            .why(Wording::then(&cause, &effect()))
+            .why(cause.then(&effect()))
             .fix(if reason == "ServiceNotFound" { say!(fix_delete_apiservice) } else { say!(fix_restore_pods, service) })
             .run(command!("kubectl get pods,svc,endpointslices -n {namespace} -o wide", namespace).suggest(say!(shows_ready_pods, service)))
             .run(command!("kubectl describe apiservice {name}", name).suggest(say!(note_api_server)))

@@ -10,9 +10,9 @@ use crate::model::event::Event;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl describe application", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_object: BTreeMap<Option<&ObjectRef>, Vec<(&Event, SyncEvent<'_>)>> = BTreeMap::new();
-    for event in &cluster.events {
+    for event in input.events() {
         if let Some(sync) = sync_event(&event.message) {
             by_object.entry(event.object.as_ref()).or_default().push((event, sync));
         }

@@ -5,6 +5,7 @@ use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_bgp_not_established as texts;
 use crate::model::event::Event;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -16,12 +17,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // From pods that are not ready and say why; otherwise from the log alone.
-    let by_pod: Vec<(&Pod, &Event)> = cluster
+    let by_pod: Vec<(&Pod, &Event)> = input
         .noteworthy_pods()
         .filter(|pod| pod.is_ready() == Some(false))
-        .filter_map(|pod| Some((pod, pod.events.iter().find(says)?)))
+        .filter_map(|pod| Some((pod, input.events_of(pod).find(says)?)))
         .collect();
     if let Some((first, event)) = by_pod.first() {
         let spans: Vec<Span> = by_pod.iter().skip(1).map(|(_, event)| event.span).collect();
@@ -35,7 +36,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             first.node.as_ref().map(|it| it.value.as_str()),
         )];
     }
-    let mut facts = cluster.logs.iter().filter(|it| it.signature == "bgp-not-established");
+    let mut facts = input.logs_meaning("bgp-not-established");
     let Some(first) = facts.next() else { return Vec::new() };
     let subject = match &first.name {
         Some(name) => ObjectRef::pod(first.namespace.as_deref(), name.as_str()),
@@ -65,7 +66,7 @@ fn finding(subject: ObjectRef, also: Vec<ObjectRef>, confidence: Confidence, fir
         // Source: projectcalico/calico node/pkg/health and node/pkg/lifecycle/startup.
         .why(say!(why))
         .fix(say!(fix))
-        .run(command!("calicoctl node status").suggest_on(node.unwrap_or("NODE"), say!(shows_sessions_not)))
+        .run(command!("calicoctl node status").suggest_on(node.unwrap_or(NODE), say!(shows_sessions_not)))
         .run(
             command!(
                 "kubectl get nodes -o \

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::families::broken_names::{meant_port, misnamed, printed_ports};
-use crate::diagnose::families::log_findings::{current_facts, log_note, log_object};
+use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_call_target_broken as texts;
@@ -28,12 +28,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let failed = current_facts(cluster, "host-unknown");
-    let calls = cluster.graph.links().iter().filter(|it| it.relation == Relation::Calls);
-    let mut found: Vec<Candidate> = calls.filter_map(|link| of_link(cluster, link, &failed)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let failed: Vec<_> = input.logs_meaning("host-unknown").collect();
+    let calls = input.graph.links().iter().filter(|it| it.relation == Relation::Calls);
+    let mut found: Vec<Candidate> = calls.filter_map(|link| of_link(input, link, &failed)).collect();
     let mut callers: BTreeSet<ObjectRef> = found.iter().flat_map(Candidate::objects).cloned().collect();
-    let of_errors = failed.iter().filter_map(|fact| of_error(cluster, fact));
+    let of_errors = failed.iter().filter_map(|fact| of_error(input, fact));
     found.extend(of_errors.filter(|it| callers.insert(it.subject.clone())));
     found
 }

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get nodes,pods -A -o yaml, kubectl cluster-info dump",
     depth: Depth::Cause,
-    check: |cluster| ["cpu", "memory"].into_iter().find_map(|resource| finding(cluster, resource)).into_iter().collect(),
+    check: |input| ["cpu", "memory"].into_iter().find_map(|resource| finding(input, resource)).into_iter().collect(),
     ..Rule::DEFAULT
 };
 

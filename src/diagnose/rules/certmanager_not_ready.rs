@@ -12,8 +12,8 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[
         Link::new("certmanager-not-ready", STEP),
-        Link::new("ingress-tls-missing", |cluster, cause, effect| {
-            let secret = secret(cluster.others.get(&cause.subject)?)?;
+        Link::new("ingress-tls-missing", |input, cause, effect| {
+            let secret = secret(input.others.get(&cause.subject)?)?;
             let same = effect.also.iter().any(|id| id.name == secret && id.namespace == cause.subject.namespace);
             same.then(|| say!(cert_manager_writes))
         }),
@@ -24,11 +24,11 @@ pub(super) const RULE: Rule = Rule {
 /// A challenge may take some minutes.
 const GRACE_SECS: i64 = 600;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let found = cluster.others.values().filter_map(|it| {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let found = input.others.values().filter_map(|it| {
         let kind = it.id.kind.name().to_ascii_lowercase();
         match kind.split('.').next()? {
-            "certificate" | "certificates" | "cert" | "certs" => finding(cluster, it),
+            "certificate" | "certificates" | "cert" | "certs" => finding(input, it),
             "challenge" | "challenges" | "order" | "orders" => refused(it),
             _ => None,
         }
@@ -60,10 +60,10 @@ static CHECKS: &[(&[&str], Text, Text)] = &[
 
 /// A challenge or order that says why it fails.
 fn refused(it: &Other) -> Option<Candidate> {
-    let reason = it.fields.get("status.reason")?;
-    let state = it.fields.get("status.state").map_or("", |it| it.value.as_str());
+    let reason = it.at("status.reason")?;
+    let state = it.at("status.state").map_or("", |it| it.value.as_str());
     let (_, why, fix) = CHECKS.iter().find(|(words, _, _)| words.iter().any(|word| reason.value.contains(word)))?;
-    let name = it.fields.get("spec.dnsName").map_or(it.id.name.as_str(), |it| it.value.as_str());
+    let name = it.at("spec.dnsName").map_or(it.id.name.as_str(), |it| it.value.as_str());
     (!matches!(state, "valid" | "ready" | "processing")).then(|| {
         Candidate::warning(say!(title_acme_challenge, name))
             .about(&it.id)
@@ -89,7 +89,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     Some(
         Candidate::warning(say!(title_certificate_not, name))
             .about(&it.id)
-            .why(if details.is_empty() { why } else { Wording::then(&why, &Wording::value(shorten_message(details))) })
+            .why(if details.is_empty() { why } else { why.then(&Wording::value(shorten_message(details))) })
             .fix(say!(fix_follow_chain))
             .run(command!("kubectl describe certificaterequests,orders,challenges{of}", of).suggest(say!(shows_step_failed)))
             .run(command!("kubectl get clusterissuers,issuers -A").suggest(say!(shows_issuer_ready)))

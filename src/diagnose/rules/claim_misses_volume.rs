@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pvc,pv,sc -o yaml",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |cluster| pairs::mismatched(cluster).iter().filter_map(finding).collect(),
+    check: |input| pairs::mismatched(input).iter().filter_map(finding).collect(),
     explains: &[
         Link::new("pvc-pending", SAME_CLAIM),
         Link::new("pvc-pending-no-class", SAME_CLAIM),

@@ -5,6 +5,7 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_client_cert_expired as texts;
 use crate::model::node::Node;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -15,12 +16,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "client-cert-expired");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("client-cert-expired").collect::<Vec<_>>();
     facts.retain(|it| log_findings::is_from_program(it, "kube-apiserver"));
     let Some(first) = facts.first() else { return Vec::new() };
     let until = first.message.split_once("is after ").and_then(|(_, rest)| rest.split([' ', ',', ']', '"']).next()).unwrap_or("?");
-    let node = silent_since(cluster, Stamp::parse(until));
+    let node = silent_since(input, Stamp::parse(until));
     let (title, mut next) = match node {
         Some(node) => (
             say!(kubelet_certificate_probably, until, node = node.id.name),
@@ -33,13 +34,13 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     };
     next.push(command!("kubectl get nodes; kubectl get csr").suggest(say!(shows_nodes_not)));
     let mut found = log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::with_severity(if node.is_some() { Severity::Critical } else { Severity::Warning }, title)
             .confidence(if node.is_some() { Confidence::Possible } else { Confidence::Certain })
             .why(say!(why))
             // Source: kubernetes.io, "Troubleshooting kubeadm", "Kubelet client certificate rotation fails".
-            .fix(say!(fix, name = node.map_or("NODE", |it| it.id.name.as_str())))
+            .fix(say!(fix, name = node.map_or(NODE, |it| it.id.name.as_str())))
             .steps(next),
     );
     if let (Some(found), Some(node)) = (found.first_mut(), node) {

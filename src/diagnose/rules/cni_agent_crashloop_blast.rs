@@ -1,7 +1,7 @@
 //! The network agent of a node fails, and pods on that node wait for their network.
 
-use crate::diagnose::families::node_trouble::{failing_agent, node_trouble};
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{failing_agent, node_trouble};
 use crate::diagnose::texts::rules_cni_agent_crashloop_blast as texts;
 use crate::model::node::Node;
 use crate::model::query::pods::{list_names, pod_line, pod_reason};
@@ -24,17 +24,17 @@ pub(super) const RULE: Rule = Rule {
 /// A pod younger than this may simply be starting.
 const GRACE_SECS: i64 = 120;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A node that is NotReady because of it has a finding of its own.
-    cluster.nodes.values().filter(|node| node_trouble(cluster, node).is_none()).filter_map(|node| finding(cluster, node)).collect()
+    input.nodes.values().filter(|node| node_trouble(input, node).is_none()).filter_map(|node| finding(input, node)).collect()
 }
 
-fn itself(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn itself(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let same = effect.subject == cause.subject || effect.also.contains(&cause.subject);
     same.then(|| say!(pod_failing_agent))
 }
 
-fn its_pods(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn its_pods(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let all = effect.objects().all(|pod| cause.also.contains(pod));
     all.then(|| say!(pod_node_failing))
 }

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let why = |name: &str| say!(why, name);
-    missing_agents(cluster, Role::Cni, why).into_iter().collect()
+    missing_agents(input, Role::Cni, why).into_iter().collect()
 }

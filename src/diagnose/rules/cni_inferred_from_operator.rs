@@ -8,10 +8,10 @@ use crate::model::products;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl get pods", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(cni) = cluster.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred) else { return Vec::new() };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(cni) = input.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred) else { return Vec::new() };
     // A list of all namespaces would show the agents; their absence there is a different fault.
-    if cluster.scope.covers_all(&Kind::Pod) {
+    if input.scope.covers_all(&Kind::Pod) {
         return Vec::new();
     }
     let [first, ..] = cni.evidence.as_slice() else { return Vec::new() };

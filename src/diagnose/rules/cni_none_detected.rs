@@ -1,8 +1,8 @@
 //! Nodes lack a pod network, and the list of all pods shows no network plugin: one cause for all of them.
 
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::families::pod_network::is_absent;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_cni_none_detected as texts;
 use crate::model::query::pods::list_names;
 
@@ -21,10 +21,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A kubelet is Ready only with a pod network. Some plugins run without pods.
-    if is_absent(cluster) && cluster.nodes.values().all(|node| node.is_ready() != Some(true)) {
-        finding(cluster).into_iter().collect()
+    if is_absent(input) && input.nodes.values().all(|node| node.is_ready() != Some(true)) {
+        finding(input).into_iter().collect()
     } else {
         Vec::new()
     }

@@ -3,6 +3,7 @@
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cni_several as texts;
 use crate::model::component::Role;
+use crate::model::object_ref::NODE;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pods_of};
 
@@ -12,14 +13,14 @@ pub(super) const RULE: Rule =
 /// Each of these can give pods their addresses. A cloud's own plugin often runs beside one of them, which then only enforces policies.
 const WHOLE: [&str; 8] = ["flannel", "weave-net", "calico", "canal", "cilium", "antrea", "kube-router", "kube-ovn"];
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let product = |pod: &Pod| pod.component.as_ref().map(|it| it.product.clone()).unwrap_or_default();
-    let agents = || pods_of(cluster, Role::Cni).filter(|pod| WHOLE.contains(&product(pod).as_str()));
+    let agents = || pods_of(input, Role::Cni).filter(|pod| WHOLE.contains(&product(pod).as_str()));
     let Some(first) = agents().next() else { return Vec::new() };
     let Some(second) = agents().find(|pod| product(pod) != product(first)) else { return Vec::new() };
     let (one, other) = (product(first), product(second));
     let (one, other) = (products::name(&one), products::name(&other));
-    let node = first.node.as_ref().map_or("NODE", |it| it.value.as_str());
+    let node = first.node.as_ref().map_or(NODE, |it| it.value.as_str());
     vec![
         Candidate::warning(say!(title, one, other))
             // Only their configuration would show whether they are meant to run together.

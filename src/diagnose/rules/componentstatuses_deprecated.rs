@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_componentstatuses_deprecated as texts;
 
 pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl get cs", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers probe the insecure
     // ports 10251 and 10252, which `--port=0` (kubeadm) closes; newer ones probe 10259 and 10257, where a refusal is a real fault.
     let closed = |message: &str| {
@@ -14,7 +14,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     };
     // If one of the two answers there, those ports are in use and the other component is down.
     let answers = |name: &str| {
-        let mut all = cluster.others.values().filter(|it| it.id.kind == Kind::ComponentStatus && it.id.name == name);
+        let mut all = input.others.values().filter(|it| it.id.kind == Kind::ComponentStatus && it.id.name == name);
         all.any(|it| it.column("status.phase").is_some_and(|status| status.value == "Healthy"))
     };
     let down = match (answers("scheduler"), answers("controller-manager")) {
@@ -22,8 +22,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         (true, false) => "kube-controller-manager",
         _ => "",
     };
-    let mut lines = cluster.others.values().filter(|it| it.id.kind == Kind::ComponentStatus).filter_map(|it| {
-        let message = it.fields.values().find(|field| closed(&field.value))?;
+    let mut lines = input.others.values().filter(|it| it.id.kind == Kind::ComponentStatus).filter_map(|it| {
+        let message = it.values().find(|field| closed(&field.value))?;
         Some((it, message.span))
     });
     let Some((first, span)) = lines.next() else { return Vec::new() };

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods",
     depth: Depth::Failure,
     site: &[Site::Kubelet, Site::Config],
-    check: |cluster| groups(cluster, waiting).iter().map(finding).collect(),
+    check: |input| groups(input, waiting).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
         cause, effect
     )
@@ -28,10 +28,10 @@ fn waiting(pod: &Pod) -> bool {
 }
 
 /// The kubelet's current error: the message of the waiting container, else the newest event. Older ones may be fixed by now.
-fn current_error(pod: &Pod) -> Option<Seen<String>> {
+fn current_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
     let mut waits = pod.containers.iter().filter(|it| it.reason.as_ref().is_some_and(|reason| reason.value.starts_with("CreateContainer")));
     let message = waits.find_map(|it| it.message.clone());
-    let event = newest_event(pod.events.iter().filter(|it| error_of(it).is_some()));
+    let event = newest_event(input.events_of(pod).filter(|it| error_of(it).is_some()));
     message.or_else(|| event.and_then(|it| Some(Seen::new(error_of(it)?.to_owned(), it.span))))
 }
 
@@ -41,12 +41,12 @@ fn error_of(event: &Event) -> Option<&str> {
     (event.reason == "Failed" && !matches!(error, "CreateContainerConfigError" | "CreateContainerError")).then_some(error)
 }
 
-fn finding(group: &Group<'_>) -> Candidate {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let state = pod_reason(pod);
     let mut evidence = group.quote_status(say!(note_status, state));
-    let error = group.pods().find_map(current_error);
+    let error = group.pods().find_map(|it| current_error(input, it));
     if let Some(error) = &error {
         evidence = evidence.and(error.span, say!(note_kubelet_error));
     }

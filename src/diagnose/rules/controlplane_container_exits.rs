@@ -18,8 +18,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "controlplane-container-exits");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("controlplane-container-exits").collect::<Vec<_>>();
     // Without etcd the API server cannot start, and without that the others cannot either.
     facts.sort_by_key(|it| {
         let names = ["etcd", "kube-apiserver"];
@@ -31,11 +31,11 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let id = first.message.split(' ').next().filter(|it| it.len() > 8 && it.bytes().all(|byte| byte.is_ascii_hexdigit()));
     let id = id.map_or_else(|| command!("$(crictl ps -a -q --name {name} | head -1)", name), |id| command!("{id}", id));
     let tool = if ["Exited (", "Restarting (", " Up "].iter().any(|it| first.message.contains(it)) { "docker" } else { "crictl" };
-    let host = first.node(cluster);
-    let of_prompt = cluster.provenance.origin(first.span).and_then(|it| it.host.as_deref());
+    let host = first.node(input);
+    let of_prompt = input.provenance.origin(first.span).and_then(|it| it.host.as_deref());
     let host = if host.kind == Kind::Node { host.name.as_str() } else { of_prompt.unwrap_or("control-plane") };
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::critical(say!(title, name))
             .why(match name {
@@ -48,9 +48,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     )
 }
 
-const GONE: Because = |cluster, _, _| {
+const GONE: Because = |input, _, _| {
     let server = |it: &&str| ["etcd", "kube-apiserver"].contains(it);
-    let down = log_findings::current_facts(cluster, "controlplane-container-exits").into_iter().map(part).any(|it| server(&it));
+    let down = input.logs_meaning("controlplane-container-exits").map(part).any(|it| server(&it));
     down.then(|| say!(api_server_depends))
 };
 

@@ -10,8 +10,8 @@ use crate::model::query::pods::pods_of;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl describe pod -n kube-system", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let servers: Vec<Running<'_>> = pods_of(cluster, Role::ApiServer).filter_map(running).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let servers: Vec<Running<'_>> = pods_of(input, Role::ApiServer).filter_map(running).collect();
     let (Some(oldest), Some(newest)) = (servers.iter().min_by_key(|it| it.minor), servers.iter().max_by_key(|it| it.minor)) else {
         return Vec::new();
     };
@@ -20,7 +20,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     if newest.minor > oldest.minor + 1 {
         return vec![finding(oldest, newest)];
     }
-    let followers = pods_of(cluster, Role::ControllerManager).chain(pods_of(cluster, Role::Scheduler));
+    let followers = pods_of(input, Role::ControllerManager).chain(pods_of(input, Role::Scheduler));
     followers
         .filter_map(running)
         .find_map(|it| {

@@ -19,15 +19,15 @@ fn kept_away(pod: &&Pod) -> bool {
     (known || users) && pod.is_ready() == Some(true)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes = cluster.topology.control_plane.len();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes = input.topology.control_plane.len();
     // A single node is a lab, where this is intended.
-    if cluster.topology.converged != Some(true) || nodes < 2 {
+    if input.topology.converged != Some(true) || nodes < 2 {
         return Vec::new();
     }
-    let Some(pod) = cluster.pods.values().find(kept_away) else { return Vec::new() };
+    let Some(pod) = input.pods.values().find(kept_away) else { return Vec::new() };
     let mut evidence: Option<Proof<Wording>> = None;
-    for span in cluster.nodes.values().filter_map(|node| node.roles_seen) {
+    for span in input.nodes.values().filter_map(|node| node.roles_seen) {
         let note = say!(note_control_plane);
         evidence = Some(match evidence.take() {
             Some(proof) => proof.and(span, note),
@@ -38,7 +38,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     vec![
         Candidate::info(say!(title, nodes))
             .likely()
-            .also(cluster.nodes.values().map(|node| node.id.clone()).collect())
+            .also(input.nodes.values().map(|node| node.id.clone()).collect())
             .why(say!(why))
             .fix(say!(fix))
             .run(command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'").suggest(say!(shows)))

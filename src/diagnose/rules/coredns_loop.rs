@@ -4,6 +4,7 @@ use crate::diagnose::families::dns::{is_server, servers};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_loop as texts;
 use crate::model::log_fact::LogFact;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
@@ -16,9 +17,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts: Vec<&LogFact> = cluster.logs.iter().filter(|it| it.signature == "coredns-loop").collect();
-    finding(cluster, &facts).into_iter().collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<&LogFact> = input.logs_meaning("coredns-loop").collect();
+    finding(input, &facts).into_iter().collect()
 }
 
 const DOWN: Because = |_, _, _| Some(say!(coredns_exits_soon));
@@ -41,7 +42,7 @@ fn finding(cluster: &Cluster, facts: &[&LogFact]) -> Option<Candidate> {
     for pod in &pods {
         evidence = evidence.and(pod_line(pod), say!(note_crash_looping));
     }
-    let node = pods.iter().find_map(|pod| pod.node.as_ref()).map_or("NODE", |it| it.value.as_str());
+    let node = pods.iter().find_map(|pod| pod.node.as_ref()).map_or(NODE, |it| it.value.as_str());
     let rke2 = cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2");
     let map = if rke2 { "rke2-coredns-rke2-coredns" } else { "coredns" };
     Some(

@@ -26,19 +26,19 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = all_down(cluster);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = all_down(input);
     // `coredns-pending-no-cni` reports that case with its cause.
-    if dns_waits(cluster, &pods) {
+    if dns_waits(input, &pods) {
         return Vec::new();
     }
-    finding(cluster, &pods).into_iter().collect()
+    finding(input, &pods).into_iter().collect()
 }
 
 /// Only the DNS pods wait, and the text does not say why: then the missing DNS is the better headline.
-fn waits_alone(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn waits_alone(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let dns = |id: &ObjectRef| *id == cause.subject || cause.also.contains(id);
-    let alone = !no_nodes(cluster) && effect.objects().all(dns);
+    let alone = !no_nodes(input) && effect.objects().all(dns);
     alone.then(|| say!(dns_pods))
 }
 

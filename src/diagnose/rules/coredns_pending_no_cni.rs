@@ -6,6 +6,7 @@ use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_pending_no_cni as texts;
 use crate::model::event::Event;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
@@ -21,12 +22,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = all_down(cluster);
-    if !dns_waits(cluster, &pods) {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = all_down(input);
+    if !dns_waits(input, &pods) {
         return Vec::new();
     }
-    finding(cluster, &pods).into_iter().collect()
+    finding(input, &pods).into_iter().collect()
 }
 
 /// The scheduler says that nodes are not ready.
@@ -35,14 +36,14 @@ fn not_ready(event: &&Event) -> bool {
         && scheduler::read(&event.message).reasons.iter().any(|it| it.taint() == Some("node.kubernetes.io/not-ready"))
 }
 
-fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
+fn finding(input: &Input<'_>, pods: &[&Pod]) -> Option<Candidate> {
     let (first, rest) = pods.split_first()?;
     let name = first.id.name.as_str();
     let mut evidence = Proof::new(pod_line(first), say!(note_waiting_start));
     for pod in rest {
         evidence = evidence.and(pod_line(pod), say!(note_same_here));
     }
-    let event = pods.iter().flat_map(|pod| &pod.events).find(not_ready);
+    let event = pods.iter().flat_map(|pod| input.events_of(pod)).find(not_ready);
     if let Some(event) = event {
         evidence = evidence.and(event.span, say!(note_scheduler_finds));
     }
@@ -60,7 +61,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
                 .suggest(say!(shows_cni_plugin)),
             )
             .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name).suggest(say!(shows_why_pod)))
-            .run(command!("ls /etc/cni/net.d").suggest_on(cluster.nodes.keys().next().map_or("NODE", String::as_str), say!(shows_empty_no)))
+            .run(command!("ls /etc/cni/net.d").suggest_on(input.nodes.keys().next().map_or(NODE, String::as_str), say!(shows_empty_no)))
             .proof(evidence),
     )
 }

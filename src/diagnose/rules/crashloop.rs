@@ -65,13 +65,13 @@ fn runs_again(it: &Container) -> bool {
 }
 
 /// Whether the pod has failed, possibly permanently as Job pods do, and no other attempt succeeded.
-fn gave_up(cluster: &Cluster, pod: &Pod) -> bool {
+fn gave_up(input: &Input<'_>, pod: &Pod) -> bool {
     let well = |it: &Pod| it.is_well() == Some(true) && job_family(it) == job_family(pod);
     let recent = pod.age_secs.as_ref().is_none_or(|it| it.value < TODAY_SECS);
     (pod_status(pod) == "Error" || never_restarts(pod))
         && recent
-        && !is_job_finished(cluster, pod)
-        && !cluster.pods_in(pod.id.namespace.as_deref()).any(well)
+        && !is_job_finished(input, pod)
+        && !input.pods_in(pod.id.namespace.as_deref()).any(well)
 }
 
 /// The runtime could not start its program, so there is no log.
@@ -84,22 +84,19 @@ fn alike(pod: &Pod) -> &str {
     if matches!(pod_reason(pod), "Error" | "Running" | "Completed") && crashing(pod) { "CrashLoopBackOff" } else { pod_reason(pod) }
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(cluster, pod).is_some_and(is_old);
-    let pods = cluster.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(cluster, pod));
-    groups_by(pods.filter(|pod| !cluster.is_replaced(pod)).collect(), alike).iter().map(|group| finding(cluster, group)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(input, pod).is_some_and(is_old);
+    let pods = input.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(input, pod));
+    groups_by(pods.filter(|pod| !input.is_replaced(pod)).collect(), alike).iter().map(|group| finding(input, group)).collect()
 }
 
 /// DNS cannot start, because the network agent fails on every node that the text shows.
-fn network_agent(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn network_agent(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let fails = |pod: &Pod| cause.objects().any(|id| *id == pod.id);
-    let product = cluster.pods.get(&cause.subject)?.component.as_ref().filter(|it| it.role == Role::Cni)?.product.as_str();
-    let all = cluster
-        .pods
-        .values()
-        .filter(|pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Cni && it.product == product))
-        .all(fails);
-    let starting = matches!(pod_reason(cluster.pods.get(&effect.subject)?), "ContainerCreating" | "Pending" | "Unknown");
+    let product = input.pods.get(&cause.subject)?.component.as_ref().filter(|it| it.role == Role::Cni)?.product.as_str();
+    let all =
+        input.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Cni && it.product == product)).all(fails);
+    let starting = matches!(pod_reason(input.pods.get(&effect.subject)?), "ContainerCreating" | "Pending" | "Unknown");
     (all && starting).then(|| say!(pods_depend_network))
 }
 
@@ -112,7 +109,7 @@ fn culprit(pod: &Pod) -> Option<&Container> {
     pod.containers.iter().find(waits).or_else(|| pod.containers.iter().find(|it| it.exit_code.is_some() && !it.init))
 }
 
-fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let count = group.pods().filter_map(|pod| pod.restarts.as_ref()).map(|it| it.value.count).max();
     let note = if count.is_some() { say!(note_status_restarts) } else { say!(note_kubelet_message) };
@@ -142,7 +139,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
         why = say!(why_last_run, name, code = code.value);
         if !out_of_memory(container) {
             let meaning = exit_code_meaning(code.value);
-            (why, fix) = (Wording::then(&why, &meaning.why.wording()), meaning.fix.wording());
+            (why, fix) = (why.then(&meaning.why.wording()), meaning.fix.wording());
         }
         is_explained = true;
     }
@@ -150,7 +147,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
     let completed = |pod: &Pod| {
         let now = pod.status.as_ref().filter(|it| it.value == "Completed").map(|it| it.span);
         now.or_else(|| {
-            cluster
+            input
                 .changes
                 .iter()
                 .find(|it| it.object == pod.id && it.field == "STATUS" && it.from.value == "Completed")
@@ -164,23 +161,23 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
         (why, fix) = (exit_code_meaning(0).why.wording(), exit_code_meaning(0).fix.wording());
         is_explained = true;
     }
-    let refused = group.pods().find_map(start_error);
+    let refused = group.pods().find_map(|it| start_error(input, it));
     let what = if let Some(refused) = &refused {
         evidence = evidence.and(refused.span, say!(note_runtime_message));
         let (what, because, start_fix) = explain_start_error(&refused.value);
         (why, fix) = (because, start_fix);
         Some(what)
-    } else if let Some(log) = group.pods().find_map(|pod| worst_line(cluster, &pod.id)) {
+    } else if let Some(log) = group.pods().find_map(|pod| worst_line(input, &pod.id)) {
         evidence = evidence.and(log.last_span, say!(note_log));
-        why = Wording::then(&why, &say!(why_log_shows, message = shorten_message(&log.message)));
-        fix = fix_for_log(cluster, log);
+        why = why.then(&say!(why_log_shows, message = shorten_message(&log.message)));
+        fix = fix_for_log(input, log);
         None
     } else {
         if !is_explained {
-            why = Wording::then(&why, &say!(why_input_not));
+            why = why.then(&say!(why_input_not));
         }
         let is_own = |name: &str| group.pods().any(|pod| pod.id.name == name);
-        let has_log = cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(is_own)) && unread(cluster, &pod.id).is_none();
+        let has_log = input.has_log(is_own) && unread(input, &pod.id).is_none();
         // The advice for an exit without a more specific code is to read the log.
         if has_log && (!is_explained || fix == exit_code_meaning(2).fix.wording()) {
             fix = say!(fix_check_changed);
@@ -199,7 +196,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
         None => command!(" --previous"),
     };
     let log = command!("kubectl logs{of} {name}{which} --tail=50", of, name, which).suggest(say!(shows_last_log));
-    let log = unread(cluster, &pod.id).unwrap_or(log);
+    let log = unread(input, &pod.id).unwrap_or(log);
     let describe = command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_exit_code));
     Candidate::with_severity(if once { Severity::Warning } else { Severity::Critical }, title(group, failed, what, count))
         .confidence(if pod_reason(pod) == "Running" { Confidence::Likely } else { Confidence::Certain })
@@ -213,9 +210,9 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
 
 /// How to read the log where the text shows that `kubectl logs` fails, because the API server cannot reach the kubelet.
 /// Source: kubernetes/kubernetes, `pkg/registry/core/pod/strategy.go`, `LogLocation`.
-fn unread(cluster: &Cluster, pod: &ObjectRef) -> Option<Suggestion> {
+fn unread(input: &Input<'_>, pod: &ObjectRef) -> Option<Suggestion> {
     let path = format!("/containerLogs/{}/{}/", pod.namespace.as_deref().unwrap_or("default"), pod.name);
-    let (before, after) = cluster.messages.iter().find_map(|it| it.text.split_once(&path))?;
+    let (before, after) = input.answers().find_map(|it| it.text.split_once(&path))?;
     let host = between(before, "https://", ":")?;
     let container = after.split(['?', ':', '"']).next()?;
     let command = command!("crictl logs --tail=50 $(crictl ps --all --quiet --name {container} | head -n 1)", container);

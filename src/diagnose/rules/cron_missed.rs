@@ -23,19 +23,14 @@ fn missed(event: &Event) -> bool {
         && event.object.as_ref().is_some_and(|it| it.kind == Kind::CronJob)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let crons: BTreeSet<_> = cluster.events.iter().filter(|it| missed(it)).filter_map(|it| it.object.clone()).collect();
-    crons.iter().filter_map(|cron| finding(cluster, cron)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let crons: BTreeSet<_> = input.events().filter(|it| missed(it)).filter_map(|it| it.object.clone()).collect();
+    crons.iter().filter_map(|cron| finding(input, cron)).collect()
 }
 
-fn finding(cluster: &Cluster, cron: &ObjectRef) -> Option<Candidate> {
-    let about = || cluster.events_about(cron);
+fn finding(input: &Input<'_>, cron: &ObjectRef) -> Option<Candidate> {
+    let about = || input.events_about(cron);
     let event = newest_event(about().filter(|it| missed(it)))?;
-    let started = newest_event(about().filter(|it| it.reason == "SuccessfulCreate"));
-    // It has started a Job since then.
-    if started.and_then(|it| it.age_secs).zip(event.age_secs).is_some_and(|(started, missed)| started < missed) {
-        return None;
-    }
     let name = cron.name.as_str();
     let (why, fix) = match event.reason.as_str() {
         // Source: kubernetes/kubernetes pkg/controller/cronjob/utils.go: since 1.21 only a warning.

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get cronjobs,jobs",
     depth: Depth::State,
     site: &[Site::Controllers],
-    check: |cluster| runs(cluster).iter().filter_map(|(id, runs)| finding(cluster, id, runs)).collect(),
+    check: |input| runs(input).iter().filter_map(|(id, runs)| finding(input, id, runs)).collect(),
     ..Rule::DEFAULT
 };
 
@@ -79,7 +79,7 @@ fn active(cron: &Other) -> Option<(u64, Span)> {
     if let Some(line) = cron.label("status.active") {
         return Some((line.value.split(", ").filter(|it| *it != "<none>").count() as u64, line.span));
     }
-    let names = || cron.fields.iter().filter(|(path, _)| path.starts_with("status.active.") && path.rsplit('.').next() == Some("name"));
+    let names = || cron.below("status.active").filter(|(path, _)| path.rsplit('.').next() == Some("name"));
     Some((names().count() as u64, names().next()?.1.span))
 }
 

@@ -8,7 +8,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get cronjobs -A",
     depth: Depth::Cause,
     site: &[Site::Controllers],
-    check: |cluster| cluster.others_of(&Kind::CronJob).filter_map(finding).collect(),
+    check: |input| input.others_of(&Kind::CronJob).filter_map(finding).collect(),
     ..Rule::DEFAULT
 };
 

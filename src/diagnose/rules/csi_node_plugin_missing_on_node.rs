@@ -3,13 +3,14 @@
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_csi_node_plugin_missing_on_node as texts;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |cluster| mount_problems(cluster, MountProblem::NoDriver).iter().map(finding).collect(),
+    check: |input| mount_problems(input, MountProblem::NoDriver).iter().map(finding).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
     ],
@@ -21,7 +22,7 @@ fn finding(trouble: &Trouble<'_>) -> Candidate {
     // `… driver name nfs.csi.k8s.io not found in the list of registered CSI drivers`
     let driver = trouble.event.message.split_once("driver name ").and_then(|(_, rest)| rest.split(' ').next()).unwrap_or_default();
     let node = trouble.pod.and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
-    let place = node.map_or_else(|| "NODE".to_owned(), str::to_owned);
+    let place = node.map_or_else(|| NODE.to_owned(), str::to_owned);
     Candidate::critical(say!(title, name, driver))
         .about(&trouble.id)
         .also(trouble.also.clone())

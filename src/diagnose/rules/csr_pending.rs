@@ -20,9 +20,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let waiting: Vec<&Other> =
-        cluster.others.values().filter(|it| it.id.kind == Kind::CertificateSigningRequest && waits(cluster, it)).collect();
+        input.others.values().filter(|it| it.id.kind == Kind::CertificateSigningRequest && waits(input, it)).collect();
     let Some((first, rest)) = waiting.split_first() else { return Vec::new() };
     let mut who: BTreeSet<&str> = BTreeSet::new();
     let mut evidence = Proof::new(line(first), say!(note_awaiting_approval));
@@ -58,15 +58,15 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 /// The node requested a new client certificate that nobody has approved.
-fn awaits_approval(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn awaits_approval(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let of_node = |id: &ObjectRef| {
-        cluster.others.get(id).is_some_and(|it| {
+        input.others.get(id).is_some_and(|it| {
             it.signer() == "kubernetes.io/kube-apiserver-client-kubelet"
                 && it.requestor().strip_prefix("system:node:") == Some(effect.subject.name.as_str())
         })
     };
     // On OpenShift a kubelet whose certificate expired while it was off joins again like a new node.
-    let is_bootstrap = |id: &ObjectRef| cluster.others.get(id).is_some_and(|it| it.requestor().ends_with(":node-bootstrapper"));
+    let is_bootstrap = |id: &ObjectRef| input.others.get(id).is_some_and(|it| it.requestor().ends_with(":node-bootstrapper"));
     if cause.objects().any(is_bootstrap) {
         return Some(say!(kubelets_requesting_certificates));
     }

@@ -10,9 +10,9 @@ pub(super) const RULE: Rule =
 /// An object younger than this has been recreated.
 const RECREATED_SECS: i64 = 60;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let deleted = cluster.logs.iter().filter(|it| it.signature == "object-deleted");
-    deleted.filter_map(|fact| Some(finding(cluster, fact, still(cluster, fact)?))).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let deleted = input.logs_meaning("object-deleted");
+    deleted.filter_map(|fact| Some(finding(input, fact, still(input, fact)?))).collect()
 }
 
 /// The object, if a list after the deletion still has it. Other rules cover what is shown as Terminating.
@@ -25,7 +25,7 @@ fn still<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a Other> {
         |it: &Other| Some(it.id.name.as_str()) == fact.name.as_deref() && (fact.namespace.is_none() || it.id.namespace == fact.namespace);
     let it = cluster.others.values().find(|it| named(it) && kind(it))?;
     let after = it.sightings.iter().any(|at| at.source == fact.span.source && at.start > fact.span.start);
-    let terminating = it.fields.values().any(|it| it.value == "Terminating");
+    let terminating = it.values().any(|it| it.value == "Terminating");
     (after && !terminating && cluster.age_of(it).is_none_or(|age| age > RECREATED_SECS)).then_some(it)
 }
 

@@ -20,13 +20,13 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Source: kubernetes.io, "Deployments": progressDeadlineSeconds is 600 by default.
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let of_objects = cluster.others.values().filter(|it| it.id.kind == Kind::Deployment && !is_zero(it)).filter_map(|it| {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let of_objects = input.others.values().filter(|it| it.id.kind == Kind::Deployment && !is_zero(it)).filter_map(|it| {
         let stuck = it.condition("Progressing").filter(|condition| condition.reason == "ProgressDeadlineExceeded")?;
-        Some(finding(cluster, &it.id, Some(it), Proof::new(stuck.span, say!(note_no_progress))))
+        Some(finding(input, &it.id, Some(it), Proof::new(stuck.span, say!(note_no_progress))))
     });
     let mut res: Vec<Candidate> = of_objects.collect();
-    for output in &cluster.messages {
+    for output in input.answers() {
         let Some(name) = output
             .text
             .split_once("deployment \"")
@@ -37,25 +37,25 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         };
         if res.iter().all(|it| it.subject.name != name) {
             let is_in_namespace = |id: &ObjectRef| output.namespace.is_none() || id.namespace.is_none() || id.namespace == output.namespace;
-            let id = cluster.others.keys().find(|id| id.kind == Kind::Deployment && id.name == name && is_in_namespace(id)).cloned();
+            let id = input.others.keys().find(|id| id.kind == Kind::Deployment && id.name == name && is_in_namespace(id)).cloned();
             let id = id.unwrap_or_else(|| ObjectRef {
-                namespace: output.namespace.clone().or_else(|| namespace_of(cluster, name)),
+                namespace: output.namespace.clone().or_else(|| namespace_of(input, name)),
                 ..ObjectRef::cluster_scoped(Kind::Deployment, name)
             });
-            res.push(finding(cluster, &id, cluster.others.get(&id), Proof::new(output.span, say!(note_output_kubectl))));
+            res.push(finding(input, &id, input.others.get(&id), Proof::new(output.span, say!(note_output_kubectl))));
         }
     }
     // A stuck rollout has a running pod that is not ready, so only namespaces with such a pod are searched.
-    let slow = cluster.noteworthy_pods().filter(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(false));
+    let slow = input.noteworthy_pods().filter(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(false));
     let namespaces: BTreeSet<_> = slow.map(|pod| pod.id.namespace.as_deref()).collect();
-    let pods = namespaces.iter().flat_map(|it| cluster.pods_in(*it)).filter(|pod| replica_set(pod).is_some()).collect();
+    let pods = namespaces.iter().flat_map(|it| input.pods_in(*it)).filter(|pod| replica_set(pod).is_some()).collect();
     for group in groups_by(pods, any_status) {
         let id = ObjectRef { kind: Kind::Deployment, namespace: group.first.id.namespace.clone(), name: workload_of(group.first) };
-        let shown = cluster.others.get(&id);
+        let shown = input.others.get(&id);
         let whole = shown.and_then(Other::replicas).is_some_and(|it| it.ready >= it.wanted);
-        if let Some(new) = stalled(cluster, &group).filter(|_| !whole && res.iter().all(|it| it.subject != id)) {
+        if let Some(new) = stalled(input, &group).filter(|_| !whole && res.iter().all(|it| it.subject != id)) {
             let proof = Proof::new(pod_line(new), say!(note_new_replicaset));
-            res.push(Candidate { confidence: Confidence::Likely, ..finding(cluster, &id, shown, proof) });
+            res.push(Candidate { confidence: Confidence::Likely, ..finding(input, &id, shown, proof) });
         }
     }
     res
@@ -69,7 +69,7 @@ fn namespace_of(cluster: &Cluster, name: &str) -> Option<String> {
 }
 
 /// The finding is about the new pods of that rollout.
-fn waited_for(_: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn waited_for(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let its = effect.also.contains(&cause.subject) || cause.also.contains(&effect.subject);
     its.then(|| say!(rollout_waiting_new))
 }
@@ -89,16 +89,14 @@ fn stalled<'a>(cluster: &Cluster, group: &'a Group<'_>) -> Option<&'a Pod> {
     (waits && since >= DEADLINE_SECS && old.iter().any(|pod| serves(&pod))).then_some(newest)
 }
 
-fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidence: Proof<Wording>) -> Candidate {
+fn finding(input: &Input<'_>, id: &ObjectRef, shown: Option<&Other>, mut evidence: Proof<Wording>) -> Candidate {
     let name = id.name.as_str();
-    let waiting: Vec<&Pod> = cluster
-        .pods_related(id.namespace.as_deref(), name)
-        .filter(|pod| pod.is_ready() == Some(false) && workload_of(pod) == name)
-        .collect();
+    let waiting: Vec<&Pod> =
+        input.pods_related(id.namespace.as_deref(), name).filter(|pod| pod.is_ready() == Some(false) && workload_of(pod) == name).collect();
     for pod in waiting.iter().take(3) {
         evidence = evidence.and(pod_line(pod), say!(note_pod_not));
     }
-    let check = waiting.iter().find_map(|pod| failed_probe(pod, "Readiness"));
+    let check = waiting.iter().find_map(|pod| failed_probe(input, pod, "Readiness"));
     if let Some(event) = check {
         evidence = evidence.and(event.span, say!(note_readiness_probe));
     }
@@ -131,8 +129,8 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     .about(id)
     .also(waiting.iter().map(|pod| pod.id.clone()).collect())
     .why(match check.map(|it| explain_probe_answer(&it.message)) {
-        Some(check) => Wording::then(&Wording::then(&mechanism, &serving), &check),
-        None => Wording::then(&mechanism, &serving),
+        Some(check) => Wording::then(&mechanism.then(&serving), &check),
+        None => mechanism.then(&serving),
     })
     .fix(say!(fix, of, name))
     .run(command!("kubectl get pods{of}{selector} -o wide", of, selector).suggest(say!(shows_pods_not)))

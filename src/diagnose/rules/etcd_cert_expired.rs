@@ -16,8 +16,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts = log_findings::current_facts(cluster, "etcd-cert-expired");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<_> = input.logs_meaning("etcd-cert-expired").collect();
     // A single rejected connection may be a client without a certificate, such as a metrics scraper. An expiry counts at once.
     let expired = facts.iter().any(|it| states("x509-expired", &it.message));
     let Some(first) = facts.first().filter(|_| expired || log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
@@ -25,7 +25,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");
     let title = if expired { say!(title_certificate_expired, who) } else { say!(title_connections_fail, who) };
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::with_severity(if expired { Severity::Critical } else { Severity::Warning }, title)
             .confidence(if expired { Confidence::Certain } else { Confidence::Likely })
@@ -46,9 +46,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 const SAME: Because =
     |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_shows_rejected));
 
-const ASKS: Because = |cluster, _, effect| {
+const ASKS: Because = |input, _, effect| {
     let quoted = |at| effect.evidence.iter().any(|it| it.span == at);
-    let asks = cluster.logs.iter().any(|it| quoted(it.last_span) && it.message.contains(":2379") && it.message.contains("certificate"));
+    let asks = input.logs().any(|it| quoted(it.last_span) && it.message.contains(":2379") && it.message.contains("certificate"));
     asks.then(|| say!(certificate_used_connections))
 };
 

@@ -5,6 +5,7 @@ use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_crashloop as texts;
 use crate::model::component::Role;
+use crate::model::object_ref::NODE;
 use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
@@ -24,10 +25,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut found = static_pod::not_ready(cluster, Role::Etcd, |left| {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut found = static_pod::not_ready(input, Role::Etcd, |left| {
         let quorum = Quorum::new(u32::try_from(left + 1).unwrap_or(1), u32::try_from(left).unwrap_or(0));
-        match cluster.topology.quorum.unwrap_or(quorum) {
+        match input.topology.quorum.unwrap_or(quorum) {
             it if it.members == 1 => {
                 say!(why_only_etcd)
             }
@@ -36,9 +37,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         }
     });
     for it in &mut found {
-        let node = cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
-        let node = node.or(it.subject.name.strip_prefix("etcd-")).unwrap_or("NODE");
-        it.fix = if log_findings::worst_line(cluster, &it.subject).is_some_and(|it| Said::DiskFull.is_in(&it.message)) {
+        let node = input.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
+        let node = node.or(it.subject.name.strip_prefix("etcd-")).unwrap_or(NODE);
+        it.fix = if log_findings::worst_line(input, &it.subject).is_some_and(|it| Said::DiskFull.is_in(&it.message)) {
             say!(fix)
         } else {
             Wording::then(&it.fix, &say!(why_common_cause))

@@ -15,14 +15,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts = log_findings::current_facts(cluster, "etcd-endpoint-unhealthy");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<_> = input.logs_meaning("etcd-endpoint-unhealthy").collect();
     let Some(first) = facts.first() else { return Vec::new() };
     let words = first.message.split([' ', '|']).find(|it| it.contains(":2379"));
     let at = words.unwrap_or("etcd").trim_end_matches(':');
     let host = at.rsplit("//").next().and_then(|it| it.rsplit_once(':')).map_or("control-plane", |(host, _)| host);
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::critical(say!(title, at))
             // Source: etcd-io/etcd etcdctl/ctlv3/command/ep_command.go.

@@ -16,17 +16,17 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "etcd-initial-cluster-state-existing-wrong");
-    facts.extend(log_findings::current_facts(cluster, "etcd-member-removed"));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("etcd-initial-cluster-state-existing-wrong").collect::<Vec<_>>();
+    facts.extend(input.logs_meaning("etcd-member-removed").collect::<Vec<_>>());
     // A member that is ready has joined. It logs the same words about a peer that has not.
-    facts.retain(|it| cluster.health(&log_findings::log_object(cluster, it)) != Health::Healthy);
+    facts.retain(|it| input.health(&log_findings::log_object(input, it)) != Health::Healthy);
     let Some(first) = facts.first() else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");
     let removed = first.signature == "etcd-member-removed";
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::critical(if removed { say!(title_removed_etcd, who) } else { say!(title_cannot_join, who) })
             .why(say!(why, said = log_findings::excerpt(&first.message)))

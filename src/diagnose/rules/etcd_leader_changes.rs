@@ -15,15 +15,15 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "etcd-leader-changes");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("etcd-leader-changes").collect::<Vec<_>>();
     // Each election writes up to three lines, and every start has one. Elections that are spread over days are routine maintenance.
     facts.retain(|it| it.count >= MIN_LINES && matches!((it.first, it.last), (Some(first), Some(last)) if last.0 - first.0 < DAY_SECS));
     let Some(first) = facts.first() else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let span = first.last.zip(first.first).map_or(0, |(last, first)| last.0 - first.0) / 60;
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::warning(say!(title, who, lines = first.count, span))
             .likely()

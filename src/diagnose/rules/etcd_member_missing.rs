@@ -28,35 +28,35 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    if cluster.topology.etcd != EtcdLayout::Stacked {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    if input.topology.etcd != EtcdLayout::Stacked {
         return Vec::new();
     }
     let of_member = |member: &ControlPlaneNode| {
-        let open = finding(cluster, member)?;
-        Some(match missing_manifest(cluster, &member.node) {
-            Some(listing) => without_manifest(cluster, &member.node, listing, open),
+        let open = finding(input, member)?;
+        Some(match missing_manifest(input, &member.node) {
+            Some(listing) => without_manifest(input, &member.node, listing, open),
             None => open,
         })
     };
-    cluster.topology.control_plane.iter().filter_map(of_member).collect()
+    input.topology.control_plane.iter().filter_map(of_member).collect()
 }
 
-fn story(cluster: &Cluster, root: &Candidate) -> Story {
+fn story(input: &Input<'_>, root: &Candidate) -> Story {
     let node = node_of(&root.subject.name, "etcd-").unwrap_or_default();
     let manifest_removed = say!(why_etcd_manifest);
     // The kubelet never evicts static pods. Source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go.
     let disk_full = say!(why_disk_full);
     let member_removed = say!(why_member_removed, node);
-    let has_lost_manifest = missing_manifest(cluster, node).is_some();
+    let has_lost_manifest = missing_manifest(input, node).is_some();
     // Removing a member on purpose also removes its manifest, but does not leave a failing API server behind.
     let alternatives = [
-        (manifest_removed, has_lost_manifest || has_run(cluster, node, "manifests")),
-        (disk_full, has_lost_manifest || has_run(cluster, node, "df -")),
+        (manifest_removed, has_lost_manifest || has_run(input, node, "manifests")),
+        (disk_full, has_lost_manifest || has_run(input, node, "df -")),
         (member_removed, has_lost_manifest && root.severity == Severity::Critical),
     ];
     let open = alternatives.into_iter().filter(|(_, is_settled)| !is_settled).map(|(alternative, _)| alternative);
-    Story { still_works: still_works(cluster), alternatives: open.collect(), ..Story::default() }
+    Story { still_works: still_works(input), alternatives: open.collect(), ..Story::default() }
 }
 
 /// Whether a line was printed on that node: by its prompt, or else because no other node lacks etcd.
@@ -74,9 +74,9 @@ fn has_run(cluster: &Cluster, node: &str, word: &str) -> bool {
 }
 
 /// The listing of the node's static pod manifests, if it lacks that of etcd.
-fn missing_manifest(cluster: &Cluster, node: &str) -> Option<Span> {
-    let listings = cluster.logs.iter().filter(|fact| fact.program.as_deref() == Some("ls") && is_from(cluster, node, fact.last_span));
-    listings.filter(|fact| fact.meaning().is_some_and(|it| it.entry.id == "etcd-manifest-missing")).map(|fact| fact.last_span).next()
+fn missing_manifest(input: &Input<'_>, node: &str) -> Option<Span> {
+    let listings = input.logs_meaning("etcd-manifest-missing").filter(|fact| is_from(input, node, fact.last_span));
+    listings.map(|fact| fact.last_span).next()
 }
 
 /// The finding once the listing has shown the cause. Nothing is left to check, so it has no commands.

@@ -16,9 +16,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res = Vec::new();
-    for pod in pods_of(cluster, Role::Etcd) {
+    for pod in pods_of(input, Role::Etcd) {
         let Some(urls) = pod.flag("listen-client-urls") else { continue };
         let own = |url: &str| ["127.0.0.1", "localhost", "[::1]"].iter().any(|it| url.contains(it));
         let outside = |scheme: &str| urls.value.split(',').any(|url| url.starts_with(scheme) && !own(url));

@@ -4,6 +4,7 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_nospace_alarm as texts;
+use crate::model::object_ref::POD;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -16,9 +17,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let facts = log_findings::current_facts(cluster, "etcd-nospace-alarm");
-    let rejection = cluster.messages.iter().find(|it| has_signal(it, "etcd-nospace-alarm"));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let facts: Vec<_> = input.logs_meaning("etcd-nospace-alarm").collect();
+    let rejection = input.answers().find(|it| has_signal(it, "etcd-nospace-alarm"));
     let evidence = match (facts.first(), rejection) {
         (_, Some(rejection)) => Proof::new(rejection.span, say!(note)),
         (Some(fact), None) => log_findings::log_proof(fact),
@@ -26,17 +27,17 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     };
     let evidence = facts.iter().fold(evidence, |proof, fact| proof.and(fact.last_span, log_findings::log_note(fact)));
     let pod = facts.iter().find(|it| log_findings::is_from_program(it, "etcd")).and_then(|it| it.name.as_deref());
-    let known = || cluster.topology.control_plane.iter().find_map(|it| it.etcd.pod()).map(|it| it.name.as_str());
-    let pod = pod.or_else(known).unwrap_or("etcd-NODE");
+    let known = || input.topology.control_plane.iter().find_map(|it| it.etcd.pod()).map(|it| it.name.as_str());
+    let pod = pod.or_else(known).unwrap_or(POD);
     // The paths of RKE2, and those of kubeadm.
-    let (ca, pair) = if cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2") {
+    let (ca, pair) = if input.distribution.as_ref().is_some_and(|it| it.value == "rke2") {
         ("/var/lib/rancher/rke2/server/tls/etcd/server-ca", "/var/lib/rancher/rke2/server/tls/etcd/server-client")
     } else {
         ("/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/etcd/server")
     };
     vec![
         Candidate::critical(say!(title))
-            .also(facts.iter().map(|it| log_findings::log_object(cluster, it)).collect())
+            .also(facts.iter().map(|it| log_findings::log_object(input, it)).collect())
             // Source: etcd operations guide, maintenance: quota 2 GiB unless `--quota-backend-bytes` says otherwise, advised up to 8 GiB.
             .why(say!(why))
             .fix(say!(fix))

@@ -16,17 +16,17 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(quorum) = cluster.topology.quorum else { return Vec::new() };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(quorum) = input.topology.quorum else { return Vec::new() };
     if quorum.alive >= quorum.members || !quorum.has_majority() || quorum.failure_tolerance() > 0 {
         return Vec::new();
     }
-    let Some(evidence) = members(cluster) else { return Vec::new() };
+    let Some(evidence) = members(input) else { return Vec::new() };
     let Quorum { members, alive, needed } = quorum;
     vec![
         Candidate::critical(say!(title, alive, members, needed))
             .likely()
-            .also(cluster.topology.control_plane.iter().filter_map(|it| it.etcd.pod().cloned()).collect())
+            .also(input.topology.control_plane.iter().filter_map(|it| it.etcd.pod().cloned()).collect())
             // Source: etcd.io, "Runtime reconfiguration".
             .why(say!(why_members_etcd, members, needed, alive))
             .fix(say!(fix))
@@ -35,8 +35,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     ]
 }
 
-fn story(cluster: &Cluster, _root: &Candidate) -> Story {
-    let needed = cluster.topology.quorum.map_or(0, |it| it.needed);
+fn story(input: &Input<'_>, _root: &Candidate) -> Story {
+    let needed = input.topology.quorum.map_or(0, |it| it.needed);
     let next = say!(why_one_more, needed);
     Story { at_risk: vec![next], ..Story::default() }
 }

@@ -22,15 +22,15 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(quorum) = cluster.topology.quorum.filter(|it| !it.has_majority()) else { return Vec::new() };
-    let Some(evidence) = members(cluster) else { return Vec::new() };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(quorum) = input.topology.quorum.filter(|it| !it.has_majority()) else { return Vec::new() };
+    let Some(evidence) = members(input) else { return Vec::new() };
     let Quorum { members, alive, needed } = quorum;
     vec![
         Candidate::critical(say!(title, alive, members, needed))
             // The list could still be printed, so the pods' status may be out of date.
             .possible()
-            .also(cluster.topology.control_plane.iter().filter_map(|it| it.etcd.pod().cloned()).collect())
+            .also(input.topology.control_plane.iter().filter_map(|it| it.etcd.pod().cloned()).collect())
             // Source: etcd.io, "Runtime reconfiguration".
             .why(say!(why))
             .fix(say!(fix))

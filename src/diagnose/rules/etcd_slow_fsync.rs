@@ -23,14 +23,14 @@ pub(super) const RULE: Rule = Rule {
 /// A few slow answers happen at any start and during every large list.
 const MIN_LINES: u64 = 3;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut facts = log_findings::current_facts(cluster, "etcd-slow-fsync");
-    facts.extend(log_findings::current_facts(cluster, "etcd-readindex-slow"));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut facts = input.logs_meaning("etcd-slow-fsync").collect::<Vec<_>>();
+    facts.extend(input.logs_meaning("etcd-readindex-slow").collect::<Vec<_>>());
     let lines = log_findings::line_count(&facts);
-    let lost = !log_findings::current_facts(cluster, "leader-election-lost").is_empty();
+    let lost = input.logs_meaning("leader-election-lost").next().is_some();
     let Some(first) = facts.first().filter(|_| lost || lines >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
-    let timed_out = !log_findings::current_facts(cluster, "apiserver-request-timeout-etcd").is_empty();
+    let timed_out = !input.logs_meaning("apiserver-request-timeout-etcd").collect::<Vec<_>>().is_empty();
     // Source: etcd's own limits, 100 ms for an answer and 1 s for a write to disk, as its messages print them.
     let (severity, title) = if lost {
         (Severity::Warning, say!(etcd_too_slow_controllers, who))
@@ -43,7 +43,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let node = name.map_or("control-plane", |it| it.strip_prefix("etcd-").unwrap_or(it));
     let logs = name.filter(|it| it.starts_with("etcd-")).map_or_else(|| command!("-l component=etcd"), |pod| command!("{pod}", pod));
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::with_severity(severity, title)
             .likely()
@@ -60,8 +60,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     )
 }
 
-const LATE: Because = |cluster, cause, _| {
-    let lost = cause.severity > Severity::Info && !log_findings::current_facts(cluster, "leader-election-lost").is_empty();
+const LATE: Because = |input, cause, _| {
+    let lost = cause.severity > Severity::Info && input.logs_meaning("leader-election-lost").next().is_some();
     lost.then(|| say!(logs_show_lease))
 };
 

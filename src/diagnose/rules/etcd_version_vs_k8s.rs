@@ -15,9 +15,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res: Vec<Candidate> = Vec::new();
-    for pod in pods_of(cluster, Role::Etcd) {
+    for pod in pods_of(input, Role::Etcd) {
         let Some(image) = pod.containers.iter().find_map(|it| it.image.as_ref()) else { continue };
         let tag = image.value.split('@').next().and_then(|it| it.rsplit_once(':')).map_or("", |(_, tag)| tag.trim_start_matches('v'));
         let version = tag.split('-').next().unwrap_or_default();

@@ -21,26 +21,26 @@ pub(super) const RULE: Rule = Rule {
 const WORDS: &str = "exec format error";
 
 /// The line with the error, from a container's state, an event or a log.
-fn error_line(cluster: &Cluster, pod: &Pod) -> Option<Span> {
+fn error_line(input: &Input<'_>, pod: &Pod) -> Option<Span> {
     let in_state = pod.containers.iter().filter_map(|it| it.message.as_ref()).find(|it| it.value.contains(WORDS)).map(|it| it.span);
-    let in_event = || pod.events.iter().find(|it| it.message.contains(WORDS)).map(|it| it.span);
+    let in_event = || input.events_of(pod).find(|it| it.message.contains(WORDS)).map(|it| it.span);
     let in_log = || {
-        cluster.logs_named(&pod.id.name).filter(|it| is_from_pod(it, &pod.id)).find(|it| it.message.contains(WORDS)).map(|it| it.last_span)
+        input.logs_named(&pod.id.name).filter(|it| is_from_pod(it, &pod.id)).find(|it| it.message.contains(WORDS)).map(|it| it.last_span)
     };
     in_state.or_else(in_event).or_else(in_log)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = cluster.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && error_line(cluster, pod).is_some()).collect();
-    groups_by(pods, any_status).iter().filter_map(|group| finding(cluster, group)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = input.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && error_line(input, pod).is_some()).collect();
+    groups_by(pods, any_status).iter().filter_map(|group| finding(input, group)).collect()
 }
 
 const CPU: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(binary_cannot_executed));
 
-fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let node = pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value));
+    let node = pod.node.as_ref().and_then(|it| input.nodes.get(&it.value));
     let arch = node.and_then(|it| {
         it.labels
             .get("kubernetes.io/arch")
@@ -66,6 +66,6 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
                 )
                 .suggest(say!(shows_pod_node)),
             )
-            .proof(Proof::new(error_line(cluster, pod)?, say!(note_error)).and(pod_line(pod), say!(note_pod))),
+            .proof(Proof::new(error_line(input, pod)?, say!(note_error)).and(pod_line(pod), say!(note_pod))),
     )
 }

@@ -22,16 +22,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The event or log line of a node without memory. Source: the kubelet's `SystemOOM`, node-problem-detector's `OOMKilling`.
-fn out(cluster: &Cluster, node: &str) -> Option<Span> {
+fn out(input: &Input<'_>, node: &str) -> Option<Span> {
     let of_node = |id: &ObjectRef| id.kind == Kind::Node && id.name == node;
     let event = newest_event(
-        cluster
-            .events
-            .iter()
-            .filter(|it| matches!(it.reason.as_str(), "SystemOOM" | "OOMKilling") && it.object.as_ref().is_some_and(of_node)),
+        input.events().filter(|it| matches!(it.reason.as_str(), "SystemOOM" | "OOMKilling") && it.object.as_ref().is_some_and(of_node)),
     );
-    let log =
-        || cluster.logs.iter().find(|it| it.signature == "oom-killed-node" && it.name.as_deref() == Some(node)).map(|it| it.last_span);
+    let log = || input.logs().find(|it| it.signature == "oom-killed-node" && it.name.as_deref() == Some(node)).map(|it| it.last_span);
     event.map(|it| it.span).or_else(log)
 }
 
@@ -42,14 +38,14 @@ fn killed<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
     pod.containers.iter().find(by_signal).filter(|_| !old)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes: BTreeSet<_> = cluster
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes: BTreeSet<_> = input
         .noteworthy_pods()
-        .filter(|pod| killed(cluster, pod).is_some())
+        .filter(|pod| killed(input, pod).is_some())
         .filter_map(|pod| pod.node.as_ref())
         .map(|it| it.value.as_str())
         .collect();
-    nodes.iter().filter_map(|node| finding(cluster, node, out(cluster, node)?)).collect()
+    nodes.iter().filter_map(|node| finding(input, node, out(input, node)?)).collect()
 }
 
 fn finding(cluster: &Cluster, node: &str, oom_line: Span) -> Option<Candidate> {

@@ -32,9 +32,9 @@ fn affected(cluster: &Cluster, pod: &Pod) -> bool {
     killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| !is_old(ago)))
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = cluster.noteworthy_pods().filter(|pod| affected(cluster, pod)).collect();
-    groups_by(pods, any_status).iter().map(|group| finding(cluster, group)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = input.noteworthy_pods().filter(|pod| affected(input, pod)).collect();
+    groups_by(pods, any_status).iter().map(|group| finding(input, group)).collect()
 }
 
 const SAME: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(container_being_oom));

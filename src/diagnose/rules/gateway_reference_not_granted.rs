@@ -42,16 +42,16 @@ struct Crossing<'a> {
     name: &'a str,
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut grants = Grants::new();
-    for grant in cluster.graph.of_kind("ReferenceGrant") {
+    for grant in input.graph.of_kind("ReferenceGrant") {
         grants.entry(grant.namespace().filter(|it| !is_placeholder(it))).or_default().push(grant);
     }
     let mut found = Vec::new();
     for (kinds, path, kind) in REFERENCES {
-        for holder in kinds.split('|').flat_map(|it| cluster.graph.of_kind(it)).filter(|it| is_checked(cluster, it)) {
+        for holder in kinds.split('|').flat_map(|it| input.graph.of_kind(it)).filter(|it| is_checked(input, it)) {
             let mut crossings = holder.root.select(path).into_iter().filter_map(|it| Crossing::new(holder, it, kind));
-            found.extend(crossings.find_map(|it| finding(cluster, &grants, &it)));
+            found.extend(crossings.find_map(|it| finding(input, &grants, &it)));
         }
     }
     found
@@ -61,7 +61,7 @@ fn is_checked(cluster: &Cluster, holder: &Spec) -> bool {
     // A route of a mesh has Services as parents, and needs no grant.
     let parents = holder.root.select("spec.parentRefs.*");
     let is_of_mesh = !parents.is_empty() && parents.iter().all(|it| it.text_at("kind").is_some_and(|kind| kind.starts_with("Service")));
-    let says = |word: &str| cluster.others.get(&holder.id).is_some_and(|it| it.fields.values().any(|field| field.value == word));
+    let says = |word: &str| cluster.others.get(&holder.id).is_some_and(|it| it.values().any(|field| field.value == word));
     let is_permitted = says("ResolvedRefs") && !says("RefNotPermitted");
     holder.group() == GROUP && holder.is_complete() && !is_of_mesh && !is_permitted && !is_unchosen(cluster, holder)
 }

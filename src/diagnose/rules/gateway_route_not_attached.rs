@@ -45,13 +45,11 @@ struct Refusal {
     edit: Option<Edit>,
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let routes = ROUTES.into_iter().flat_map(|kind| cluster.graph.of_kind(kind));
-    let routes = routes.filter(|it| it.group() == GROUP && it.is_complete() && !is_unchosen(cluster, it));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let routes = ROUTES.into_iter().flat_map(|kind| input.graph.of_kind(kind));
+    let routes = routes.filter(|it| it.group() == GROUP && it.is_complete() && !is_unchosen(input, it));
     routes
-        .filter_map(|route| {
-            route.root.select("spec.parentRefs.*").into_iter().find_map(|it| Attachment::new(cluster, route, it)?.finding())
-        })
+        .filter_map(|route| route.root.select("spec.parentRefs.*").into_iter().find_map(|it| Attachment::new(input, route, it)?.finding()))
         .collect()
 }
 
@@ -97,8 +95,7 @@ impl<'a> Attachment<'a> {
     /// Whether the live status says that this parent has accepted the route.
     fn is_accepted(&self) -> bool {
         let Some(live) = self.cluster.others.get(&self.route.id) else { return false };
-        let field =
-            |parent: usize, path: &str| live.fields.get(format!("status.parents.{parent}.{path}").as_str()).map(|it| it.value.as_str());
+        let field = |parent: usize, path: &str| live.at(&format!("status.parents.{parent}.{path}")).map(|it| it.value.as_str());
         let is_this = |at: &usize| {
             field(*at, "parentRef.name") == Some(self.gateway.name())
                 && field(*at, "parentRef.sectionName") == self.parent.text_at("sectionName")

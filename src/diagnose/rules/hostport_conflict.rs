@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
-    check: |cluster| check(cluster, Verdict::Ports, words),
+    check: |input| check(input, Verdict::Ports, words),
     ..Rule::DEFAULT
 };
 

@@ -8,7 +8,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get hpa",
     depth: Depth::Cause,
     site: &[Site::Controllers],
-    check: |cluster| cluster.others_of(&Kind::HorizontalPodAutoscaler).filter_map(finding).collect(),
+    check: |input| input.others_of(&Kind::HorizontalPodAutoscaler).filter_map(finding).collect(),
     ..Rule::DEFAULT
 };
 

@@ -30,10 +30,10 @@ struct Target<'a> {
     span: Span,
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let found: Vec<Candidate> = cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let found: Vec<Candidate> = input.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(input, hpa)).collect();
     // The controller's own message names the container, and the catalogue reports it.
-    let is_reported = !found.is_empty() && cluster.events.iter().any(|it| Said::RequestMissing.is_in(&it.message));
+    let is_reported = !found.is_empty() && input.events().any(|it| Said::RequestMissing.is_in(&it.message));
     if is_reported { Vec::new() } else { found }
 }
 
@@ -56,9 +56,9 @@ fn targets(hpa: &Spec) -> Vec<Target<'_>> {
 /// Whether its state is unknown or shows a failure. An autoscaler that reads its metric got the request from somewhere else.
 fn may_fail(cluster: &Cluster, hpa: &Spec) -> bool {
     let Some(other) = cluster.others.get(&hpa.id) else { return false };
-    let has = |text: &str| other.fields.iter().any(|(_, it)| it.value.contains(text));
+    let has = |text: &str| other.values().any(|it| it.value.contains(text));
     let shows_state = hpa.form != Form::Manifest || other.column("summary.metrics").is_some() || is_unchosen(cluster, hpa);
-    let is_reported = other.fields.iter().any(|(_, it)| Said::RequestMissing.is_in(&it.value));
+    let is_reported = other.values().any(|it| Said::RequestMissing.is_in(&it.value));
     !is_reported && (!shows_state || has("<unknown>") || has("FailedGetResourceMetric"))
 }
 

@@ -14,13 +14,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // With a stated reason each gets a finding of its own; the others share one.
-    let (explained, unexplained): (Vec<_>, Vec<_>) = blind(cluster).into_iter().partition(|(_, _, explained)| *explained);
+    let (explained, unexplained): (Vec<_>, Vec<_>) = blind(input).into_iter().partition(|(_, _, explained)| *explained);
     let hpas = |of: Vec<Blind>| of.into_iter().map(|(id, proof, _)| (id, proof)).collect::<Vec<_>>();
-    let lost = cluster
+    let lost = input
         .others_of(&Kind::HorizontalPodAutoscaler)
-        .filter_map(|hpa| without_target(cluster, hpa).or_else(|| without_replicas(cluster, hpa)));
+        .filter_map(|hpa| without_target(input, hpa).or_else(|| without_replicas(input, hpa)));
     hpas(explained).chunks(1).chain([hpas(unexplained).as_slice()]).filter_map(finding).chain(lost).collect()
 }
 
@@ -61,7 +61,7 @@ fn without_target(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
 }
 
 /// A row with unknown metrics and no replicas: the HPA cannot read its target, or the target was scaled to zero.
-fn without_replicas(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
+fn without_replicas(input: &Input<'_>, hpa: &Other) -> Option<Candidate> {
     let line =
         hpa.column("status.currentReplicas").filter(|it| it.value == "0" && hpa.text_at("summary.metrics").contains("<unknown>"))?.span;
     let (target, _) = target(hpa)?;
@@ -69,8 +69,8 @@ fn without_replicas(cluster: &Cluster, hpa: &Other) -> Option<Candidate> {
     // The controller accepts the kind as it is registered, or in lower case. Source: client-go, restmapper/discovery.go.
     let is_misspelt = written != kind && written != kind.to_lowercase() && written.eq_ignore_ascii_case(kind);
     // KEDA scales to zero by design, and events give the reason.
-    let is_explained = hpa.id.name.starts_with("keda-hpa-") || cluster.others.contains_key(&target) && !is_misspelt;
-    if is_explained || !cluster.has_had_time(hpa, GRACE_SECS) || cluster.events_about(&hpa.id).next().is_some() {
+    let is_explained = hpa.id.name.starts_with("keda-hpa-") || input.others.contains_key(&target) && !is_misspelt;
+    if is_explained || !input.has_had_time(hpa, GRACE_SECS) || input.history_of(&hpa.id).next().is_some() {
         return None;
     }
     let name = hpa.id.name.as_str();
@@ -99,18 +99,12 @@ const GRACE_SECS: i64 = 120;
 type Blind = (ObjectRef, Proof<Wording>, bool);
 
 /// The HPAs that lack a metric.
-fn blind(cluster: &Cluster) -> Vec<Blind> {
+fn blind(input: &Input<'_>) -> Vec<Blind> {
     let failed = |it: &&Event| it.reason.starts_with("FailedGet") && it.reason.ends_with("Metric");
-    let event_of = |id: &ObjectRef| cluster.events_about(id).filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX));
-    // A newer error about the target replaces those about metrics.
-    let has_lost_target = |id: &ObjectRef| {
-        let Some(metric_age) = event_of(id).and_then(|it| it.age_secs) else { return false };
-        let mut errors = cluster.events_about(id).filter(|it| it.reason == "FailedGetScale");
-        errors.any(|it| it.age_secs.is_some_and(|age| age < metric_age))
-    };
+    let event_of = |id: &ObjectRef| input.events_about(id).filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX));
     let note = || say!(note_metric_unknown);
     let mut found = Vec::new();
-    for hpa in cluster.others_of(&Kind::HorizontalPodAutoscaler) {
+    for hpa in input.others_of(&Kind::HorizontalPodAutoscaler) {
         let young = hpa.at("summary.age").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
         let off = hpa.at("status.currentReplicas").is_some_and(|it| it.value == "0")
@@ -123,8 +117,9 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
         let span: Option<Span> = inactive.as_ref().map(|it| it.span).or(unknown);
         // Without a target it reads no metric.
         let lost = hpa.condition("AbleToScale").is_some_and(|it| it.status == "False" && it.reason == "FailedGetScale");
-        let missing = || without_target(cluster, hpa).is_some();
-        if off || lost || has_lost_target(&hpa.id) || missing() || text.clone().next().is_some() && span.is_none() {
+        let missing = || without_target(input, hpa).is_some();
+        let is_over = || event_of(&hpa.id).is_none() && input.history_of(&hpa.id).any(|it| failed(&it));
+        if off || lost || is_over() || missing() || text.clone().next().is_some() && span.is_none() {
             continue;
         }
         let event = event_of(&hpa.id);
@@ -139,10 +134,10 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
         found.push((hpa.id.clone(), proof, event.is_some() || inactive.is_some()));
     }
     // HPAs that only events mention.
-    for id in cluster.events.iter().filter(failed).filter_map(|it| it.object.as_ref()) {
+    for id in input.events().filter(failed).filter_map(|it| it.object.as_ref()) {
         let listed =
-            cluster.others.contains_key(id) || cluster.scope.covering(&Kind::HorizontalPodAutoscaler, id.namespace.as_deref()).is_some();
-        if id.kind != Kind::HorizontalPodAutoscaler || listed || has_lost_target(id) || found.iter().any(|(it, _, _)| it == id) {
+            input.others.contains_key(id) || input.scope.covering(&Kind::HorizontalPodAutoscaler, id.namespace.as_deref()).is_some();
+        if id.kind != Kind::HorizontalPodAutoscaler || listed || found.iter().any(|(it, _, _)| it == id) {
             continue;
         }
         if let Some(event) = event_of(id) {

@@ -4,26 +4,28 @@ use crate::diagnose::families::image_pull::image_to_pull;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_for_windows as texts;
 use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, groups};
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Pod],
-    check: |cluster| groups(cluster, misplaced).iter().map(finding).collect(),
+    check: |input| {
+        groups_by(input.noteworthy_pods().filter(|pod| misplaced(input, pod)).collect(), pod_reason).iter().map(finding).collect()
+    },
     ..Rule::DEFAULT
 };
 
 /// Parts of the tags of Windows images. Source: the tags of Microsoft's base images.
 const TAGS: [&str; 4] = ["ltsc20", "nanoserver", "servercore", "windows"];
 
-fn misplaced(pod: &Pod) -> bool {
+fn misplaced(input: &Input<'_>, pod: &Pod) -> bool {
     // Only a description or an object shows that there is no selector.
     let none = pod.fields.get("nodeSelector").is_some_and(|it| it.value.is_empty());
     let of_windows = |image: String| image.rsplit_once(':').is_some_and(|(_, tag)| TAGS.iter().any(|it| tag.contains(it)));
     none && pod_reason(pod).contains("Image")
-        && image_to_pull(pod).is_some_and(of_windows)
+        && image_to_pull(input, pod).is_some_and(of_windows)
         && !pod.node.as_ref().is_some_and(|it| it.value.contains("win"))
 }
 

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods",
     depth: Depth::Failure,
     site: &[Site::Runtime, Site::Registry],
-    check: |cluster| groups_by(cluster.noteworthy_pods().filter(waiting).collect(), alike).iter().map(finding).collect(),
+    check: |input| groups_by(input.noteworthy_pods().filter(waiting).collect(), alike).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
         cause, effect
     )
@@ -45,16 +45,16 @@ fn is_about_image(event: &Event) -> bool {
         || matches!(setback(&event.message), Some(Setback::PullFailed | Setback::PullBackOff))
 }
 
-fn finding(group: &Group<'_>) -> Candidate {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let state = pod_reason(pod);
     let mut evidence = group.quote_status(say!(note_status, state));
-    let error = group.pods().find_map(pull_error);
+    let error = group.pods().find_map(|it| pull_error(input, it));
     if let Some(error) = &error {
         evidence = evidence.and(error.span, say!(note_error_registry));
     }
-    for event in pod.events.iter().filter(|it| error.is_none() && it.kind == "Warning" && is_about_image(it)).take(1) {
+    for event in input.events_of(pod).filter(|it| error.is_none() && it.kind == "Warning" && is_about_image(it)).take(1) {
         evidence = evidence.and(event.span, say!(note_reason_given));
     }
     let (what, why, fix) = match state {
@@ -63,7 +63,7 @@ fn finding(group: &Group<'_>) -> Candidate {
         "ImageInspectError" => (say!(runtime_cannot_read), say!(why_runtime_image), say!(fix_check_runtime)),
         _ => (Wording::value(state), say!(why_node_cannot), say!(fix_read_error)),
     };
-    let which = group.pods().find_map(image_to_pull).unwrap_or_default();
+    let which = group.pods().find_map(|it| image_to_pull(input, it)).unwrap_or_default();
     let shown = if which.is_empty() { Wording::default() } else { Wording::value(format!(" {which}")) };
     Candidate::critical(group.one_or_several(say!(title_cannot_get, name, image = shown, what), |n, workload| {
         say!(title_pods_cannot, n, workload, image = shown, what)

@@ -19,17 +19,16 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let waiting: Vec<&Pod> =
-        cluster.noteworthy_pods().filter(|pod| matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull")).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let waiting: Vec<&Pod> = input.noteworthy_pods().filter(|pod| matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull")).collect();
     let nodes: BTreeSet<_> = waiting.iter().filter_map(|pod| node(pod)).collect();
     // If two nodes fail, the cause is not in one node.
     let Some(on) = nodes.first().filter(|_| nodes.len() == 1 && waiting.iter().all(|pod| pod.node.is_some())) else {
         return Vec::new();
     };
     let elsewhere: Vec<(&Pod, &Pod)> =
-        waiting.iter().filter(|pod| of_node(pod)).filter_map(|pod| Some((*pod, twin(cluster, pod, on)?))).collect();
-    finding(on, &elsewhere).into_iter().collect()
+        waiting.iter().filter(|pod| of_node(input, pod)).filter_map(|pod| Some((*pod, twin(input, pod, on)?))).collect();
+    finding(input, on, &elsewhere).into_iter().collect()
 }
 
 fn node(pod: &Pod) -> Option<&str> {
@@ -37,15 +36,15 @@ fn node(pod: &Pod) -> Option<&str> {
 }
 
 /// Whether the error can be specific to one node: a missing tag or login would fail on all of them.
-fn of_node(pod: &Pod) -> bool {
-    let class = pull_error(pod).and_then(|it| classify_pull_error(&it.value));
+fn of_node(input: &Input<'_>, pod: &Pod) -> bool {
+    let class = pull_error(input, pod).and_then(|it| classify_pull_error(&it.value));
     class.is_none_or(|it| matches!(it, Refusal::Name | Refusal::Tls | Refusal::Unreachable | Refusal::Disk))
 }
 
 /// A pod with the same image that is ready on another node. It must not be much older: a node keeps images that the registry no longer
 /// has.
-fn twin<'a>(cluster: &'a Cluster, pod: &Pod, on: &str) -> Option<&'a Pod> {
-    let wanted = image_to_pull(pod);
+fn twin<'a>(input: &'a Input<'_>, pod: &Pod, on: &str) -> Option<&'a Pod> {
+    let wanted = image_to_pull(input, pod);
     let age = |pod: &Pod| pod.age_secs.as_ref().map(|it| it.value);
     let same = |it: &Pod| {
         let by_image = wanted.as_ref().is_some_and(|wanted| {
@@ -55,22 +54,22 @@ fn twin<'a>(cluster: &'a Cluster, pod: &Pod, on: &str) -> Option<&'a Pod> {
         by_image || it.id.namespace == pod.id.namespace && replica_set(it).is_some() && replica_set(it) == replica_set(pod)
     };
     let late = |it: &Pod| age(it).zip(age(pod)).is_none_or(|(its, own)| its <= own + 600);
-    cluster.pods.values().find(|it| {
+    input.pods.values().find(|it| {
         pod_status(it) == "Running" && it.is_ready() == Some(true) && node(it).is_some_and(|name| name != on) && late(it) && same(it)
     })
 }
 
-fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {
+fn finding(input: &Input<'_>, on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {
     let ((first, twin), rest) = elsewhere.split_first()?;
     let there = node(twin).unwrap_or_default();
     let mut evidence = Proof::new(pod_line(first), say!(note_waiting_image, on)).and(pod_line(twin), say!(note_running_same, there));
-    if let Some(error) = pull_error(first) {
+    if let Some(error) = pull_error(input, first) {
         evidence = evidence.and(error.span, say!(note_pull_error));
     }
     for (pod, _) in rest.iter().take(3) {
         evidence = evidence.and(pod_line(pod), say!(note_another_pod, on));
     }
-    let which = image_to_pull(first).unwrap_or_default();
+    let which = image_to_pull(input, first).unwrap_or_default();
     let mut next = vec![
         command!("df -h; cat /etc/resolv.conf; ls /etc/containerd/certs.d; systemctl show containerd -p Environment")
             .suggest_on(on, say!(shows_disk_dns)),
@@ -81,7 +80,7 @@ fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {
     }
     Some(
         Candidate::critical(say!(title, on))
-            .confidence(if pull_error(first).is_some() { Confidence::Likely } else { Confidence::Possible })
+            .confidence(if pull_error(input, first).is_some() { Confidence::Likely } else { Confidence::Possible })
             .about(&ObjectRef::node(on))
             .also(elsewhere.iter().map(|(pod, _)| pod.id.clone()).collect())
             .why(say!(why, on, there, which = list_names(elsewhere.iter().map(|(pod, _)| pod.id.name.as_str()))))

@@ -29,11 +29,11 @@ const TOGETHER_SECS: i64 = 120;
 type Waiting<'a> = (&'a Pod, String, Span);
 
 /// The registry, the image, the error if the text shows it, and its line, for a pod that waits for its image.
-fn waiting(pod: &Pod) -> Option<(String, String, Option<Refusal>, Span)> {
+fn waiting(input: &Input<'_>, pod: &Pod) -> Option<(String, String, Option<Refusal>, Span)> {
     if !matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull") {
         return None;
     }
-    let (error, image) = (pull_error(pod), image_to_pull(pod)?);
+    let (error, image) = (pull_error(input, pod), image_to_pull(input, pod)?);
     let why = error.as_ref().map(|it| classify_pull_error(&it.value));
     if why == Some(None) {
         return None;
@@ -46,9 +46,9 @@ fn is_own(why: Refusal) -> bool {
     matches!(why, Refusal::NotFound | Refusal::Denied | Refusal::Platform | Refusal::Disk)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut groups: BTreeMap<(String, Option<Refusal>), Vec<Waiting<'_>>> = BTreeMap::new();
-    for (pod, (registry, image, why, span)) in cluster.noteworthy_pods().filter_map(|pod| Some((pod, waiting(pod)?))) {
+    for (pod, (registry, image, why, span)) in input.noteworthy_pods().filter_map(|pod| Some((pod, waiting(input, pod)?))) {
         groups.entry((registry, why)).or_default().push((pod, image, span));
     }
     let errors = |of: &str| groups.keys().filter(|(registry, why)| registry == of && why.is_some()).count();

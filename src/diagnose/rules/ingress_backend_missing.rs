@@ -19,12 +19,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let routes = cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes);
-    let mut found: Vec<Candidate> = routes.filter_map(|link| of_link(cluster, link)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let routes = input.graph.links().iter().filter(|it| it.relation == Relation::Routes);
+    let mut found: Vec<Candidate> = routes.filter_map(|link| of_link(input, link)).collect();
     found.dedup_by(|a, b| a.subject == b.subject);
     let known: BTreeSet<ObjectRef> = found.iter().map(|it| it.subject.clone()).collect();
-    for route in cluster.others.values().filter(|it| !known.contains(&it.id)) {
+    for route in input.others.values().filter(|it| !known.contains(&it.id)) {
         let reported = match route.id.kind {
             Kind::Ingress => missing(route),
             Kind::Other(_) => unresolved(route),
@@ -44,7 +44,7 @@ const ACTION: &str = "use-annotation";
 
 /// The missing Service and its line, where a description names it as missing.
 fn missing(ingress: &Other) -> Option<(&str, Span)> {
-    for seen in ingress.fields.values() {
+    for seen in ingress.values() {
         let quoted = ["<error: services \"", "<error: endpoints \""].iter().find_map(|begin| seen.value.split_once(begin));
         if let Some((name, rest)) = quoted.and_then(|(_, rest)| rest.split_once('"'))
             && rest.starts_with(" not found")
@@ -59,11 +59,11 @@ fn missing(ingress: &Other) -> Option<(&str, Span)> {
 
 /// The same for a route of the Gateway API, as its controller reports it. Source: gateway-api, `RouteReasonBackendNotFound`.
 fn unresolved(route: &Other) -> Option<(&str, Span)> {
-    let (path, seen) = route.fields.iter().find(|(path, seen)| path.ends_with(".reason") && seen.value == "BackendNotFound")?;
-    let message = route.fields.get([path.strip_suffix("reason")?, "message"].concat().as_str())?;
+    let (path, seen) = route.below("status").find(|(path, seen)| path.ends_with(".reason") && seen.value == "BackendNotFound")?;
+    let message = route.at(["status.", path.strip_suffix("reason")?, "message"].concat().as_str())?;
     let named = message.value.split('"').nth(1).map(|it| it.rsplit('/').next().unwrap_or(it));
     let listed =
-        || route.fields.iter().find_map(|(path, it)| path.rsplit_once(".backendRefs")?.1.strip_suffix(".name").map(|_| it.value.as_str()));
+        || route.below("spec").find_map(|(path, it)| path.rsplit_once(".backendRefs")?.1.strip_suffix(".name").map(|_| it.value.as_str()));
     Some((named.or_else(listed)?, seen.span))
 }
 

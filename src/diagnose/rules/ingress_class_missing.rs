@@ -14,11 +14,11 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    if !cluster.scope.covers_all(&Kind::IngressClass) {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    if !input.scope.covers_all(&Kind::IngressClass) {
         return Vec::new();
     }
-    cluster.others_of(&Kind::Ingress).filter_map(|ingress| finding(cluster, ingress)).collect()
+    input.others_of(&Kind::Ingress).filter_map(|ingress| finding(input, ingress)).collect()
 }
 
 fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {

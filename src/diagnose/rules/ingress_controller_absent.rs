@@ -15,14 +15,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A cloud controller runs outside the cluster; a mesh can serve Ingresses, too.
     let serves = |role: Role| matches!(role, Role::Ingress | Role::Mesh);
-    let any = cluster.has_role(serves);
-    if any || on_cloud(cluster) || !cluster.scope.covers_all(&Kind::Pod) || cluster.pods.is_empty() {
+    let any = input.has_role(serves);
+    if any || on_cloud(input) || !input.scope.covers_all(&Kind::Pod) || input.pods.is_empty() {
         return Vec::new();
     }
-    let waiting: Vec<&Other> = cluster.others_of(&Kind::Ingress).filter(|it| waits(cluster, it)).collect();
+    let waiting: Vec<&Other> = input.others_of(&Kind::Ingress).filter(|it| waits(input, it)).collect();
     finding(&waiting).into_iter().collect()
 }
 
@@ -32,10 +32,7 @@ const GRACE_SECS: i64 = 300;
 fn waits(cluster: &Cluster, it: &Other) -> bool {
     let none = match it.column("status.loadBalancer.ingress") {
         Some(cell) => matches!(cell.value.as_str(), "" | "<none>"),
-        None => {
-            it.fields.contains_key("metadata.creationTimestamp")
-                && !it.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress"))
-        }
+        None => it.is_live() && it.at("status.loadBalancer.ingress").is_none(),
     };
     none && cluster.age_of(it).is_some_and(|it| it > GRACE_SECS)
 }

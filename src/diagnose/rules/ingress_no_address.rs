@@ -19,35 +19,35 @@ pub(super) const RULE: Rule = Rule {
 /// A controller writes the address within seconds, a cloud within minutes.
 const GRACE_SECS: i64 = 600;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let controllers = cluster.pods_of(Role::Ingress).chain(cluster.pods_of(Role::Mesh));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let controllers = input.pods_of(Role::Ingress).chain(input.pods_of(Role::Mesh));
     let ready: Vec<bool> = controllers.map(|pod| pod.is_ready() == Some(true)).collect();
     // Other rules report a controller that is absent or fails.
-    if ready.is_empty() && cluster.scope.covers_all(&Kind::Pod) && !on_cloud(cluster) || !ready.is_empty() && !ready.contains(&true) {
+    if ready.is_empty() && input.scope.covers_all(&Kind::Pod) && !on_cloud(input) || !ready.is_empty() && !ready.contains(&true) {
         return Vec::new();
     }
-    cluster.others_of(&Kind::Ingress).filter_map(|it| finding(cluster, it, !ready.is_empty())).collect()
+    input.others_of(&Kind::Ingress).filter_map(|it| finding(input, it, !ready.is_empty())).collect()
 }
 
-fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Candidate> {
+fn finding(input: &Input<'_>, it: &Other, runs: bool) -> Option<Candidate> {
     // The Ingress of config.openshift.io holds cluster settings. A bundle may store it without its API group.
-    if it.fields.contains_key("spec.domain") {
+    if it.at("spec.domain").is_some() {
         return None;
     }
     let is_none = |it: &&Seen<String>| matches!(it.value.as_str(), "" | "<none>");
     let line = match it.at("status.loadBalancer.ingress") {
         Some(cell) => Some(cell).filter(is_none)?.span,
         // An API object omits the empty address. A manifest has no creation time.
-        None => *it.sightings.first().filter(|_| it.fields.contains_key("metadata.creationTimestamp"))?,
+        None => *it.sightings.first().filter(|_| it.is_live())?,
     };
-    if cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
+    if input.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
-    let refused = cluster.events_about(&it.id).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
+    let refused = input.events_about(&it.id).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
     let class = it.at("spec.ingressClassName").or(it.at("metadata.annotations.kubernetes.io/ingress.class"));
-    let unclassed = class.as_ref().map_or_else(|| it.fields.contains_key("metadata.name"), is_none);
+    let unclassed = class.as_ref().map_or_else(|| it.is_structured(), is_none);
     // A running controller can be set to write no addresses; one that wrote events serves the Ingress.
-    if refused.is_none() && (runs && !unclassed || cluster.events_about(&it.id).next().is_some()) {
+    if refused.is_none() && (runs && !unclassed || input.history_of(&it.id).next().is_some()) {
         return None;
     }
     let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));

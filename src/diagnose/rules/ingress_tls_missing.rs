@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get ingress,secrets -o yaml; kubectl describe ingress …",
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Config],
-    check: |cluster| cluster.others_of(&Kind::Ingress).filter_map(|ingress| finding(cluster, ingress)).collect(),
+    check: |input| input.others_of(&Kind::Ingress).filter_map(|ingress| finding(input, ingress)).collect(),
     ..Rule::DEFAULT
 };
 
@@ -29,7 +29,9 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Candidate> {
     let absent = |name: &str| !name.is_empty() && !cluster.others.contains_key(&ObjectRef::namespaced(Kind::Secret, namespace, name));
     let (secret, span) = secrets(ingress).find(|(name, _)| absent(name))?;
     let name = ingress.id.name.as_str();
-    let issued = ingress.fields.iter().any(|(path, seen)| path.contains("cert-manager.io/") || seen.value.contains("cert-manager.io/"));
+    let issued = ingress.below("metadata").any(|(path, _)| path.contains("cert-manager.io/"))
+        || ingress.values().any(|seen| seen.value.contains("cert-manager.io/"))
+        || ingress.below_label("metadata.annotations").any(|(key, _)| key.contains("cert-manager.io/"));
     let of = namespace_flag(&ingress.id);
     let mut next = vec![command!("kubectl get secrets{of}", of).suggest(say!(shows_existing_secrets))];
     if issued {

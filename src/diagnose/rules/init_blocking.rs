@@ -30,8 +30,8 @@ fn waits(pod: &&Pod) -> bool {
         && running_init_container(pod).is_none_or(|it| it.state.as_ref().is_none_or(|state| state.value == "Running"))
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    groups_by(cluster.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(|group| finding(cluster, group)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    groups_by(input.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(|group| finding(input, group)).collect()
 }
 
 /// The Service that the command waits for, if a complete list of Services lacks it.

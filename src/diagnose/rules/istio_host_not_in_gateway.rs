@@ -19,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let routes = cluster.graph.of_kind("VirtualService").iter().filter(|it| it.is_complete() && !is_unchosen(cluster, it));
-    routes.filter_map(|route| finding(cluster, route)).chain(credential::findings(cluster)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let routes = input.graph.of_kind("VirtualService").iter().filter(|it| it.is_complete() && !is_unchosen(input, it));
+    routes.filter_map(|route| finding(input, route)).chain(credential::findings(input)).collect()
 }
 
 /// Whether a Gateway is Istio's own, and fully shown.

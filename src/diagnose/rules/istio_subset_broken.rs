@@ -19,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_host: BTreeMap<&str, Vec<(Option<&str>, &Spec)>> = BTreeMap::new();
-    for rule in cluster.graph.of_kind("DestinationRule") {
+    for rule in input.graph.of_kind("DestinationRule") {
         // A rule for a wildcard or an unknown host may define the subsets of any host.
         let (namespace, name) = host_of(rule, rule.root.get("spec")).filter(|it| !it.1.starts_with('*')).unwrap_or((None, "*"));
         by_host.entry(name).or_default().push((namespace, rule));
@@ -29,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let general: BTreeSet<&str> = by_host.get("*").into_iter().flatten().flat_map(|it| names(it.1)).collect();
     let mut seen = BTreeSet::new();
     let mut found = Vec::new();
-    for route in cluster.graph.of_kind("VirtualService").iter().filter(|it| it.is_complete() && !is_unchosen(cluster, it)) {
+    for route in input.graph.of_kind("VirtualService").iter().filter(|it| it.is_complete() && !is_unchosen(input, it)) {
         for destination in destinations(route) {
             let (Some((namespace, host)), Some(field)) = (host_of(route, Some(destination)), destination.get("subset")) else { continue };
             let Some(name) = field.literal().filter(|it| !it.is_empty() && !general.contains(it)) else { continue };
@@ -42,8 +42,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             match rules.iter().copied().find(|it| names(it).contains(&name)) {
                 None if seen.insert((&route.id, host, name)) => found.extend(rules.first().map(|rule| undefined(route, field, name, rule))),
                 Some(rule) if seen.insert((&rule.id, host, name)) => {
-                    let service = cluster.graph.find("Service", namespace, host);
-                    found.extend(service.and_then(|service| without_pods(cluster, rule, name, service)));
+                    let service = input.graph.find("Service", namespace, host);
+                    found.extend(service.and_then(|service| without_pods(input, rule, name, service)));
                 }
                 _ => {}
             }

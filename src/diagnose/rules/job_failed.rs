@@ -11,14 +11,14 @@ use crate::model::query::pods::pod_line;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let jobs = cluster.others.keys().chain(cluster.events.iter().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
     let found: BTreeSet<_> = jobs.cloned().collect();
     found
         .iter()
         .filter_map(|job| {
-            let (reason, span) = job_failure(cluster, job, cluster.others.get(job))?;
-            Some(finding(cluster, job, &reason, span))
+            let (reason, span) = job_failure(input, job, input.others.get(job))?;
+            Some(finding(input, job, &reason, span))
         })
         .collect()
 }

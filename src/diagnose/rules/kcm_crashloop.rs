@@ -19,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     static_pod::not_ready(
-        cluster,
+        input,
         Role::ControllerManager,
         |left| {
             if left == 0 { say!(why_no_other) } else { say!(why_other_replicas, left) }

@@ -6,20 +6,15 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubeadm_failed as texts;
 use crate::model::log_fact::LogFact;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubeadm init, join, upgrade", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    // A later success in the same output resolves the error.
-    let done = |fact: &LogFact| {
-        let later = |it: &LogFact| it.span.source == fact.span.source && it.span.start > fact.last_span.start;
-        cluster.logs.iter().any(|it| it.signature == "kubeadm-done" && later(it))
-    };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Failed checks come before timeouts.
-    let waits = cluster.logs.iter().filter(|it| it.signature == "kubeadm-control-plane");
-    let facts: Vec<&LogFact> =
-        cluster.logs.iter().filter(|it| log_findings::kubeadm_complains(it)).chain(waits).filter(|it| !done(it)).collect();
+    let waits = input.logs_meaning("kubeadm-control-plane");
+    let facts: Vec<&LogFact> = input.logs().filter(|it| log_findings::kubeadm_complains(it)).chain(waits).collect();
     let Some(first) = facts.first() else { return Vec::new() };
     let mut evidence = Proof::new(first.span, say!(note_kubeadm_error));
     // The first error says more than `[preflight] Some fatal errors occurred:`.
@@ -28,9 +23,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         evidence = evidence.and(fact.span, say!(note_another_error)).and(fact.last_span, say!(note_another_error));
     }
     // `[WARNING Hostname]: hostname "cp-1" could not be reached`
-    let mut beside = cluster.logs.iter().filter(|it| it.span.source == first.span.source);
+    let mut beside = input.log_history().filter(|it| it.span.source == first.span.source);
     let host = beside.find_map(|it| slot(&["kubeadm-warnings"], "host", &it.message));
-    let (title, why, fix, next) = words(first, host.as_deref().unwrap_or("NODE"));
+    let (title, why, fix, next) = words(first, host.as_deref().unwrap_or(NODE));
     vec![Candidate::critical(title).why(why).fix(fix).run(next).proof(evidence.led_by(named.unwrap_or_default()))]
 }
 

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Kubectl],
     tags: &[Tag::BlocksKubectl],
-    check: |cluster| [none, unusable, proxy].iter().flat_map(|look| look(cluster)).collect(),
+    check: |input| [none, unusable, proxy].iter().flat_map(|look| look(input)).collect(),
     ..Rule::DEFAULT
 };
 

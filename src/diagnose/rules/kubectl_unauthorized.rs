@@ -17,9 +17,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let mut found = refused(cluster);
-    found.extend(no_credentials(cluster));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut found = refused(input);
+    found.extend(no_credentials(input));
     found
 }
 

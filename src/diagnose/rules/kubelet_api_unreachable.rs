@@ -6,6 +6,7 @@ use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubelet_api_unreachable as texts;
 use crate::model::log_fact::LogFact;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -26,24 +27,24 @@ const NO_WAY: [Failure; 6] =
 /// Fewer lines than this belong to a normal start.
 const MIN_LINES: u64 = 3;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let own = |it: &&LogFact| {
         let kubelet = it.namespace.is_none() && it.program.as_deref().is_some_and(|program| program.starts_with("kubelet"));
-        kubelet && SIGNS.contains(&it.signature.as_str()) && !log_findings::is_past(cluster, it)
+        kubelet && SIGNS.contains(&it.signature.as_str())
     };
-    let facts: Vec<&LogFact> = cluster.logs.iter().filter(own).collect();
+    let facts: Vec<&LogFact> = input.logs().filter(own).collect();
     let connection_error = facts.iter().find_map(|it| Some((*it, Failure::read(&it.message).filter(|how| NO_WAY.contains(how))?.words())));
     // The end of a log may have nothing else.
-    let alone = || facts.iter().find(|it| it.signature == NODE_MISSING && !refused(cluster, it)).map(|it| (*it, ""));
+    let alone = || facts.iter().find(|it| it.signature == NODE_MISSING && !refused(input, it)).map(|it| (*it, ""));
     let Some((fact, how)) = connection_error.or_else(alone).filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else {
         return Vec::new();
     };
     // A starting control-plane node logs a hundred such lines before its API server runs.
-    if facts.iter().any(|it| is_up(cluster, it)) {
+    if facts.iter().any(|it| is_up(input, it)) {
         return Vec::new();
     }
-    let host = fact.node(cluster);
-    let place = if host.kind == Kind::Cluster { "NODE" } else { host.name.as_str() };
+    let host = fact.node(input);
+    let place = if host.kind == Kind::Cluster { NODE } else { host.name.as_str() };
     let url = fact.message.split_once("https://").map_or("", |(_, rest)| rest.split(['/', '"', '\\', ' ']).next().unwrap_or_default());
     let node = if host.kind == Kind::Cluster { say!(node) } else { say!(place, place) };
     let server = if url.is_empty() { say!(api_server) } else { say!(api_server_url, url) };
@@ -76,7 +77,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 /// Whether the API server answered that kubelet and rejected its credentials.
-fn refused(cluster: &Cluster, fact: &LogFact) -> bool {
+fn refused(input: &Input<'_>, fact: &LogFact) -> bool {
     let same = |it: &&LogFact| it.last_span.source == fact.last_span.source && it.name == fact.name && it.program == fact.program;
-    cluster.logs.iter().filter(same).any(|it| it.message.ends_with("Unauthorized"))
+    input.log_history().filter(same).any(|it| it.message.ends_with("Unauthorized"))
 }

@@ -19,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
 
 const KUBELET_PORT: u16 = 10250;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: kubernetes/kubernetes, `pkg/registry/core/pod/strategy.go` (`containerLogs`, `exec`), apimachinery `proxy`: "error dialing backend".
-    let errors = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(input, |it| {
         is_answer(&it.text) && (host_on_port(&it.text, KUBELET_PORT).is_some() || it.text.contains("error dialing backend"))
     });
     let Some(first) = errors.first() else { return Vec::new() };
@@ -29,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
     let host = host_on_port(text, KUBELET_PORT);
     let host = host.as_deref();
     let node =
-        cluster.nodes.values().find(|it| it.internal_ip.as_ref().map(|ip| ip.value.as_str()) == host || Some(it.id.name.as_str()) == host);
+        input.nodes.values().find(|it| it.internal_ip.as_ref().map(|ip| ip.value.as_str()) == host || Some(it.id.name.as_str()) == host);
     let title = if let Some(place) = node.map(|it| it.id.name.as_str()).or(host) {
         say!(title_api_server_place, place)
     } else {

@@ -36,21 +36,21 @@ fn daily(pod: &Pod) -> Option<f64> {
     (count >= fewest && age > 0).then_some(rate)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let elected = || pods_of(cluster, Role::ControllerManager).chain(pods_of(cluster, Role::Scheduler));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let elected = || pods_of(input, Role::ControllerManager).chain(pods_of(input, Role::Scheduler));
     // A pod that crash-loops now restarts for a reason of its own.
     let often =
         |pod: &&Pod| daily(pod).is_some_and(|rate| rate >= DAILY) && !pod.status.as_ref().is_some_and(|it| it.value.contains("BackOff"));
     let mut churning: Vec<&Pod> = elected().filter(often).collect();
     churning.sort_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
-    let lost = lost(cluster);
+    let lost = lost(input);
     // kube-proxy has no lease. If it restarts as often, the cause is the node or its runtime.
-    if lost.is_empty() && pods_of(cluster, Role::KubeProxy).any(|pod| often(&pod)) {
+    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| often(&pod)) {
         return Vec::new();
     }
-    let [first, .., last] = churning.as_slice() else { return from_logs_only(cluster, &lost) };
+    let [first, .., last] = churning.as_slice() else { return from_logs_only(input, &lost) };
     let calmer: Vec<&Pod> = elected().filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
-    let operators: Vec<&Pod> = pods_of(cluster, Role::CniController).filter(often).collect();
+    let operators: Vec<&Pod> = pods_of(input, Role::CniController).filter(often).collect();
     let mut evidence = Proof::new(pod_line(first), say!(note_highest_restart));
     for pod in churning.iter().skip(1) {
         evidence = evidence.and(pod_line(pod), say!(note_similar_restart));
@@ -74,7 +74,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         })
         .confidence(if lost.is_empty() { Confidence::Possible } else { Confidence::Certain })
         .also(churning.iter().chain(&operators).map(|pod| pod.id.clone()).collect())
-        .why(if lost.is_empty() { why(cluster, &churning, &calmer) } else { why_lease_lost() })
+        .why(if lost.is_empty() { why(input, &churning, &calmer) } else { why_lease_lost() })
         .fix(say!(fix_measure_etcd))
         .run(
             command!("kubectl logs{of} {name} --previous --tail=20", of = namespace_flag(&first.id), name = first.id.name)
@@ -86,9 +86,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 /// The pod's log says that it lost the lease; or it has no log here, but uses the same API server.
-fn lost_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn lost_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let has_logged = log_findings::is_about(cause, &effect.subject);
-    let silent = !lost(cluster).is_empty() && log_findings::worst_line(cluster, &effect.subject).is_none();
+    let silent = !lost(input).is_empty() && log_findings::worst_line(input, &effect.subject).is_none();
     match (has_logged, silent) {
         (true, _) => Some(say!(log_shows_reason)),
         (false, true) => Some(say!(renews_lease_through)),
@@ -97,8 +97,8 @@ fn lost_it(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<W
 }
 
 /// Lost leases in the logs of both components.
-fn lost(cluster: &Cluster) -> Vec<&LogFact> {
-    let mut facts = log_findings::current_facts(cluster, "leader-election-lost");
+fn lost<'a>(input: &'a Input<'_>) -> Vec<&'a LogFact> {
+    let mut facts = input.logs_meaning("leader-election-lost").collect::<Vec<_>>();
     facts.retain(|it| log_findings::is_from_program(it, "kube-controller-manager") || log_findings::is_from_program(it, "kube-scheduler"));
     facts
 }

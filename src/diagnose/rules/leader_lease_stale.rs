@@ -19,8 +19,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let leases = || cluster.others.values().filter(|it| it.id.kind == Kind::Lease);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let leases = || input.others.values().filter(|it| it.id.kind == Kind::Lease);
     let leads = |it: &&Other| {
         it.id.namespace.as_deref() == Some("kube-system") && matches!(it.id.name.as_str(), "kube-scheduler" | "kube-controller-manager")
     };

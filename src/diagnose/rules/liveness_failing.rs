@@ -13,7 +13,7 @@ use crate::diagnose::texts::rules_liveness_failing as texts;
 use crate::model::event::Event;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, any_status, groups_by};
+use crate::model::query::workload::{Group, any_status, groups_by, groups_with};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -36,34 +36,34 @@ const THRESHOLD: u64 = 3;
 const MIN_FAILED_CHECKS: u64 = 10;
 
 /// The event of the kill, or of many failed checks, and the failure before it.
-fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
-    let failure = failed_probe(pod, "Liveness").or_else(|| failed_probe(pod, "Startup"))?;
+fn killed<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<(&'a Event, &'a Event)> {
+    let failure = failed_probe(input, pod, "Liveness").or_else(|| failed_probe(input, pod, "Startup"))?;
     // Without that event: a program that often answers with an error status is killed, it does not exit by itself.
     let by_itself = |it: &Container| it.exit_code.as_ref().is_some_and(|code| !matches!(code.value, 137 | 143));
     let answers = matches!(answer(&failure.message), Some(Answer::Status(_))) && !pod.containers.iter().any(by_itself);
     let often = answers && failure.count.is_some_and(|it| it >= THRESHOLD);
     let is_kill = |it: &&Event| it.reason == "Killing" && Probe::that_killed(&it.message).is_some();
     let is_back_off = |it: &&Event| it.reason == "BackOff" && setback(&it.message) == Some(Setback::RestartBackOff);
-    let back_off = || newest_event(pod.events.iter().filter(is_back_off)).filter(|_| often);
+    let back_off = || newest_event(input.events_of(pod).filter(is_back_off)).filter(|_| often);
     let is_liveness = Probe::that_failed(&failure.message) == Some(Probe::Liveness);
     let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|count| count >= MIN_FAILED_CHECKS));
-    let kill = newest_event(pod.events.iter().filter(is_kill)).or_else(back_off).or_else(many)?;
-    let old = kill.age_secs.is_some_and(is_old) || pod.containers.iter().any(out_of_memory);
+    let kill = newest_event(input.events_of(pod).filter(is_kill)).or_else(back_off).or_else(many)?;
+    let is_oom = pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
+    (!is_oom && !own && misconfigured(input, pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
 }
 
 /// This many restarts, at a rate of more than one per hour, indicate a persistent fault.
 const MIN_RESTARTS: u64 = 5;
 
 /// For a pod without events: a container with a liveness probe that keeps being stopped by a signal, but not for lack of memory.
-fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
+fn by_code<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<&'a Container> {
     let hours = pod.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / HOUR_SECS).unwrap_or_default());
     let often = |it: &Container| it.restarts.as_ref().is_some_and(|restarts| restarts.value >= MIN_RESTARTS && restarts.value > hours);
     let signal = |it: &Container| it.exit_code.as_ref().is_some_and(|code| matches!(code.value, 137 | 143)) && !out_of_memory(it);
-    let old = ended_ago(cluster, pod).is_some_and(is_old);
+    let old = ended_ago(input, pod).is_some_and(is_old);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let is_excluded = old || own || !pod.events.is_empty() || pod_status(pod) != "Running";
+    let is_excluded = old || own || input.has_events(pod) || pod_status(pod) != "Running";
     pod.containers.iter().find(|it| often(it) && signal(it) && it.probes.contains_key("Liveness")).filter(|_| !is_excluded)
 }
 
@@ -86,29 +86,29 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Candidate> {
     )
 }
 
-fn probe(pod: &Pod) -> &'static str {
-    if failed_probe(pod, "Liveness").is_some() { "Liveness" } else { "Startup" }
+fn probe(input: &Input<'_>, pod: &Pod) -> &'static str {
+    if failed_probe(input, pod, "Liveness").is_some() { "Liveness" } else { "Startup" }
 }
 
 /// Source of the wording: kubelet, `Container %s failed %s probe, will be restarted`.
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = cluster.noteworthy_pods().filter(|pod| killed(pod).is_some()).collect();
-    let mut found: Vec<Candidate> = groups_by(pods, |pod| probe(pod)).iter().filter_map(finding).collect();
-    let silent = cluster.noteworthy_pods().filter(|pod| killed(pod).is_none() && by_code(cluster, pod).is_some()).collect();
-    found.extend(groups_by(silent, any_status).iter().filter_map(|group| without_events(group, by_code(cluster, group.first)?)));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = input.noteworthy_pods().filter(|pod| killed(input, pod).is_some()).collect();
+    let mut found: Vec<Candidate> = groups_with(pods, |pod| probe(input, pod)).iter().filter_map(|it| finding(input, it)).collect();
+    let silent = input.noteworthy_pods().filter(|pod| killed(input, pod).is_none() && by_code(input, pod).is_some()).collect();
+    found.extend(groups_by(silent, any_status).iter().filter_map(|group| without_events(group, by_code(input, group.first)?)));
     found
 }
 
 const KILLS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(kubelet_restarts_container));
 
-fn finding(group: &Group<'_>) -> Option<Candidate> {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let (kill, failure) = killed(pod)?;
+    let (kill, failure) = killed(input, pod)?;
     let broken = group.pods().any(|pod| failing(pod) || pod.is_ready() == Some(false));
     let of = namespace_flag(&pod.id);
-    let startup = probe(pod) == "Startup";
-    let budget = budget(pod, probe(pod));
+    let startup = probe(input, pod) == "Startup";
+    let budget = budget(pod, probe(input, pod));
     let explanation = explain_probe_answer(&failure.message);
     let specific_fix = probe_fix(&failure.message);
     let time = match budget {
@@ -118,7 +118,7 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
     let mut evidence = crate::diagnose::finding::Proof::new(failure.span, say!(note_probe_failure))
         .and(kill.span, say!(note_kubelet_kills))
         .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count));
-    if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(pod))) {
+    if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(input, pod))) {
         evidence = evidence.and(shown.span, say!(note_probe));
     }
     Some(
@@ -135,7 +135,7 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
         .confidence(if kill.reason == "Killing" { Confidence::Certain } else { Confidence::Likely })
         .about(&pod.id)
         .also(group.also())
-        .why(if specific_fix.is_some() { explanation } else { Wording::then(&explanation, &time) })
+        .why(if specific_fix.is_some() { explanation } else { explanation.then(&time) })
         .fix(if let Some(specific_fix) = specific_fix {
             specific_fix
         } else if startup {

@@ -1,6 +1,6 @@
 //! A program's log says "connection refused", and the Service that it calls has no ready pod.
 
-use crate::diagnose::families::log_findings::{current_facts, is_about, log_note, log_object};
+use crate::diagnose::families::log_findings::{is_about, log_note, log_object};
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_log_refused_joined as texts;
@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
     depth: Depth::State,
-    check: |cluster| current_facts(cluster, "connection-refused").into_iter().filter_map(|fact| finding(cluster, fact)).collect(),
+    check: |input| input.logs_meaning("connection-refused").filter_map(|fact| finding(input, fact)).collect(),
     explains: &[
         Link::new("crashloop", CALLER),
         Link::new("liveness-failing", CALLER),

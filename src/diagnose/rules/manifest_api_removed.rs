@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests",
     depth: Depth::Cause,
     site: &[Site::ApiServer],
-    check: |cluster| manifests(cluster).filter_map(|spec| finding(cluster, spec)).collect(),
+    check: |input| manifests(input).filter_map(|spec| finding(input, spec)).collect(),
     ..Rule::DEFAULT
 };
 

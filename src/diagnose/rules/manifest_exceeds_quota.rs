@@ -29,27 +29,27 @@ const MAX_PER_NAMESPACE: usize = 20;
 
 type ByNamespace<'a> = BTreeMap<Option<&'a str>, Vec<&'a Spec>>;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let (quotas, ranges) = (by_namespace(cluster, "ResourceQuota"), by_namespace(cluster, "LimitRange"));
-    let is_refused = cluster.messages.iter().any(|it| REFUSALS.iter().any(|word| it.text.contains(word)));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let (quotas, ranges) = (by_namespace(input, "ResourceQuota"), by_namespace(input, "LimitRange"));
+    let is_refused = input.answers().any(|it| REFUSALS.iter().any(|word| it.text.contains(word)));
     if is_refused || quotas.is_empty() && ranges.is_empty() {
         return Vec::new();
     }
-    let reported: BTreeSet<String> = refused(cluster, &REFUSALS).into_iter().map(|it| it.workload.name).collect();
-    let is_new = |it: &&Spec| it.form == Form::Manifest && !is_unchosen(cluster, it) && !is_working(cluster, it);
+    let reported: BTreeSet<String> = refused(input, &REFUSALS).into_iter().map(|it| it.workload.name).collect();
+    let is_new = |it: &&Spec| it.form == Form::Manifest && !is_unchosen(input, it) && !is_working(input, it);
     let mut found = Vec::new();
     let mut fitting: BTreeMap<Option<&str>, Vec<Workload<'_>>> = BTreeMap::new();
-    for spec in cluster.graph.workloads().filter(is_new).filter(|it| !reported.contains(it.name())) {
+    for spec in input.graph.workloads().filter(is_new).filter(|it| !reported.contains(it.name())) {
         let Some(workload) = Workload::new(spec, applying(&ranges, spec.namespace())) else { continue };
         // Admission checks the LimitRange before the quota.
-        let by_quota = || applying(&quotas, spec.namespace()).into_iter().find_map(|it| quota::alone(cluster, it, &workload));
+        let by_quota = || applying(&quotas, spec.namespace()).into_iter().find_map(|it| quota::alone(input, it, &workload));
         match limit_range::finding(&workload).or_else(by_quota) {
             Some(finding) => found.push(finding),
             None => fitting.entry(spec.namespace()).or_default().push(workload),
         }
     }
     for (namespace, workloads) in &fitting {
-        found.extend(applying(&quotas, *namespace).into_iter().find_map(|it| quota::together(cluster, it, workloads)));
+        found.extend(applying(&quotas, *namespace).into_iter().find_map(|it| quota::together(input, it, workloads)));
     }
     found
 }

@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests",
     depth: Depth::Cause,
     site: &[Site::ApiServer],
-    check: |cluster| manifests(cluster).filter(|spec| spec.is_complete()).flat_map(findings).collect(),
+    check: |input| manifests(input).filter(|spec| spec.is_complete()).flat_map(findings).collect(),
     ..Rule::DEFAULT
 };
 

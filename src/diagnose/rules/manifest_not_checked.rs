@@ -15,14 +15,14 @@ pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "manifests"
 /// Fields that hold scripts and files, in which `$NAME` and `<tag>` are meant literally.
 const FREE_TEXT: [&str; 6] = ["command", "args", "data", "stringData", "binaryData", "annotations"];
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let has_output = cluster.shows_state() || !cluster.events.is_empty() || !cluster.logs.is_empty() || !cluster.messages.is_empty();
-    if has_output || cluster.graph.specs().iter().any(|it| it.form != Form::Manifest) {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let has_output = input.shows_state() || !input.messages.is_empty();
+    if has_output || input.graph.specs().iter().any(|it| it.form != Form::Manifest) {
         return Vec::new();
     }
-    let notes = &cluster.graph.notes;
-    let unfilled = notes.template.map(template).or_else(|| placeholder(cluster));
-    [unfilled, notes.kustomization.map(kustomization), custom_resources(cluster)].into_iter().flatten().collect()
+    let notes = &input.graph.notes;
+    let unfilled = notes.template.map(template).or_else(|| placeholder(input));
+    [unfilled, notes.kustomization.map(kustomization), custom_resources(input)].into_iter().flatten().collect()
 }
 
 fn template(line: Span) -> Candidate {

@@ -24,14 +24,14 @@ pub(super) const RULE: Rule = Rule {
 const REFUSAL: &str = "violates PodSecurity";
 const MAX_NAMED: usize = 5;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    if cluster.graph.of_kind("Namespace").is_empty() || cluster.messages.iter().any(|it| it.text.contains(REFUSAL)) {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    if input.graph.of_kind("Namespace").is_empty() || input.answers().any(|it| it.text.contains(REFUSAL)) {
         return Vec::new();
     }
-    let reported: BTreeSet<String> = refused(cluster, &[REFUSAL]).into_iter().map(|it| it.workload.name).collect();
+    let reported: BTreeSet<String> = refused(input, &[REFUSAL]).into_iter().map(|it| it.workload.name).collect();
     // The operator of a custom resource may add to its template.
     let is_final = |it: &&Spec| it.form == Form::Manifest && it.is_complete() && !matches!(it.id.kind, Kind::Other(_));
-    cluster.graph.workloads().filter(is_final).filter(|it| !reported.contains(it.name())).filter_map(|it| finding(cluster, it)).collect()
+    input.graph.workloads().filter(is_final).filter(|it| !reported.contains(it.name())).filter_map(|it| finding(input, it)).collect()
 }
 
 fn finding(cluster: &Cluster, workload: &Spec) -> Option<Candidate> {

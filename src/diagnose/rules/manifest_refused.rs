@@ -28,7 +28,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "cat FILE.yaml",
     depth: Depth::Cause,
     site: &[Site::ApiServer],
-    check: |cluster| manifests(cluster).filter(|it| is_checked(it)).flat_map(|it| findings(cluster, it)).collect(),
+    check: |input| manifests(input).filter(|it| is_checked(it)).flat_map(|it| findings(input, it)).collect(),
     ..Rule::DEFAULT
 };
 

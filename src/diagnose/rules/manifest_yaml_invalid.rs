@@ -13,13 +13,13 @@ pub(super) const RULE: Rule =
 /// Maximum number of lines that one finding quotes.
 const MAX_LINES: usize = 5;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let notes = &cluster.graph.notes;
-    let is_bundle = cluster.shows_state();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let notes = &input.graph.notes;
+    let is_bundle = input.shows_state();
     let mut by_reason: BTreeMap<Wording, Vec<Span>> = BTreeMap::new();
     for error in &notes.syntax_errors {
         let is_template = notes.template.is_some_and(|it| it.source == error.span.source);
-        let is_unchosen = is_bundle && cluster.provenance.is_collected(error.span);
+        let is_unchosen = is_bundle && input.provenance.is_collected(error.span);
         if !is_template && !is_unchosen {
             by_reason.entry(error.reason.wording()).or_default().push(error.span);
         }

@@ -15,12 +15,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(error) = cluster.messages.iter().find(|it| it.class == MessageClass::NoMetrics) else { return Vec::new() };
-    let server = pods_of(cluster, Role::Metrics).next();
-    let scaled: Vec<_> = cluster.others.values().filter(|it| it.id.kind == Kind::HorizontalPodAutoscaler).map(|it| it.id.clone()).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(error) = input.answers().find(|it| it.class == MessageClass::NoMetrics) else { return Vec::new() };
+    let server = pods_of(input, Role::Metrics).next();
+    let scaled: Vec<_> = input.others.values().filter(|it| it.id.kind == Kind::HorizontalPodAutoscaler).map(|it| it.id.clone()).collect();
     // Without metrics-server and HPAs this is only a note, unless the error was pasted alone.
-    let alone = cluster.pods.is_empty() && cluster.nodes.is_empty() && cluster.others.is_empty();
+    let alone = input.pods.is_empty() && input.nodes.is_empty() && input.others.is_empty();
     let needed = server.is_some() || !scaled.is_empty() || alone;
     let mut evidence = Proof::new(error.span, say!(note_kubectl_error));
     let why = match server {
@@ -29,11 +29,11 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             // Source: kubernetes-sigs/metrics-server README.md, requirements; FAQ.md, `metric-resolution`.
             say!(why_exists_but, pod = pod.id.name)
         }
-        None if cluster.scope.covers_all(&Kind::Pod) => say!(why_kubectl_top_missing),
+        None if input.scope.covers_all(&Kind::Pod) => say!(why_kubectl_top_missing),
         None => say!(why_kubectl_top_kubeadm),
     };
     let mut next = vec![command!("kubectl get apiservice v1beta1.metrics.k8s.io -o yaml").suggest(say!(shows_apiservice_exist))];
-    let absent = server.is_none() && cluster.scope.covers_all(&Kind::Pod);
+    let absent = server.is_none() && input.scope.covers_all(&Kind::Pod);
     if !absent {
         let (of, pod) = server.map_or((command!(" -n kube-system"), "deploy/metrics-server"), |it| (namespace_flag(&it.id), &it.id.name));
         next.push(command!("kubectl logs{of} {pod} --tail=30", of, pod).suggest(say!(shows_metrics_server)));

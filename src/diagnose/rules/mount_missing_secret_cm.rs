@@ -9,17 +9,17 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Kubelet, Site::Config],
-    check: |cluster| mount_problems(cluster, MountProblem::Missing).iter().map(|it| finding(cluster, it)).collect(),
+    check: |input| mount_problems(input, MountProblem::Missing).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
     ],
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Candidate {
+fn finding(input: &Input<'_>, trouble: &Trouble<'_>) -> Candidate {
     let name = trouble.id.name.as_str();
     // The kubelet names one at a time.
-    let of_pod = cluster.events_about(&trouble.id);
+    let of_pod = input.events_about(&trouble.id);
     let mut lacking: Vec<(&str, &str)> = Vec::new();
     for it in std::iter::once(trouble.event).chain(of_pod).filter_map(missing_object) {
         if !lacking.contains(&it) {

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get namespaces; kubectl describe namespace …",
     depth: Depth::Cause,
     site: &[Site::Controllers],
-    check: |cluster| cluster.others_of(&Kind::Namespace).filter_map(|it| finding(cluster, it)).collect(),
+    check: |input| input.others_of(&Kind::Namespace).filter_map(|it| finding(input, it)).collect(),
     ..Rule::DEFAULT
 };
 
@@ -19,7 +19,7 @@ const GRACE_SECS: i64 = 300;
 
 fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     let state = it.at("status.phase").filter(|it| it.value == "Terminating")?;
-    let deleted_at = it.fields.get("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
+    let deleted_at = it.at("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
     if deleted_at.and_then(|deleted_at| cluster.since(it, deleted_at)).is_some_and(|secs| secs < GRACE_SECS) {
         return None;
     }
@@ -54,7 +54,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
         )
         .confidence(if last.is_some() { Confidence::Certain } else { Confidence::Possible })
         .about(&it.id)
-        .why(if details.is_empty() { why } else { Wording::then(&why, &Wording::value(details)) })
+        .why(if details.is_empty() { why } else { why.then(&Wording::value(details)) })
         .fix(fix)
         .run(command!("kubectl describe namespace {name}", name).suggest(say!(shows_conditions_show)))
         .run(command!("kubectl get apiservices").suggest(say!(shows_any_apiservice)))

@@ -46,26 +46,26 @@ struct Blocked<'a> {
     block: Block<'a>,
 }
 
-fn findings(cluster: &Cluster) -> Vec<Candidate> {
-    if Policies::all(cluster).next().is_none() {
+fn findings(input: &Input<'_>) -> Vec<Candidate> {
+    if Policies::all(input).next().is_none() {
         return Vec::new();
     }
-    let policies = Policies::new(cluster);
+    let policies = Policies::new(input);
     let mut backends = BTreeMap::new();
     let mut found: Vec<Candidate> = Vec::new();
-    for link in cluster.graph.links().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
-        let Some(service) = link.targets.first().and_then(|id| cluster.graph.spec(id)) else { continue };
-        let callees: &Vec<End<'_>> = backends.entry(&service.id).or_insert_with(|| End::all_selected(cluster, &service.id));
-        found.extend(blocked(cluster, &policies, link, service, callees).and_then(|it| blocked_call(cluster, &it)));
+    for link in input.graph.links().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
+        let Some(service) = link.targets.first().and_then(|id| input.graph.spec(id)) else { continue };
+        let callees: &Vec<End<'_>> = backends.entry(&service.id).or_insert_with(|| End::all_selected(input, &service.id));
+        found.extend(blocked(input, &policies, link, service, callees).and_then(|it| blocked_call(input, &it)));
     }
     let mut by_namespace: BTreeMap<Option<&str>, Vec<End<'_>>> = BTreeMap::new();
-    for workload in cluster.graph.workloads() {
-        by_namespace.entry(workload.namespace()).or_default().push(End::new(cluster, &workload.id));
+    for workload in input.graph.workloads() {
+        by_namespace.entry(workload.namespace()).or_default().push(End::new(input, &workload.id));
     }
     let reported: BTreeSet<ObjectRef> = found.iter().map(|it| it.subject.clone()).collect();
-    for policy in Policies::all(cluster).filter(|it| !reported.contains(&it.id) && !is_unchosen(cluster, it)) {
+    for policy in Policies::all(input).filter(|it| !reported.contains(&it.id) && !is_unchosen(input, it)) {
         let beside = by_namespace.get(&policy.namespace()).filter(|it| it.len() <= MAX_CANDIDATES);
-        found.extend(beside.and_then(|it| missed_client(cluster, &policies, policy, it)));
+        found.extend(beside.and_then(|it| missed_client(input, &policies, policy, it)));
     }
     found
 }
@@ -103,18 +103,18 @@ fn blocked<'a>(
 }
 
 /// Whether a pod has started, and is not ready or logs an error.
-fn is_failing(cluster: &Cluster, pod: &Pod) -> bool {
+fn is_failing(input: &Input<'_>, pod: &Pod) -> bool {
     let has_started = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") || pod_reason(pod).contains('/');
-    has_started && pod.is_well() == Some(false) || worst_line(cluster, &pod.id).is_some()
+    has_started && pod.is_well() == Some(false) || worst_line(input, &pod.id).is_some()
 }
 
-fn blocked_call(cluster: &Cluster, call: &Blocked<'_>) -> Option<Candidate> {
+fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
     let Blocked { link, caller, callee, port, block } = call;
     let (from, to, policy) = (caller.id?, callee.id?, block.policy);
     // A lone deny-all is usually pasted without the policies that open it again.
     let is_doubtful =
-        matches!(block.miss, Miss::NoRules) || is_unchosen(cluster, policy) || caller.spec.is_some_and(|it| is_working(cluster, it));
-    let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(cluster, it));
+        matches!(block.miss, Miss::NoRules) || is_unchosen(input, policy) || caller.spec.is_some_and(|it| is_working(input, it));
+    let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(input, it));
     let title = say!(title_networkpolicy_blocks, policy = policy.name(), from = from.name, to = to.name, port);
     let peer = if block.direction == Direction::Ingress { caller } else { callee };
     let (fix, edit) = fix(call, peer, &from.name, &to.name);

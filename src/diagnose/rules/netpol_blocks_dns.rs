@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::families::log_findings::{current_facts, log_object};
+use crate::diagnose::families::log_findings::log_object;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
@@ -23,18 +23,18 @@ pub(super) const RULE: Rule = Rule {
 
 const UNASKED: Because = |_, cause, _| (cause.severity == Severity::Critical).then(|| say!(policy_drops_dns));
 
-fn findings(cluster: &Cluster) -> Vec<Candidate> {
-    let mut restricting = Policies::all(cluster).filter(|it| Direction::Egress.declared_in(it).is_some()).peekable();
+fn findings(input: &Input<'_>) -> Vec<Candidate> {
+    let mut restricting = Policies::all(input).filter(|it| Direction::Egress.declared_in(it).is_some()).peekable();
     if restricting.peek().is_none() {
         return Vec::new();
     }
-    let policies = Policies::new(cluster);
-    let mut errors = lookup_errors(cluster, &policies);
+    let policies = Policies::new(input);
+    let mut errors = lookup_errors(input, &policies);
     // Next to failed lookups from other pods, a note about DNS would be mistaken for their cause.
     let would_mislead = !errors.is_empty();
     let (mut found, mut reported, mut checked) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     for policy in restricting {
-        let mut ends = End::all_selected(cluster, &policy.id);
+        let mut ends = End::all_selected(input, &policy.id);
         if ends.is_empty() {
             ends.push(End::any_selected(policy));
         }
@@ -43,7 +43,7 @@ fn findings(cluster: &Cluster) -> Vec<Candidate> {
             let before = errors.len();
             errors.retain(|it| !may_be_same_namespace(it.namespace.as_deref(), end.namespace));
             let has_error = errors.len() < before;
-            let is_harmless = is_unchosen(cluster, block.policy) || end.spec.is_some_and(|it| is_working(cluster, it));
+            let is_harmless = is_unchosen(input, block.policy) || end.spec.is_some_and(|it| is_working(input, it));
             let nearest: &Spec = block.policy;
             if (has_error || !is_harmless && !would_mislead) && reported.insert(&nearest.id) {
                 found.push(finding(&block, has_error));
@@ -54,14 +54,14 @@ fn findings(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 /// The failed lookups that a policy may explain.
-fn lookup_errors<'a>(cluster: &'a Cluster, policies: &Policies<'a>) -> Vec<&'a LogFact> {
-    let all = ["host-unknown", "dns-no-answer"].iter().flat_map(|id| current_facts(cluster, id));
+fn lookup_errors<'a>(input: &'a Input<'_>, policies: &Policies<'a>) -> Vec<&'a LogFact> {
+    let all = ["host-unknown", "dns-no-answer"].iter().flat_map(|id| input.logs_meaning(id).collect::<Vec<_>>());
     // An answer such as "no such name" means that DNS was reached.
     let unanswered = all.filter(|it| !["no such host", "NXDOMAIN"].iter().any(|words| it.message.contains(words)));
     let is_allowed = |fact: &LogFact| {
-        let id = log_object(cluster, fact);
-        let known = cluster.pods.get(&id).map(|it| &it.id).or_else(|| cluster.graph.workload_of(cluster, &id).map(|it| &it.id));
-        known.is_some_and(|id| matches!(policies.check_dns(&End::new(cluster, id)), Verdict::Open | Verdict::Allowed(..)))
+        let id = log_object(input, fact);
+        let known = input.pods.get(&id).map(|it| &it.id).or_else(|| input.graph.workload_of(input, &id).map(|it| &it.id));
+        known.is_some_and(|id| matches!(policies.check_dns(&End::new(input, id)), Verdict::Open | Verdict::Allowed(..)))
     };
     unanswered.filter(|it| !is_allowed(it)).collect()
 }

@@ -26,11 +26,11 @@ const API_ADDRESSES: [&str; 8] =
 /// Each Service with the field that shows its cluster IP.
 type Services<'a> = BTreeMap<&'a str, (&'a Spec, &'a Node)>;
 
-fn findings(cluster: &Cluster) -> Vec<Candidate> {
-    let fields = cluster.graph.of_kind("Service").iter().filter_map(|it| Some((it, it.root.at("spec.clusterIP")?)));
+fn findings(input: &Input<'_>) -> Vec<Candidate> {
+    let fields = input.graph.of_kind("Service").iter().filter_map(|it| Some((it, it.root.at("spec.clusterIP")?)));
     let services: Services<'_> = fields.filter_map(|(service, field)| Some((field.text()?, (service, field)))).collect();
-    let policies = Policies::all(cluster).filter(|it| Direction::Egress.declared_in(it).is_some() && !is_unchosen(cluster, it));
-    policies.filter_map(|it| finding(cluster, &services, it)).collect()
+    let policies = Policies::all(input).filter(|it| Direction::Egress.declared_in(it).is_some() && !is_unchosen(input, it));
+    policies.filter_map(|it| finding(input, &services, it)).collect()
 }
 
 /// The `cidr` field and the address of a peer that is one cluster IP.

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get networkpolicies -A; kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Network],
-    check: |cluster| finding(cluster).into_iter().collect(),
+    check: |input| finding(input).into_iter().collect(),
     ..Rule::DEFAULT
 };
 

@@ -1,7 +1,8 @@
 //! Most nodes stopped reporting at the same time: the cause is something they share, not each node.
 
-use crate::diagnose::families::node_trouble::{lost_together, node_trouble};
+use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::node_trouble;
 use crate::diagnose::texts::rules_node_all_notready_same_time as texts;
 use crate::model::node::Node;
 use crate::model::query::pods::list_names;
@@ -21,14 +22,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes = lost_together(cluster);
-    finding(cluster, &nodes).into_iter().collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes = lost_together(input);
+    finding(input, &nodes).into_iter().collect()
 }
 
 const SILENT: Because = |_, _, _| Some(say!(members_appear_lost));
 
-fn story(_: &Cluster, _: &Candidate) -> Story {
+fn story(_: &Input<'_>, _: &Candidate) -> Story {
     Story {
         still_works: vec![say!(still_works)],
         alternatives: vec![say!(alternative), say!(why_api_server), say!(why_shared_infrastructure)],

@@ -1,8 +1,9 @@
 //! A node is not Ready because it has no pod network, with the network agent that fails there.
 
 use crate::base::span::Span;
-use crate::diagnose::families::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble, nodes_from_logs};
+use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble};
 use crate::diagnose::texts::rules_node_cni_not_initialised as texts;
 use crate::model::component::Role;
 use crate::model::node::Node;
@@ -27,39 +28,39 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let network = cluster.nodes.values().filter_map(|node| match node_trouble(cluster, node) {
-        Some((Trouble::Network, span)) => Some(finding(cluster, node, span, true)),
-        Some((Trouble::NetworkAgent, span)) => Some(finding(cluster, node, span, false)),
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let network = input.nodes.values().filter_map(|node| match node_trouble(input, node) {
+        Some((Trouble::Network, span)) => Some(finding(input, node, span, true)),
+        Some((Trouble::NetworkAgent, span)) => Some(finding(input, node, span, false)),
         _ => None,
     });
-    let logs = nodes_from_logs(cluster, "node-cni-not-initialised");
-    network.chain(logs.iter().map(|(node, span)| finding(cluster, node, *span, true))).collect()
+    let logs = nodes_from_logs(input, "node-cni-not-initialised");
+    network.chain(logs.iter().map(|(node, span)| finding(input, node, *span, true))).collect()
 }
 
 /// The failing agent is part of this finding; on its own it would be the same fault twice.
-fn agent(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let node = cluster.nodes.get(&cause.subject.name)?;
-    let agent = failing_agent(cluster, node)?;
+fn agent(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let node = input.nodes.get(&cause.subject.name)?;
+    let agent = failing_agent(input, node)?;
     let same = effect.subject == agent.id || effect.also.contains(&agent.id);
     same.then(|| say!(node_network_agent))
 }
 
-fn on_the_node(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let mut pods = effect.objects().filter_map(|id| cluster.pods.get(id));
+fn on_the_node(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let mut pods = effect.objects().filter_map(|id| input.pods.get(id));
     let all = pods.all(|pod| pod.node.as_ref().is_some_and(|it| it.value == cause.subject.name));
     all.then(|| say!(pod_node_no))
 }
 
-fn counted(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    crate::diagnose::families::causal_links::etcd_member(cluster, cause, effect)?;
+fn counted(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    crate::diagnose::families::causal_links::etcd_member(input, cause, effect)?;
     Some(say!(member_appears_lost))
 }
 
 /// DNS has no node to run on if every node fails.
-fn no_place(cluster: &Cluster, _: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let nowhere = cluster.nodes.values().all(|node| node_trouble(cluster, node).is_some());
-    let pending = cluster.pods.get(&effect.subject).is_some_and(|pod| pod.node.is_none() && pod_reason(pod) == "Pending");
+fn no_place(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Wording> {
+    let nowhere = input.nodes.values().all(|node| node_trouble(input, node).is_some());
+    let pending = input.pods.get(&effect.subject).is_some_and(|pod| pod.node.is_none() && pod_reason(pod) == "Pending");
     (nowhere && pending).then(|| say!(no_node_ready))
 }
 

@@ -25,14 +25,14 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// One finding for the nodes that keep pods waiting, and a note for the others.
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| node.is_cordoned()).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes: Vec<&Node> = input.nodes.values().filter(|node| node.is_cordoned()).collect();
     if nodes.is_empty() {
         return Vec::new();
     }
     let (mut waiting, mut names) = (Vec::new(), BTreeSet::new());
-    for pod in cluster.noteworthy_pods() {
-        let blocking = blocking_cordons(cluster, pod);
+    for pod in input.noteworthy_pods() {
+        let blocking = blocking_cordons(input, pod);
         waiting.extend(Some(pod).filter(|_| !blocking.is_empty()));
         for node in blocking {
             names.insert(node.id.name.as_str());

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -A -o wide",
     depth: Depth::Cause,
     site: &[Site::Kubelet],
-    check: |cluster| waves(cluster).iter().filter_map(finding).collect(),
+    check: |input| waves(input).iter().filter_map(finding).collect(),
     ..Rule::DEFAULT
 };
 

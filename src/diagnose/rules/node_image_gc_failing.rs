@@ -20,9 +20,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes: BTreeSet<_> = cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()).collect();
-    nodes.iter().filter_map(|node| finding(cluster, node)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes: BTreeSet<_> = input.events().filter(failed).filter_map(|it| it.object.clone()).collect();
+    nodes.iter().filter_map(|node| finding(input, node)).collect()
 }
 
 /// Every kubelet reports "invalid capacity 0 on image filesystem" once when it starts; that is harmless.
@@ -32,8 +32,8 @@ fn failed(event: &&Event) -> bool {
         && event.object.as_ref().is_some_and(|it| it.kind == Kind::Node)
 }
 
-fn finding(cluster: &Cluster, node: &ObjectRef) -> Option<Candidate> {
-    let event = newest_event(cluster.events_about(node).filter(failed))?;
+fn finding(input: &Input<'_>, node: &ObjectRef) -> Option<Candidate> {
+    let event = newest_event(input.events_about(node).filter(failed))?;
     let name = node.name.as_str();
     Some(
         Candidate::warning(say!(title, name))

@@ -13,9 +13,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // 10.0.2.15 has a rule of its own.
-    let others = duplicate_values(addresses(cluster), || say!(node_address)).into_iter().filter(|it| it.value != "10.0.2.15");
+    let others = duplicate_values(addresses(input), || say!(node_address)).into_iter().filter(|it| it.value != "10.0.2.15");
     others.map(finding).collect()
 }
 

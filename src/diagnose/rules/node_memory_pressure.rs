@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
     site: &[Site::Node],
-    check: |cluster| check(cluster, "node-memory-pressure", "MemoryPressure", &WORDS),
+    check: |input| check(input, "node-memory-pressure", "MemoryPressure", &WORDS),
     explains: &[
         Link::new("pod-evicted", crate::diagnose::families::causal_links::evicts),
         Link::new("sched-untolerated-taint", crate::diagnose::families::causal_links::pressure_taint),

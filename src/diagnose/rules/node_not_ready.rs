@@ -1,10 +1,10 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
 use crate::base::span::Seen;
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::families::pending::node_taint;
 use crate::diagnose::families::volume_mounts::held_there;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_node_not_ready as texts;
 use crate::model::node::Node;
 use crate::model::query::pods::list_names;
@@ -28,9 +28,9 @@ pub(super) const RULE: Rule = Rule {
 /// A new node is not Ready until its network plugin has started.
 const JOINING_SECS: i64 = 120;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let is_unexplained = |node: &&Node| node_trouble(cluster, node).is_some_and(|(it, _)| it == Trouble::Unknown);
-    cluster.nodes.values().filter(is_unexplained).filter_map(|node| finding(cluster, node)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let is_unexplained = |node: &&Node| node_trouble(input, node).is_some_and(|(it, _)| it == Trouble::Unknown);
+    input.nodes.values().filter(is_unexplained).filter_map(|node| finding(input, node)).collect()
 }
 
 fn finding(cluster: &Cluster, node: &Node) -> Option<Candidate> {

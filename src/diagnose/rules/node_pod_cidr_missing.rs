@@ -1,8 +1,8 @@
 //! A node has no pod CIDR, and the network plugin needs one.
 
-use crate::diagnose::families::node_trouble::failing_agent;
 use crate::diagnose::kubectl_errors::control_plane;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::failing_agent;
 use crate::diagnose::texts::rules_node_pod_cidr_missing as texts;
 use crate::model::node::Node;
 use crate::model::query::pods::{list_names, pod_line};
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
     site: &[Site::Node],
-    check: |cluster| finding(cluster).into_iter().collect(),
+    check: |input| finding(input).into_iter().collect(),
     explains: &[Link::new("node-cni-not-initialised", AGENT), Link::new("crashloop", AGENT)],
     ..Rule::DEFAULT
 };

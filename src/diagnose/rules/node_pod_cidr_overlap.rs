@@ -13,8 +13,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let ranges = cluster.nodes.iter().filter_map(|(name, node)| Some((name.as_str(), node.fields.get("spec.podCIDR")?)));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let ranges = input.nodes.iter().filter_map(|(name, node)| Some((name.as_str(), node.fields.get("spec.podCIDR")?)));
     duplicate_values(ranges.collect(), || say!(podcidr)).into_iter().map(finding).collect()
 }
 

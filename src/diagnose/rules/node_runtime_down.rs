@@ -2,8 +2,9 @@
 
 use crate::base::span::Span;
 use crate::catalogue::said::Said;
-use crate::diagnose::families::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
+use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, kubelet_facts, node_trouble};
 use crate::diagnose::texts::rules_node_runtime_down as texts;
 use crate::model::node::Node;
 
@@ -20,25 +21,25 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let down = cluster.nodes.values().filter_map(|node| match node_trouble(cluster, node) {
-        Some((Trouble::Runtime, span)) => Some(finding(cluster, node, span)),
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let down = input.nodes.values().filter_map(|node| match node_trouble(input, node) {
+        Some((Trouble::Runtime, span)) => Some(finding(input, node, span)),
         _ => None,
     });
-    let logs = nodes_from_logs(cluster, "node-runtime-down");
-    down.chain(logs.iter().map(|(node, span)| finding(cluster, node, *span))).collect()
+    let logs = nodes_from_logs(input, "node-runtime-down");
+    down.chain(logs.iter().map(|(node, span)| finding(input, node, *span))).collect()
 }
 
-fn finding(cluster: &Cluster, node: &Node, span: Span) -> Candidate {
+fn finding(input: &Input<'_>, node: &Node, span: Span) -> Candidate {
     let name = node.id.name.as_str();
     let condition = node.conditions.get("Ready").and_then(|it| it.value.message.as_deref());
     let message =
-        condition.or_else(|| cluster.logs.iter().find(|it| it.last_span == span).map(|it| it.message.as_str())).unwrap_or_default();
+        condition.or_else(|| input.log_history().find(|it| it.last_span == span).map(|it| it.message.as_str())).unwrap_or_default();
     let mut evidence = Proof::new(span, say!(note_kubelet_reason));
     if let Some(status) = &node.status {
         evidence = evidence.and(status.span, say!(note_status, status = status.value));
     }
-    for fact in kubelet_facts(cluster, node, "node-runtime-down") {
+    for fact in kubelet_facts(input, node, "node-runtime-down") {
         evidence = evidence.and(fact.last_span, say!(note_log_confirms));
     }
     let slow = Said::SlowRuntime.is_in(message);
@@ -49,7 +50,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Candidate {
     };
     Candidate::critical(if slow { say!(title_node_not_takes, name) } else { say!(title_node_not_container, name) })
         .about(&node.id)
-        .also(cluster.pods_on(name).map(|pod| pod.id.clone()).collect())
+        .also(input.pods_on(name).map(|pod| pod.id.clone()).collect())
         .why(if slow { say!(why_kubelet_lists) } else { say!(why_kubelet_running, unit) })
         .fix(if unit == "docker" {
             // Source: docs.docker.com/engine/daemon/live-restore

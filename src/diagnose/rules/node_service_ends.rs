@@ -2,7 +2,7 @@
 
 use crate::base::span::Span;
 use crate::base::strings::truncate;
-use crate::diagnose::families::log_findings::{excerpt, is_past};
+use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_service_ends as texts;
@@ -30,16 +30,16 @@ struct Words {
     command: (Command, Wording),
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let failing = units_down(cluster).filter(|(_, activity, _)| *activity != Activity::Stopped);
-    let mut found: Vec<Candidate> = failing.map(|(unit, activity, line)| of_unit(cluster, unit, activity, line)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let failing = units_down(input).filter(|(_, activity, _)| *activity != Activity::Stopped);
+    let mut found: Vec<Candidate> = failing.map(|(unit, activity, line)| of_unit(input, unit, activity, line)).collect();
     // Without a message from systemd, a program's last error shows that it exited.
     let mut nodes = Vec::new();
-    for fact in cluster.logs.iter().rev().filter(|it| !it.is_of_pod(cluster) && it.is_last_word()) {
+    for fact in input.logs().rev().filter(|it| !it.is_of_pod(input) && it.is_last_word()) {
         let Some(service) = fact.program.as_deref().filter(|it| is_service(it, fact)) else { continue };
-        let node = fact.node(cluster);
-        let has_state = cluster.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());
-        if has_state || nodes.contains(&node) || is_up(cluster, fact) || is_past(cluster, fact) {
+        let node = fact.node(input);
+        let has_state = input.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());
+        if has_state || nodes.contains(&node) || is_up(input, fact) {
             continue;
         }
         let words = exited(&service_on(service, &node), service, Activity::Failed, Some(fact));
@@ -58,10 +58,10 @@ fn is_service(program: &str, fact: &LogFact) -> bool {
     }
 }
 
-fn of_unit(cluster: &Cluster, unit: &Unit, activity: Activity, line: Span) -> Candidate {
-    let node = node_of(cluster, unit);
+fn of_unit(input: &Input<'_>, unit: &Unit, activity: Activity, line: Span) -> Candidate {
+    let node = node_of(input, unit);
     let (service, name) = (service_on(&unit.name, &node), unit.name.as_str());
-    let (failure, last) = (unit.failure(), last_word(cluster, unit));
+    let (failure, last) = (unit.failure(), last_word(input, unit));
     let state = || say!(reported_systemd);
     let killed = failure.and_then(|(how, line)| Some((killed(&service, name, how)?, Proof::new(line, state()))));
     let (words, proof) = killed.unwrap_or_else(|| {
@@ -71,7 +71,7 @@ fn of_unit(cluster: &Cluster, unit: &Unit, activity: Activity, line: Span) -> Ca
     let others = [UnitState::Killed, UnitState::Exited, UnitState::Restarted].into_iter().filter_map(|it| unit.line(it));
     let proof = others.fold(proof.and(line, state()), |proof, line| proof.and(line, state()));
     let severity = if matches!(duty(&unit.name), None | Some(Duty::Support)) { Severity::Warning } else { Severity::Critical };
-    draft(severity, words, &node).likely().also(pods_hit(cluster, unit)).proof(proof)
+    draft(severity, words, &node).likely().also(pods_hit(input, unit)).proof(proof)
 }
 
 fn draft(severity: Severity, words: Words, node: &ObjectRef) -> Draft {

@@ -1,8 +1,9 @@
 //! A node's kubelet has stopped reporting: the condition Ready is Unknown.
 
 use crate::base::span::Span;
-use crate::diagnose::families::node_trouble::{Trouble, lost_together, node_trouble};
+use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_node_unknown_lost_heartbeat as texts;
 use crate::model::node::Node;
 use crate::model::query::pods::{list_names, pod_line};
@@ -24,18 +25,18 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // If most stopped reporting at once, another rule reports the shared cause.
-    let together = lost_together(cluster);
+    let together = lost_together(input);
     let alone = |node: &&Node| together.iter().all(|it| it.id != node.id);
-    let silent = cluster.nodes.values().filter(alone).filter_map(|node| match node_trouble(cluster, node) {
-        Some((Trouble::Silent, span)) => finding(cluster, node, span),
+    let silent = input.nodes.values().filter(alone).filter_map(|node| match node_trouble(input, node) {
+        Some((Trouble::Silent, span)) => finding(input, node, span),
         _ => None,
     });
     silent.collect()
 }
 
-fn story(_: &Cluster, root: &Candidate) -> Story {
+fn story(_: &Input<'_>, root: &Candidate) -> Story {
     let name = root.subject.name.as_str();
     Story {
         alternatives: vec![say!(alternative), say!(why_host_running), say!(why_only_kubelet)],

@@ -7,9 +7,9 @@ use crate::diagnose::texts::rules_olm_approval_waits as texts;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "oc get installplans -A", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let of = |kind: &'static str| {
-        cluster.others.values().filter(move |it| it.id.kind.name().to_ascii_lowercase().trim_end_matches('s').starts_with(kind))
+        input.others.values().filter(move |it| it.id.kind.name().to_ascii_lowercase().trim_end_matches('s').starts_with(kind))
     };
     let plans: Vec<Candidate> = of("installplan").filter_map(|it| Some(finding(it, plan(it)?))).collect();
     // A Subscription only points to its plan.

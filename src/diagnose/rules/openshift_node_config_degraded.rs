@@ -22,9 +22,9 @@ pub(super) const RULE: Rule = Rule {
 const STATE: &str = "machineconfiguration.openshift.io/state";
 const REASON: &str = "machineconfiguration.openshift.io/reason";
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let degraded = |node: &&Node| matches!(node.annotations.get(STATE).map(String::as_str), Some("Degraded" | "Unreconcilable"));
-    cluster.nodes.values().filter(degraded).filter_map(finding).collect()
+    input.nodes.values().filter(degraded).filter_map(finding).collect()
 }
 
 const OPERATOR: Because = |_, _, effect| {

@@ -13,15 +13,15 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = Vec::new();
-    for it in cluster.others.values().filter(|it| it.id.kind.name().to_ascii_lowercase().starts_with("clusteroperator")) {
+    for it in input.others.values().filter(|it| it.id.kind.name().to_ascii_lowercase().starts_with("clusteroperator")) {
         // The table and the object write the kind differently.
         if found.iter().all(|have| have.subject.name != it.id.name) {
             found.extend(finding(it));
         }
     }
-    found.extend(cluster.others.values().filter(|it| crate::model::query::pods::is_machine_config_pool(&it.id)).filter_map(pool));
+    found.extend(input.others.values().filter(|it| crate::model::query::pods::is_machine_config_pool(&it.id)).filter_map(pool));
     found
 }
 

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get pdb,deploy,sts -o yaml",
     depth: Depth::Cause,
-    check: |cluster| cluster.graph.of_kind("PodDisruptionBudget").iter().filter_map(|budget| finding(cluster, budget)).collect(),
+    check: |input| input.graph.of_kind("PodDisruptionBudget").iter().filter_map(|budget| finding(input, budget)).collect(),
     ..Rule::DEFAULT
 };
 

@@ -10,11 +10,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get pdb -A",
     depth: Depth::Cause,
-    check: |cluster| cluster.others_of(&Kind::PodDisruptionBudget).filter_map(|pdb| finding(cluster, pdb)).collect(),
+    check: |input| input.others_of(&Kind::PodDisruptionBudget).filter_map(|pdb| finding(input, pdb)).collect(),
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, pdb: &Other) -> Option<Candidate> {
+fn finding(input: &Input<'_>, pdb: &Other) -> Option<Candidate> {
     let allowed = pdb.known_at("status.disruptionsAllowed")?;
     if allowed.value != "0" {
         return None;
@@ -27,8 +27,8 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Candidate> {
     let namespace = pdb.id.namespace.as_deref();
     // A drain that it blocks, or a cordoned node, which is most likely being drained.
     let here = |it: &&KubectlMessage| drained_namespaces(&it.text).any(|of| namespace.is_none() || of == namespace);
-    let drain = cluster.messages.iter().filter(here).max_by_key(|it| Said::BudgetForbidsEviction.is_in(&it.text));
-    let cordoned = cluster.nodes.values().find(|node| node.is_cordoned());
+    let drain = input.answers().filter(here).max_by_key(|it| Said::BudgetForbidsEviction.is_in(&it.text));
+    let cordoned = input.nodes.values().find(|node| node.is_cordoned());
     let mut evidence = Proof::new(allowed.span, say!(note_no_disruption));
     if let Some(error) = drain {
         evidence = evidence.and(error.span, say!(note_drain_fails));
@@ -42,7 +42,7 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Candidate> {
     let (why, fix) = match (current.zip(desired), total) {
         (Some((current, desired)), _) if current < desired => (say!(why_budget_healthy, current, desired), unhealthy),
         (Some((_, desired)), Some(total)) if desired >= total => (say!(why_budget_requires, desired, total), strict),
-        _ => (say!(why_kubectl_drain), Wording::then(&unhealthy, &strict)),
+        _ => (say!(why_kubectl_drain), unhealthy.then(&strict)),
     };
     Some(
         Candidate::with_severity(if drain.is_some() || cordoned.is_some() { Severity::Warning } else { Severity::Info }, say!(title, name))

@@ -25,14 +25,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A pod that is ready by now has reached it: right after a node starts, Services do not work yet.
-    let ready = |fact: &&LogFact| cluster.pods.get(&log_findings::log_object(cluster, fact)).and_then(Pod::is_ready) == Some(true);
-    let facts: Vec<&LogFact> = log_findings::current_facts(cluster, "pod-api-unreachable").into_iter().filter(|it| !ready(it)).collect();
+    let ready = |fact: &&LogFact| input.pods.get(&log_findings::log_object(input, fact)).and_then(Pod::is_ready) == Some(true);
+    let facts: Vec<&LogFact> = input.logs_meaning("pod-api-unreachable").filter(|it| !ready(it)).collect();
     let again = log_findings::line_count(&facts) > 1;
     let rejected = !facts.is_empty() && facts.iter().all(|it| Failure::read(&it.message) == Some(Failure::NoRoute));
     log_findings::finding(
-        cluster,
+        input,
         &facts,
         Candidate::with_severity(if again { Severity::Critical } else { Severity::Warning }, say!(title))
             .likely()
@@ -44,11 +44,11 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 }
 
 /// The log belongs to the pod, or has no known pod while only one workload is failing.
-fn its_log(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+fn its_log(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let alone = || {
-        let mut ill = cluster.pods.values().filter(|pod| pod.is_well() == Some(false)).map(workload_of);
+        let mut ill = input.pods.values().filter(|pod| pod.is_well() == Some(false)).map(workload_of);
         let first = ill.next()?;
         (cause.subject.kind == Kind::Cluster && cause.also.is_empty() && ill.all(|it| it == first)).then(|| say!(log_same_input))
     };
-    same_pod(cluster, cause, effect).or_else(alone)
+    same_pod(input, cause, effect).or_else(alone)
 }

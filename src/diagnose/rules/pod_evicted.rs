@@ -6,8 +6,7 @@ use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::recency::newest_event;
-use crate::diagnose::read::standing::is_old;
+use crate::diagnose::read::recency::{is_eviction_recent, newest_event};
 use crate::diagnose::texts::rules_pod_evicted as texts;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
@@ -22,31 +21,23 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Why the kubelet evicted it: the newest event, else the message of the pod.
-fn eviction_message(pod: &Pod) -> Option<Seen<String>> {
-    let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).map(|it| Seen::new(it.message.clone(), it.span));
+fn eviction_message(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
+    let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Evicted")).map(|it| Seen::new(it.message.clone(), it.span));
     event.or_else(|| pod.fields.get("message").filter(|_| pod_reason(pod) == "Evicted").cloned())
 }
 
-fn evicted(pod: &&Pod) -> bool {
+fn evicted(input: &Input<'_>, pod: &&Pod) -> bool {
     pod_reason(pod) == "Evicted"
-        || matches!(pod_reason(pod), "ContainerStatusUnknown" | "Error" | "Failed") && pod.events.iter().any(|it| it.reason == "Evicted")
+        || matches!(pod_reason(pod), "ContainerStatusUnknown" | "Error" | "Failed") && input.events_of(pod).any(|it| it.reason == "Evicted")
 }
 
-/// Whether the eviction is recent, by its event or the age of the pod. Older ones only leave objects behind.
-fn recent(cluster: &Cluster, pod: &Pod) -> bool {
-    let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).map(|it| it.age_secs);
-    let young = pod.age_secs.as_ref().is_some_and(|it| !is_old(it.value));
-    // If the newest thing in the text is the description of an evicted pod, the user is asking about that eviction.
-    let newest = pod.fields.contains_key("message") && cluster.now.as_ref().map(|it| it.value) == pod.started.as_ref().map(|it| it.value);
-    young || newest || event.is_some_and(|age| age.is_none_or(|age| !is_old(age)))
-}
-
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let in_waves = evicted_workloads(cluster);
-    let pods = cluster.noteworthy_pods().filter(|pod| evicted(pod) && !in_waves.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
-    let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| recent(cluster, pod) && !cluster.is_replaced(pod));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let in_waves = evicted_workloads(input);
+    let pods =
+        input.noteworthy_pods().filter(|pod| evicted(input, pod) && !in_waves.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
+    let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| is_eviction_recent(input, pod) && !input.is_replaced(pod));
     let groups = [(new, true), (old, false)].map(|(pods, recent)| (groups_by(pods, any_status), recent));
-    groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(group, *recent))).collect()
+    groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(input, group, *recent))).collect()
 }
 
 /// The resource that ran out, for the end of the title.
@@ -62,12 +53,12 @@ fn ran_short(message: &str) -> Option<Wording> {
     }
 }
 
-fn finding(group: &Group<'_>, recent: bool) -> Candidate {
+fn finding(input: &Input<'_>, group: &Group<'_>, recent: bool) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);
     let mut evidence = group.quote_status(say!(note_pod_status));
-    let eviction = group.pods().find_map(eviction_message);
+    let eviction = group.pods().find_map(|it| eviction_message(input, it));
     if let Some(eviction) = &eviction {
         evidence = evidence.and(eviction.span, say!(note_kubelet_message));
     }

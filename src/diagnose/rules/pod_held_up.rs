@@ -12,8 +12,8 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get pods; kubectl describe pod …",
     depth: Depth::Cause,
-    check: |cluster| {
-        groups_by(cluster.noteworthy_pods().filter(|pod| held_up(cluster, pod)).collect(), pod_status).iter().filter_map(finding).collect()
+    check: |input| {
+        groups_by(input.noteworthy_pods().filter(|pod| held_up(input, pod)).collect(), pod_status).iter().filter_map(finding).collect()
     },
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
@@ -104,7 +104,7 @@ fn meaning(pod: &Pod) -> Option<&'static Meaning> {
     MEANINGS.iter().find(|it| it.words.iter().any(|word| pod_status(pod).starts_with(word)))
 }
 
-fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
+fn held_up(input: &Input<'_>, pod: &Pod) -> bool {
     let state = pod_status(pod);
     // `Init:0/1` is waiting; anything else after the colon is the state of a container.
     let bare = state.strip_prefix("Init:").unwrap_or(state);
@@ -115,9 +115,9 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     // Other rules cover the control plane and DNS, if their containers were created at all.
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core() || it.role == Role::Dns);
     // Other rules cover what its events say; a pod that was replaced is only a record.
-    let warned = pod.events.iter().any(|it| it.kind == "Warning");
-    let replaced = || cluster.is_replaced(pod) || youngest_sibling(cluster, pod).is_some();
-    !is_covered && (!core || last) && !warned && (last || old) && !on_lost_node(cluster, pod) && !replaced()
+    let warned = input.events_of(pod).any(|it| it.kind == "Warning");
+    let replaced = || input.is_replaced(pod) || youngest_sibling(input, pod).is_some();
+    !is_covered && (!core || last) && !warned && (last || old) && !on_lost_node(input, pod) && !replaced()
 }
 
 fn advice(state: &str) -> Wording {
@@ -146,13 +146,13 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
     if let Some(message) = pod.fields.get("message") {
         evidence = evidence.and(message.span, say!(note_kubelet_message));
         let sentence = say!(why_kubelet_reports, message = shorten_message(message.value.trim_end_matches('.')));
-        why = Wording::then(&sentence, &why);
+        why = sentence.then(&why);
     } else if let Some(disruption) = pod.conditions.get("DisruptionTarget")
         && let Some(message) = &disruption.value.message
     {
         evidence = evidence.and(disruption.span, say!(note_why_stopped));
         let sentence = say!(why_pod_stopped, message = shorten_message(message.trim_end_matches('.')));
-        why = Wording::then(&sentence, &why);
+        why = sentence.then(&why);
     }
     Some(
         Candidate::with_severity(

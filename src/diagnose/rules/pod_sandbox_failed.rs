@@ -7,6 +7,7 @@ use crate::catalogue::{Circumstances, find};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_sandbox_failed as texts;
 use crate::model::event::Event;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::{pod_line, pod_reason};
 use crate::model::query::workload::workload_of;
 
@@ -22,11 +23,11 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_place: BTreeMap<(&str, Option<&str>, String), Failed<'_>> = BTreeMap::new();
-    let unlisted = unlisted(cluster);
-    for pod in cluster.noteworthy_pods().filter(|pod| waits(pod)).chain(&unlisted) {
-        if let Some(event) = pod.events.iter().filter(failed).min_by_key(|it| it.age_secs) {
+    let unlisted = unlisted(input);
+    for pod in input.noteworthy_pods().filter(|pod| waits(input, pod)).chain(&unlisted) {
+        if let Some(event) = input.events_of(pod).filter(failed).min_by_key(|it| it.age_secs) {
             // A cause that the catalogue knows is a fault of the node, so all its pods share one finding.
             let cause = cause(event);
             let is_unexplained = cause.is_empty();
@@ -41,32 +42,31 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
 type Failed<'a> = Vec<(&'a Pod, &'a Event)>;
 
 /// Whether the pod has still not started: a sandbox that was created in the end is not a fault.
-fn waits(pod: &Pod) -> bool {
+fn waits(input: &Input<'_>, pod: &Pod) -> bool {
     let state = pod_reason(pod);
     // Only its events are known.
     if state.is_empty() {
-        let has_failed = pod.events.iter().any(|it| failed(&it) && it.age_secs.is_some());
-        return has_failed && !pod.events.iter().any(|it| matches!(it.reason.as_str(), "Created" | "Started"));
+        let has_failed = input.events_of(pod).any(|it| failed(&it) && it.age_secs.is_some());
+        return has_failed && !input.events_of(pod).any(|it| matches!(it.reason.as_str(), "Created" | "Started"));
     }
     matches!(state, "Pending" | "ContainerCreating" | "PodInitializing" | "Unknown") || state.contains('/')
 }
 
 /// Pods known by their events alone that have not started since.
-fn unlisted(cluster: &Cluster) -> Vec<Pod> {
+fn unlisted(input: &Input<'_>) -> Vec<Pod> {
     let mut found: BTreeMap<ObjectRef, Pod> = BTreeMap::new();
-    for event in cluster.events.iter().filter(failed) {
-        let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
+    for event in input.events().filter(failed) {
+        let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !input.pods.contains_key(id)) else { continue };
         let over = |it: &Event| {
             matches!(it.reason.as_str(), "Created" | "Started" | "Killing" | "AddedInterface") && it.age_secs <= event.age_secs
         };
-        if cluster.events_about(id).any(over) || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
+        if input.history_of(id).any(over) || input.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
             continue;
         }
-        let pod = found.entry(id.clone()).or_insert_with(|| Pod { sightings: vec![event.span], ..Pod::new(id.clone()) });
+        let pod = found.entry(id.clone()).or_insert_with(|| Pod { sightings: vec![event.span], ..input.pod_from_events(id) });
         // `kubelet, w-1`, as the wide list of events names the source.
         let node = event.source.as_deref().and_then(|it| it.strip_prefix("kubelet, "));
         pod.node = pod.node.take().or_else(|| Some(Seen::new(node?.to_owned(), event.span)));
-        pod.events.push(event.clone());
     }
     found.into_values().collect()
 }
@@ -112,7 +112,7 @@ fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Candidate> {
         .fix(fix)
         .run(
             command!("journalctl -u kubelet -n 100 --no-pager | grep -i sandbox")
-                .suggest_on(first.node.as_ref().map_or("NODE", |it| it.value.as_str()), caption),
+                .suggest_on(first.node.as_ref().map_or(NODE, |it| it.value.as_str()), caption),
         )
         .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name).suggest(say!(shows)))
         .proof(evidence),

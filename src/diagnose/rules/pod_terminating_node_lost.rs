@@ -1,8 +1,9 @@
 //! Pods stay Terminating because their node does not report.
 
-use crate::diagnose::families::node_trouble::{is_silent, out_of_service};
+use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::is_silent;
 use crate::diagnose::texts::rules_pod_terminating_node_lost as texts;
 use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
 use crate::model::query::workload::status_line;
@@ -11,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
-    check: |cluster| cluster.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(cluster, &node.id.name)).collect(),
+    check: |input| input.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(input, &node.id.name)).collect(),
     ..Rule::DEFAULT
 };
 

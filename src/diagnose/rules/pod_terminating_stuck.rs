@@ -16,14 +16,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Another rule reports pods that got stuck together.
-    let together = together(cluster).map_or_else(Vec::new, |it| it.pods);
+    let together = together(input).map_or_else(Vec::new, |it| it.pods);
     let alone = |pod: &&Pod| together.iter().all(|it| it.id != pod.id);
-    let stuck = leaving(cluster).filter(alone).filter(|pod| since(cluster, pod).is_some()).collect();
+    let stuck = leaving(input).filter(alone).filter(|pod| since(input, pod).is_some()).collect();
     groups_by(stuck, any_status)
         .iter()
-        .filter_map(|group| Some(finding(group, group.pods().filter_map(|pod| since(cluster, pod)).max()?)))
+        .filter_map(|group| Some(finding(group, group.pods().filter_map(|pod| since(input, pod)).max()?)))
         .collect()
 }
 

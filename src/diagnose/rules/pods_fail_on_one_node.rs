@@ -35,19 +35,19 @@ fn is_unknown(pod: &Pod) -> bool {
 }
 
 /// Whether it fails, and the text does not say why.
-fn fails(cluster: &Cluster, pod: &Pod) -> bool {
+fn fails(input: &Input<'_>, pod: &Pod) -> bool {
     let not_ready = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") && pod.is_ready() == Some(false);
-    let is_explained = pod.events.iter().any(|it| it.kind == "Warning" && it.reason != "BackOff")
+    let is_explained = input.events_of(pod).any(|it| it.kind == "Warning" && it.reason != "BackOff")
         || pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some())
-        || worst_line(cluster, &pod.id).is_some();
+        || worst_line(input, &pod.id).is_some();
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    (is_unknown(pod) || not_ready) && !is_explained && !core && !on_lost_node(cluster, pod)
+    (is_unknown(pod) || not_ready) && !is_explained && !core && !on_lost_node(input, pod)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let failing: Vec<&Pod> = cluster.noteworthy_pods().filter(|pod| fails(cluster, pod)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let failing: Vec<&Pod> = input.noteworthy_pods().filter(|pod| fails(input, pod)).collect();
     let nodes: BTreeSet<_> = failing.iter().map(|pod| pod.node.as_ref().map(|it| it.value.as_str())).collect();
-    nodes.iter().filter_map(|node| finding(cluster, &failing, *node)).collect()
+    nodes.iter().filter_map(|node| finding(input, &failing, *node)).collect()
 }
 
 /// Whether all times are within [`TOGETHER_SECS`] of each other; `None` if there are fewer than two.

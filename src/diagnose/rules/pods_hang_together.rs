@@ -12,8 +12,8 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::State,
     check,
     explains: &[Link::new("volume-multi-attach", holds)],
-    story: |cluster, root| Story {
-        still_works: replaced(cluster, root),
+    story: |input, root| Story {
+        still_works: replaced(input, root),
         alternatives: vec![say!(alternative), say!(why_pods_deleted)],
         ..Story::default()
     },
@@ -29,8 +29,8 @@ fn replaced(cluster: &Cluster, root: &Candidate) -> Vec<Wording> {
     (n > 0).then(words).into_iter().collect()
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(it) = together(cluster) else { return Vec::new() };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(it) = together(input) else { return Vec::new() };
     let Some((first, rest)) = it.pods.split_first() else { return Vec::new() };
     let minutes = it.since.0 / 60;
     let n = it.pods.len();

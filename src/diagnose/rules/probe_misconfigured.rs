@@ -6,7 +6,7 @@ use crate::diagnose::families::termination::{failing, share_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_probe_misconfigured as texts;
 use crate::model::query::pods::pod_line;
-use crate::model::query::workload::{Group, groups_by};
+use crate::model::query::workload::{Group, groups_with};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -26,14 +26,14 @@ pub(super) const RULE: Rule = Rule {
 
 const FAILS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(pods_cannot_pass));
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let pods = cluster.noteworthy_pods().filter(|pod| misconfigured(pod).is_some()).collect();
-    groups_by(pods, |pod| misconfigured(pod).map_or("", |it| it.probe)).iter().filter_map(finding).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let pods = input.noteworthy_pods().filter(|pod| misconfigured(input, pod).is_some()).collect();
+    groups_with(pods, |pod| misconfigured(input, pod).map_or("", |it| it.probe)).iter().filter_map(|it| finding(input, it)).collect()
 }
 
-fn finding(group: &Group<'_>) -> Option<Candidate> {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
-    let found = misconfigured(pod)?;
+    let found = misconfigured(input, pod)?;
     let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (title, why, fix) = words(name, &found);
     let result = if found.probe == "Readiness" { say!(why_until_probe) } else { say!(why_kubelet_restarts) };
@@ -51,7 +51,7 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
             .confidence(if is_stated { Confidence::Certain } else { Confidence::Likely })
             .about(&pod.id)
             .also(group.also())
-            .why(Wording::then(&why, &result))
+            .why(why.then(&result))
             .fix(fix)
             .run(command!("kubectl logs{of} {name} --tail=50", of, name).suggest(say!(shows)))
             .proof(evidence.and(pod_line(pod), say!(note_pod))),

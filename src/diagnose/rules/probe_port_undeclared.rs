@@ -22,10 +22,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let is_open = |it: &&Spec| it.form == Form::Manifest && !it.is_partial && !is_unchosen(cluster, it) && !is_working(cluster, it);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let is_open = |it: &&Spec| it.form == Form::Manifest && !it.is_partial && !is_unchosen(input, it) && !is_working(input, it);
     let first = |workload: &Spec| workload.running_containers().into_iter().find_map(|container| finding(workload, container));
-    cluster.graph.workloads().filter(is_open).filter_map(first).collect()
+    input.graph.workloads().filter(is_open).filter_map(first).collect()
 }
 
 /// The port of each probe that calls the pod itself, with the key of the probe.

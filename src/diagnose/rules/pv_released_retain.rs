@@ -8,8 +8,8 @@ use crate::model::query::storage::{state_line, volume_status};
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl get pv", depth: Depth::Cause, site: &[Site::Storage], check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let released = || cluster.others_of(&Kind::PersistentVolume).filter(|it| volume_status(it) == "Released");
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let released = || input.others_of(&Kind::PersistentVolume).filter(|it| volume_status(it) == "Released");
     let by_policy = |wanted: &[&str]| released().filter(|it| wanted.contains(&policy(it))).collect::<Vec<_>>();
     kept(&by_policy(&["Retain"])).into_iter().chain(deleted(&by_policy(&["Delete", "Recycle"]))).collect()
 }

@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let claims = cluster.others_of(&Kind::PersistentVolumeClaim).filter(|it| volume_status(it) == "Lost");
-    claims.chain(cluster.others_of(&Kind::PersistentVolume).filter(|it| volume_status(it) == "Failed")).map(finding).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let claims = input.others_of(&Kind::PersistentVolumeClaim).filter(|it| volume_status(it) == "Lost");
+    claims.chain(input.others_of(&Kind::PersistentVolume).filter(|it| volume_status(it) == "Failed")).map(finding).collect()
 }
 
 fn finding(other: &Other) -> Candidate {

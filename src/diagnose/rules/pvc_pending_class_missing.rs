@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pvc …, kubectl get pvc,sc",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
+    check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
     explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pvc …, kubectl get pvc,pv",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
+    check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
     explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
@@ -42,7 +42,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
         None => say!(why_claim_no_provisioned),
     };
     let why = match taken_volume(cluster, claim) {
-        Some(taken) => Wording::then(&why, &taken),
+        Some(taken) => why.then(&taken),
         None => why,
     };
     Some(

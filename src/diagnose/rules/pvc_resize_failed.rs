@@ -17,10 +17,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let claims: BTreeSet<_> = cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()).collect();
-    let failed = claims.iter().filter_map(|claim| finding(cluster, claim));
-    failed.chain(cluster.others_of(&Kind::PersistentVolumeClaim).filter_map(half_way)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let claims: BTreeSet<_> = input.events().filter(failed).filter_map(|it| it.object.clone()).collect();
+    let failed = claims.iter().filter_map(|claim| finding(input, claim));
+    failed.chain(input.others_of(&Kind::PersistentVolumeClaim).filter_map(half_way)).collect()
 }
 
 /// The disk has grown, and its file system waits for a pod. Source: external-resizer, `FileSystemResizePending`.
@@ -44,13 +44,9 @@ fn failed(event: &&Event) -> bool {
         && event.object.as_ref().is_some_and(|it| matches!(it.kind, Kind::PersistentVolumeClaim | Kind::Pod))
 }
 
-fn finding(cluster: &Cluster, id: &ObjectRef) -> Option<Candidate> {
-    let about = || cluster.events_about(id);
+fn finding(input: &Input<'_>, id: &ObjectRef) -> Option<Candidate> {
+    let about = || input.events_about(id);
     let event = newest_event(about().filter(failed))?;
-    let done = newest_event(about().filter(|it| matches!(it.reason.as_str(), "VolumeResizeSuccessful" | "FileSystemResizeSuccessful")));
-    if done.is_some_and(|it| it.age_secs <= event.age_secs) {
-        return None;
-    }
     let (name, of) = (id.name.as_str(), namespace_flag(id));
     let resource = if id.kind == Kind::Pod { "pod" } else { "pvc" };
     let kind = if id.kind == Kind::Pod { say!(pod) } else { say!(pvc) };

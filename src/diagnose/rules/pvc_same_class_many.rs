@@ -11,14 +11,14 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pvc -A",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |cluster| {
+    check: |input| {
         let mut by_class: BTreeMap<String, Vec<Other>> = BTreeMap::new();
-        for claim in pending_claims(cluster) {
-            if let Some(class) = class_that_is_late(cluster, &claim) {
+        for claim in pending_claims(input) {
+            if let Some(class) = class_that_is_late(input, &claim) {
                 by_class.entry(class.to_owned()).or_default().push(claim);
             }
         }
-        by_class.into_iter().filter_map(|(class, claims)| finding(cluster, &class, &claims)).collect()
+        by_class.into_iter().filter_map(|(class, claims)| finding(input, &class, &claims)).collect()
     },
     explains: &[Link::new("pvc-pending", |_, cause, effect| cause.objects().any(|id| *id == effect.subject).then(|| say!(because)))],
     story: |_, _| Story { alternatives: vec![say!(alternative)], ..Story::default() },

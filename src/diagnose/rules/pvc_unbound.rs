@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get pvc",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Storage],
-    check: |cluster| pending_by_verdict(cluster, Verdict::Claim).iter().map(|it| finding(cluster, it)).collect(),
+    check: |input| pending_by_verdict(input, Verdict::Claim).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
         Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)

@@ -3,7 +3,6 @@
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_headroom as texts;
-use crate::model::fields::is_name_of;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
 use crate::model::query::services::{selector, selects_pods_of};
@@ -12,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get quota -A, kubectl describe quota …",
     depth: Depth::Cause,
-    check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(cluster, quota)).collect(),
+    check: |input| input.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(input, quota)).collect(),
     explains: &[
         Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
         Link::new("call-target-broken", NO_SERVICE),
@@ -38,18 +37,16 @@ fn finding(cluster: &Cluster, quota: &Other) -> Option<Candidate> {
             tight.push((format!("{resource} {used}/{hard}"), span, has >= most));
         }
     };
-    for (path, hard) in &quota.fields {
-        if let Some(resource) = path.strip_prefix("status.hard.")
-            && let Some(used) = quota.fields.get(format!("status.used.{resource}").as_str())
-        {
+    for (resource, hard) in quota.below("status.hard") {
+        if let Some(used) = quota.at(&format!("status.used.{resource}")) {
             judge(resource, &used.value, &hard.value, hard.span);
         }
-        // `pods: 2/2, requests.cpu: 800m/1`
-        if is_name_of(path, "summary.usage") {
-            for (resource, rest) in hard.value.split(", ").filter_map(|it| it.split_once(": ")) {
-                if let Some((used, most)) = rest.split_once('/') {
-                    judge(resource, used, most, hard.span);
-                }
+    }
+    // `pods: 2/2, requests.cpu: 800m/1`
+    for usage in quota.all_at("summary.usage") {
+        for (resource, rest) in usage.value.split(", ").filter_map(|it| it.split_once(": ")) {
+            if let Some((used, most)) = rest.split_once('/') {
+                judge(resource, used, most, usage.span);
             }
         }
     }

@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get events, kubectl describe rs …",
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::ApiServer],
-    check: |cluster| refused(cluster, &["must specify"]).iter().filter_map(finding).collect(),
+    check: |input| refused(input, &["must specify"]).iter().filter_map(finding).collect(),
     explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };

@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 
 use self::request::{Request, Scope};
 use crate::base::strings::truncate;
-use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_command_denied as texts;
@@ -39,13 +38,13 @@ const MAX_BINDINGS: usize = 200;
 /// Each binding with the namespace of its subject, by the name of the service account.
 type Bindings<'a> = BTreeMap<&'a str, Vec<(&'a Spec, Option<&'a str>)>>;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(bindings) = bindings(cluster).filter(|it| !it.is_empty()) else { return Vec::new() };
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(bindings) = bindings(input).filter(|it| !it.is_empty()) else { return Vec::new() };
     // A log with the refusal is better evidence, and another rule reports it.
-    if !current_facts(cluster, "rbac-forbidden-app").is_empty() {
+    if !input.logs_meaning("rbac-forbidden-app").collect::<Vec<_>>().is_empty() {
         return Vec::new();
     }
-    cluster.graph.workloads().filter(|it| it.is_complete()).filter_map(|it| finding(cluster, &bindings, it)).collect()
+    input.graph.workloads().filter(|it| it.is_complete()).filter_map(|it| finding(input, &bindings, it)).collect()
 }
 
 /// `None` if the subjects of some binding are unknown. Source: kubernetes/kubernetes pkg/registry/rbac/validation, `appliesToUser`.

@@ -1,6 +1,6 @@
 //! The log of a program says that its service account lacks a right; the line holds all that a Role for it needs.
 
-use crate::diagnose::families::log_findings::{current_facts, log_note, log_object};
+use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
@@ -22,11 +22,11 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let refusals: Vec<(String, &LogFact)> =
-        current_facts(cluster, "rbac-forbidden-app").into_iter().map(|fact| (fact.message.replace('\\', ""), fact)).collect();
+        input.logs_meaning("rbac-forbidden-app").map(|fact| (fact.message.replace('\\', ""), fact)).collect();
     let rights = by_right(refusals.iter().filter_map(|(message, fact)| Some((Right::refused(message)?, *fact))));
-    rights.iter().filter_map(|(right, facts)| finding(cluster, right, facts)).collect()
+    rights.iter().filter_map(|(right, facts)| finding(input, right, facts)).collect()
 }
 
 const LACKS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(application_log_shows));

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -o wide; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Pod],
-    check: |cluster| groups_by(cluster.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(finding).collect(),
+    check: |input| groups_by(input.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(finding).collect(),
     explains: &[
         Link::new("deploy-rollout-stuck", rollout).tied(Tie::Namespace),
         Link::new("workload-unavailable", rollout).tied(Tie::Namespace),
@@ -34,7 +34,7 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
     let mut why = say!(why_containers_ready);
     if let Some(message) = pod.conditions.get("Ready").and_then(|it| it.value.message.as_deref()) {
         let quote = say!(why_kubelet_reports, message = shorten_message(message.trim_end_matches('.')));
-        why = Wording::then(&why, &quote);
+        why = why.then(&quote);
     }
     let title = group.one_or_several(say!(title_not_ready, name), |n, workload| say!(title_pods_not, n, workload));
     Some(

@@ -4,6 +4,7 @@ use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_readyz_check_failed as texts;
 use crate::model::cluster::Check;
+use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -15,10 +16,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // The last answer of each check counts.
     let again = |it: &Check| {
-        cluster.checks.iter().any(|later| {
+        input.checks.iter().any(|later| {
             // `readyz check passed` covers all checks.
             (later.name == it.name || later.name.ends_with('z') && !later.name.contains('/'))
                 && later.passed
@@ -26,8 +27,8 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
                 && later.span.start > it.span.start
         })
     };
-    let failed: Vec<&Check> = cluster.checks.iter().filter(|it| !it.passed && !again(it)).collect();
-    if !is_api_server(cluster) {
+    let failed: Vec<&Check> = input.checks.iter().filter(|it| !it.passed && !again(it)).collect();
+    if !is_api_server(input) {
         return of_other_program(&failed).into_iter().collect();
     }
     let Some((first, rest)) = failed.split_first() else { return Vec::new() };
@@ -70,7 +71,7 @@ fn of_other_program(failed: &[&Check]) -> Option<Candidate> {
         Candidate::warning(say!(title_health_checks, checks))
             .why(say!(why_program_answered))
             .fix(say!(fix_search_program))
-            .run(command!("ss -ltnp").suggest_on("NODE", say!(shows_program_listens)))
+            .run(command!("ss -ltnp").suggest_on(NODE, say!(shows_program_listens)))
             .proof(Proof::new(failed.first()?.span, say!(note_failed))),
     )
 }

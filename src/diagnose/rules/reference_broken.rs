@@ -20,17 +20,17 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// One finding for each holder and target, however often the reference is repeated.
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let is_own = |it: &&Reference| matches!(it.relation, Relation::Needs | Relation::Uses | Relation::Scales | Relation::Attaches);
     let mut found: Vec<Candidate> = Vec::new();
     let mut seen = BTreeSet::new();
-    for link in cluster.graph.links().iter().filter(is_own).filter(|it| it.broken().is_some()) {
-        let Some(holder) = cluster.graph.spec(&link.from).filter(|it| !is_working(cluster, it)) else { continue };
+    for link in input.graph.links().iter().filter(is_own).filter(|it| it.broken().is_some()) {
+        let Some(holder) = input.graph.spec(&link.from).filter(|it| !is_working(input, it)) else { continue };
         let finding = match link.broken() {
-            Some(Break::NoKey(key)) => of_key(cluster, holder, link, key),
-            _ => of_name(cluster, holder, link),
+            Some(Break::NoKey(key)) => of_key(input, holder, link, key),
+            _ => of_name(input, holder, link),
         };
-        let Some(finding) = finding.filter(|_| !is_unchosen(cluster, holder) || is_stopped(cluster, holder, link)) else { continue };
+        let Some(finding) = finding.filter(|_| !is_unchosen(input, holder) || is_stopped(input, holder, link)) else { continue };
         if seen.insert((&link.from, &link.wanted)) {
             found.push(finding);
         } else if let Some(first) = found.iter_mut().rfind(|it| it.subject == link.from && it.also == finding.also) {
@@ -51,22 +51,22 @@ fn is_stopped(cluster: &Cluster, holder: &Spec, link: &Reference) -> bool {
 }
 
 /// Whether an event or a container's state names the missing object. The rules for those messages then have the answer.
-fn is_reported(cluster: &Cluster, link: &Reference) -> bool {
+fn is_reported(input: &Input<'_>, link: &Reference) -> bool {
     let quoted = format!("\"{}\"", link.wanted.name);
-    let containers = cluster.noteworthy_pods().flat_map(|pod| &pod.containers).filter_map(|it| it.message.as_ref());
-    cluster.events.iter().map(|it| &it.message).chain(containers.map(|it| &it.value)).any(|message| message.contains(&quoted))
+    let containers = input.noteworthy_pods().flat_map(|pod| &pod.containers).filter_map(|it| it.message.as_ref());
+    input.events().map(|it| &it.message).chain(containers.map(|it| &it.value)).any(|message| message.contains(&quoted))
 }
 
-fn of_name(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Candidate> {
+fn of_name(input: &Input<'_>, holder: &Spec, link: &Reference) -> Option<Candidate> {
     let is_missing = matches!(link.broken(), Some(Break::Missing(_)));
     // Governing Services, classes, scale targets and certificates have rules of their own, which know when the absence does harm.
     let has_own_rule = match link.wanted.kind {
         Kind::Service => true,
         _ if link.wanted.kind == Kind::StorageClass || link.relation == Relation::Scales => holder.form != Form::Manifest || is_missing,
-        _ => is_missing && (link.relation == Relation::Uses || is_reported(cluster, link)),
+        _ => is_missing && (link.relation == Relation::Uses || is_reported(input, link)),
     };
-    let has_run = cluster.graph.pods_of(cluster, holder).any(|pod| pod.restarts.as_ref().is_some_and(|it| it.value.count > 0));
-    let it = misnamed(cluster, holder, link).filter(|_| !has_own_rule && !has_run)?;
+    let has_run = input.graph.pods_of(input, holder).any(|pod| pod.restarts.as_ref().is_some_and(|it| it.value.count > 0));
+    let it = misnamed(input, holder, link).filter(|_| !has_own_rule && !has_run)?;
     let why = match (link.relation, &link.wanted.kind) {
         (Relation::Needs, Kind::ServiceAccount) => {
             say!(why_api_server_rejects)

@@ -11,17 +11,19 @@ pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl ge
 /// A controller writes a first status within seconds, and most work is done within minutes.
 const GRACE_SECS: i64 = 600;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let custom = cluster.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_)) && !it.id.kind.name().contains(' '));
-    let late: Vec<_> = custom.filter_map(|it| Some((it, sign(it)?, cluster.age_of(it).filter(|secs| *secs >= GRACE_SECS)?))).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let custom = input.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_)) && !it.id.kind.name().contains(' '));
+    let late: Vec<_> = custom.filter_map(|it| Some((it, sign(it)?, input.age_of(it).filter(|secs| *secs >= GRACE_SECS)?))).collect();
     late.chunk_by(|a, b| a.0.id.kind == b.0.id.kind && a.0.id.namespace == b.0.id.namespace && a.1.0 == b.1.0)
-        .filter_map(|group| finding(cluster, group))
+        .filter_map(|group| finding(input, group))
         .collect()
 }
 
 /// Whether the object is pending, as opposed to without a status, and the line that shows it.
 fn sign(it: &Other) -> Option<(bool, Span)> {
-    let state = it.column("status.state").or(it.column("status.phase")).or(it.at("status.state")).or(it.fields.get("status.phase"));
+    // The label `Status` of a described custom resource holds its whole status.
+    let phase = it.all_at("status.phase").find(|phase| it.label("status.phase") != Some(phase));
+    let state = it.column("status.state").or(it.column("status.phase")).or(it.at("status.state")).or(phase);
     if let Some(state) = state.filter(|state| !state.value.is_empty()) {
         return state.value.eq_ignore_ascii_case("pending").then_some((true, state.span));
     }

@@ -52,9 +52,9 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
     (count > 0 && !own && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let recent = |pod: &Pod| restarts(cluster, pod).filter(|(_, ago)| !is_old(*ago));
-    let restarted: Vec<(i64, &Pod)> = cluster.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let recent = |pod: &Pod| restarts(input, pod).filter(|(_, ago)| !is_old(*ago));
+    let restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {
         let near = |at: i64| (-MOMENT_SECS..=AFTER_SECS).contains(&(at - ago));
@@ -63,11 +63,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             < MIN_WORKLOADS
     };
     let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
-    let by_rate = groups_by(cluster.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
-    let mut found: Vec<Candidate> = groups_by(cluster.noteworthy_pods().filter(often).collect(), any_status)
-        .iter()
-        .filter_map(|group| finding(cluster, group))
-        .collect();
+    let by_rate = groups_by(input.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
+    let mut found: Vec<Candidate> =
+        groups_by(input.noteworthy_pods().filter(often).collect(), any_status).iter().filter_map(|group| finding(input, group)).collect();
     found.extend(by_rate.iter().filter_map(|group| {
         let (pod, days) = (group.first, always(group.first)?);
         let name = pod.id.name.as_str();
@@ -77,7 +75,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         Some(restart_finding(group, title))
     }));
     if found.is_empty() {
-        found.extend(asked_about(cluster));
+        found.extend(asked_about(input));
     }
     found
 }

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
-    check: |cluster| cluster.on_node.keys().filter_map(|node| finding(cluster, node)).collect(),
+    check: |input| input.on_node.keys().filter_map(|node| finding(input, node)).collect(),
     ..Rule::DEFAULT
 };
 
@@ -29,8 +29,8 @@ fn ago(pod: &Pod) -> Option<i64> {
     pod.restarts.as_ref()?.value.last_ago_secs.filter(|_| pod_status(pod) == "Running")
 }
 
-fn finding(cluster: &Cluster, node: &str) -> Option<Candidate> {
-    let here: Vec<&Pod> = cluster.pods_on(node).collect();
+fn finding(input: &Input<'_>, node: &str) -> Option<Candidate> {
+    let here: Vec<&Pod> = input.pods_on(node).collect();
     let latest = here.iter().filter_map(|pod| ago(pod)).min()?;
     let together: Vec<&Pod> = here.iter().copied().filter(|pod| ago(pod).is_some_and(|it| it - latest <= WINDOW_SECS)).collect();
     // Pods created later cannot have restarted with them.
@@ -46,9 +46,8 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Candidate> {
     // If the restarts are the newest times in the text, it does not show how long ago they were.
     let when = if latest < WINDOW_SECS && first.printed_age_secs().is_none() { Wording::default() } else { say!(ago, time = age(latest)) };
     // The kubelet reports it when the boot id of its host has changed.
-    let rebooted = cluster
-        .events
-        .iter()
+    let rebooted = input
+        .events()
         .find(|it| it.reason == "Rebooted" && it.object.as_ref().is_some_and(|object| object.kind == Kind::Node && object.name == node));
     let near = rebooted.filter(|it| it.age_secs.is_none_or(|age| (age - latest).abs() <= REBOOT_SECS));
     let first_line = Proof::new(pod_line(first), say!(note_restarted_time));

@@ -11,9 +11,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests; kubectl get ingress,svc -o yaml; kubectl describe ingress,svc",
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Service],
-    check: |cluster| {
-        let broken = cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes && it.broken() == Some(&Break::NoPort));
-        let mut found: Vec<Candidate> = broken.filter_map(|link| finding(cluster, link)).collect();
+    check: |input| {
+        let broken = input.graph.links().iter().filter(|it| it.relation == Relation::Routes && it.broken() == Some(&Break::NoPort));
+        let mut found: Vec<Candidate> = broken.filter_map(|link| finding(input, link)).collect();
         found.dedup_by(|a, b| a.subject == b.subject && a.also == b.also);
         found
     },

@@ -19,12 +19,12 @@ pub(super) const RULE: Rule = Rule {
 const WORDS: [&str; 5] =
     ["violates PodSecurity", "serviceaccount \"", "denied the request", "security context constraint", "no PriorityClass with name"];
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let refusals = refused(cluster, &WORDS);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let refusals = refused(input, &WORDS);
     let mut found: Vec<Candidate> = refusals.iter().filter(|it| it.workload.kind != Kind::CronJob).map(finding).collect();
     // One finding for a Deployment and its ReplicaSet; an event says more than their conditions.
-    let mut named: Vec<ObjectRef> = refused(cluster, &[""]).into_iter().map(|it| it.workload).collect();
-    for it in cluster.others.values() {
+    let mut named: Vec<ObjectRef> = refused(input, &[""]).into_iter().map(|it| it.workload).collect();
+    for it in input.others.values() {
         let workload = workload(&it.id);
         if !named.contains(&workload)
             && let Some(stated) = stated(it)

@@ -5,8 +5,9 @@ use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_running_not_ready as texts;
+use crate::model::query::pods::pod_reason;
 use crate::model::query::pods::{is_row_without_age, pod_status};
-use crate::model::query::workload::{Group, groups};
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
@@ -39,24 +40,27 @@ fn restarts_again(pod: &Pod) -> Option<u64> {
     (hourly || hurried).then_some(again.count)
 }
 
-fn affected(pod: &Pod) -> bool {
+fn affected(input: &Input<'_>, pod: &Pod) -> bool {
     let known = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     let since = |secs: i64| secs >= STARTING_SECS;
     let old = pod.age_secs.as_ref().is_some_and(|it| since(it.value));
     let settled = old && pod.restarts.as_ref().is_some_and(|it| it.value.count == 0 || it.value.last_ago_secs.is_some_and(since));
-    let is_explained = failed_probe(pod, "Readiness").is_some() || pod.events.iter().any(|it| it.kind == "Warning");
+    let is_explained = failed_probe(input, pod, "Readiness").is_some() || input.events_of(pod).any(|it| it.kind == "Warning");
     let lasts = settled || is_row_without_age(pod) || restarts_again(pod).is_some();
     !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !is_explained
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // The control plane sets the pods of a node that does not report to not ready.
-    let silent =
-        |pod: &Pod| pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value)).is_some_and(|node| node.is_ready() == Some(false));
+    let silent = |pod: &Pod| pod.node.as_ref().and_then(|it| input.nodes.get(&it.value)).is_some_and(|node| node.is_ready() == Some(false));
     // Another rule covers DNS that is down as a whole.
-    let dns = all_down(cluster);
+    let dns = all_down(input);
     let is_explained = |pod: &Pod| silent(pod) || dns.iter().any(|it| it.id == pod.id);
-    groups(cluster, affected).iter().filter(|group| !group.pods().all(is_explained)).map(finding).collect()
+    groups_by(input.noteworthy_pods().filter(|pod| affected(input, pod)).collect(), pod_reason)
+        .iter()
+        .filter(|group| !group.pods().all(is_explained))
+        .map(finding)
+        .collect()
 }
 
 fn finding(group: &Group<'_>) -> Candidate {

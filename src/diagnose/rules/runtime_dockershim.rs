@@ -23,8 +23,8 @@ fn affected(node: &Node) -> bool {
     docker && node.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(|it| it >= REMOVED_IN)
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| affected(node)).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let nodes: Vec<&Node> = input.nodes.values().filter(|node| affected(node)).collect();
     let Some(first) = nodes.first() else { return Vec::new() };
     let span = |node: &Node| node.runtime.as_ref().map(|it| it.span).unwrap_or_default();
     let evidence = nodes

@@ -9,6 +9,7 @@ use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_sandbox_again_and_again as texts;
 use crate::model::event::Event;
+use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::workload_of;
 
@@ -34,12 +35,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_node: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
-    for pod in cluster.noteworthy_pods().filter(|pod| recreation_event(pod).is_some() || too_often(cluster, pod)) {
+    for pod in input.noteworthy_pods().filter(|pod| recreation_event(input, pod).is_some() || too_often(input, pod)) {
         by_node.entry(pod.node.as_ref().map_or("", |it| it.value.as_str())).or_default().push(pod);
     }
-    by_node.iter().filter_map(|(node, pods)| finding(node, pods)).collect()
+    by_node.iter().filter_map(|(node, pods)| finding(input, node, pods)).collect()
 }
 
 const ENDS: Because = |cluster, cause, effect| {
@@ -57,12 +58,10 @@ const QUICK: i64 = 6;
 const MIN_WORKLOADS: usize = 3;
 
 /// The event that shows that the kubelet keeps recreating the sandbox.
-fn recreation_event(pod: &Pod) -> Option<&Event> {
-    let failed = pod.events.iter().any(|it| it.reason == "FailedCreatePodSandBox");
-    let often = |it: &&Event| {
-        it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS) && it.age_secs.is_none_or(|age| !is_old(age))
-    };
-    pod.events.iter().find(often).filter(|_| !failed)
+fn recreation_event<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<&'a Event> {
+    let failed = input.events_of(pod).any(|it| it.reason == "FailedCreatePodSandBox");
+    let often = |it: &&Event| it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS);
+    input.events_of(pod).find(often).filter(|_| !failed)
 }
 
 /// Whether it restarted more often than the back-off of the kubelet allows for a failing program.
@@ -73,8 +72,8 @@ fn too_often(cluster: &Cluster, pod: &Pod) -> bool {
     pod.restarts_possible().is_some_and(|it| count > (it + QUICK) * containers) && ended_ago(cluster, pod).is_some_and(|ago| !is_old(ago))
 }
 
-fn finding(node: &str, pods: &[&Pod]) -> Option<Candidate> {
-    let event = pods.iter().find_map(|pod| Some((*pod, recreation_event(pod)?)));
+fn finding(input: &Input<'_>, node: &str, pods: &[&Pod]) -> Option<Candidate> {
+    let event = pods.iter().find_map(|pod| Some((*pod, recreation_event(input, pod)?)));
     if event.is_none() && pods.iter().map(|pod| workload_of(pod)).collect::<BTreeSet<_>>().len() < MIN_WORKLOADS {
         return None;
     }
@@ -96,7 +95,7 @@ fn finding(node: &str, pods: &[&Pod]) -> Option<Candidate> {
             .fix(say!(fix))
             .run(
                 command!("grep -i cgroup /var/lib/kubelet/config.yaml /etc/containerd/config.toml")
-                    .suggest_on(if node.is_empty() { "NODE" } else { node }, say!(shows)),
+                    .suggest_on(if node.is_empty() { NODE } else { node }, say!(shows)),
             )
             .proof(evidence),
     )

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
-    check: |cluster| check(cluster, Verdict::Insufficient, words),
+    check: |input| check(input, Verdict::Insufficient, words),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
         Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
@@ -65,7 +65,7 @@ fn full(tail: Wording, stuck: &Stuck<'_>) -> Words {
     let ports = say!(why_other_nodes);
     Words {
         tail,
-        why: if stuck.refusal.of_kind(RefusalReason::Ports).next().is_some() { Wording::then(&why, &ports) } else { why },
+        why: if stuck.refusal.of_kind(RefusalReason::Ports).next().is_some() { why.then(&ports) } else { why },
         fix: say!(fix_delete_unneeded),
         next: vec![
             command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.status.allocatable.pods").suggest(say!(shows_how_many)),

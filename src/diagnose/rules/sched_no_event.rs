@@ -24,14 +24,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
-    for (group, _) in pending_groups(cluster).into_iter().filter(|(_, refusal)| refusal.is_none()) {
-        for pod in std::iter::once(group.first).chain(group.rest).filter(|pod| old(cluster, pod)) {
+    for (group, _) in pending_groups(input).into_iter().filter(|(_, refusal)| refusal.is_none()) {
+        for pod in std::iter::once(group.first).chain(group.rest).filter(|pod| old(input, pod)) {
             by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
     }
-    by_namespace.into_values().filter_map(|pods| finding(cluster, &pods)).collect()
+    by_namespace.into_values().filter_map(|pods| finding(input, &pods)).collect()
 }
 
 /// A working scheduler handles a pod within seconds; images and volumes come later.
@@ -48,8 +48,8 @@ fn no_nodes(cluster: &Cluster) -> Option<&Listing> {
 }
 
 /// Without any node, DNS cannot run either.
-fn no_node_at_all(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    no_nodes(cluster).and_then(|_| crate::diagnose::families::causal_links::dns_pods(cluster, cause, effect))
+fn no_node_at_all(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    no_nodes(input).and_then(|_| crate::diagnose::families::causal_links::dns_pods(input, cause, effect))
 }
 
 /// If this many workloads have waiting pods, the finding is about the cluster.

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl describe nodes",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
-    check: |cluster| check(cluster, Verdict::ExceedsLargest, words),
+    check: |input| check(input, Verdict::ExceedsLargest, words),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
         Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)

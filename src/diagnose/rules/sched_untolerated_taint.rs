@@ -7,6 +7,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_untolerated_taint as texts;
 use crate::model::node::Node;
+use crate::model::object_ref::NODE;
 use crate::model::query::node_fit::{selected, selector, untolerated};
 
 pub(super) const RULE: Rule = Rule {
@@ -14,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
-    check: |cluster| [check(cluster, Verdict::Taint, words), check(cluster, Verdict::Unschedulable, unschedulable)].concat(),
+    check: |input| [check(input, Verdict::Taint, words), check(input, Verdict::Unschedulable, unschedulable)].concat(),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
         Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
@@ -44,7 +45,7 @@ fn unschedulable(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     Words {
         tail: if matching.is_empty() { say!(title_nodes_could, sum) } else { say!(title_every_matching, which) },
         why: say!(why_cordoned_node),
-        fix: say!(fix_run_kubectl, node = matching.first().map_or("NODE", |node| node.id.name.as_str())),
+        fix: say!(fix_run_kubectl, node = matching.first().map_or(NODE, |node| node.id.name.as_str())),
         next,
     }
 }

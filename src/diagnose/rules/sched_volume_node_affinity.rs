@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Storage],
-    check: |cluster| check(cluster, Verdict::Volume, words),
+    check: |input| check(input, Verdict::Volume, words),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
         Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
@@ -22,11 +22,13 @@ pub(super) const RULE: Rule = Rule {
 
 /// The node or zone of the only volume that the text shows with one. Source: the API, `spec.nodeAffinity.required` of a volume.
 fn place(cluster: &Cluster) -> String {
-    let own = |path: &str| path.starts_with("spec.nodeAffinity.") && path.contains(".values.");
+    let own = |path: &str| path.contains(".values.");
     let places = cluster.others_of(&Kind::PersistentVolume).map(|it| {
         // `Term 0:  kubernetes.io/hostname in [node-4]`
         let described = it.label("spec.nodeAffinity.required").and_then(|term| between(&term.value, "[", "]"));
-        list_names(described.into_iter().chain(it.fields.iter().filter(|(path, _)| own(path)).map(|(_, seen)| seen.value.as_str())))
+        list_names(
+            described.into_iter().chain(it.below("spec.nodeAffinity").filter(|(path, _)| own(path)).map(|(_, seen)| seen.value.as_str())),
+        )
     });
     let mut places = places.filter(|it| !it.is_empty());
     places.next().filter(|_| places.next().is_none()).unwrap_or_default()

@@ -19,6 +19,6 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    static_pod::not_ready(cluster, Role::Scheduler, |left| if left == 0 { say!(why_no_other) } else { say!(why_only_leader, left) })
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    static_pod::not_ready(input, Role::Scheduler, |left| if left == 0 { say!(why_no_other) } else { say!(why_only_leader, left) })
 }

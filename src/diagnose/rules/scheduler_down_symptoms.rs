@@ -2,15 +2,16 @@
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_scheduler_down_symptoms as texts;
+use crate::model::query::pods::pod_reason;
 use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, groups};
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Scheduler],
-    check: |cluster| groups(cluster, unseen).iter().map(finding).collect(),
+    check: |input| groups_by(input.noteworthy_pods().filter(|pod| unseen(input, pod)).collect(), pod_reason).iter().map(finding).collect(),
     explains: &[
         Link::new("sched-no-event", crate::diagnose::families::causal_links::same_pods),
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
@@ -22,10 +23,10 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 120;
 
 /// Whether the pod is shown in full and yet lacks the condition `PodScheduled`, which a scheduler sets at its first attempt.
-fn unseen(pod: &Pod) -> bool {
+fn unseen(input: &Input<'_>, pod: &Pod) -> bool {
     let in_full = pod.containers.iter().any(|it| it.image.is_some());
     let old = pod.age_secs.as_ref().is_some_and(|it| it.value >= GRACE_SECS);
-    in_full && old && pod_status(pod) == "Pending" && pod.node.is_none() && pod.conditions.is_empty() && pod.events.is_empty()
+    in_full && old && pod_status(pod) == "Pending" && pod.node.is_none() && pod.conditions.is_empty() && !input.has_events(pod)
 }
 
 fn finding(group: &Group<'_>) -> Candidate {

@@ -22,8 +22,8 @@ pub(super) const RULE: Rule = Rule {
 const MAX_SEPARATE_LISTS: usize = 2;
 const MAX_NAMED_KINDS: usize = 3;
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let refused = cluster.messages.iter().filter(|it| it.class == MessageClass::Forbidden);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let refused = input.answers().filter(|it| it.class == MessageClass::Forbidden);
     let rights = by_right(refused.filter_map(|it| Some((Right::refused(&it.text).filter(|right| !right.resource().is_empty())?, it))));
     let proof = |error: &KubectlMessage| Proof::new(error.span, say!(note));
     let mut by_user: BTreeMap<&str, Vec<(Right<'_>, &KubectlMessage)>> = BTreeMap::new();
@@ -36,7 +36,7 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
             |(right, _): &(Right<'_>, _)| right.verb == "list" && matches!(right.user_kind(), UserKind::User | UserKind::Account(..));
         if refused.iter().filter(|it| is_list(it)).count() > MAX_SEPARATE_LISTS {
             let lists: Vec<_> = refused.extract_if(.., |it| is_list(it)).collect();
-            findings.extend(lists.first().map(|(first, error)| limited_account(cluster, first.user, &lists, proof(error))));
+            findings.extend(lists.first().map(|(first, error)| limited_account(input, first.user, &lists, proof(error))));
         }
         findings.extend(refused.iter().map(|(right, error)| finding(right, proof(error))));
     }

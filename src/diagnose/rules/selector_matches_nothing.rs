@@ -10,9 +10,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "manifests; kubectl get servicemonitors,pdb,networkpolicies,svc,deploy -o yaml",
     depth: Depth::Cause,
-    check: |cluster| {
-        let selectors = cluster.graph.links().iter().filter(|it| it.relation == Relation::Selects && it.from.kind != Kind::Service);
-        selectors.filter_map(|link| finding(cluster, link)).collect()
+    check: |input| {
+        let selectors = input.graph.links().iter().filter(|it| it.relation == Relation::Selects && it.from.kind != Kind::Service);
+        selectors.filter_map(|link| finding(input, link)).collect()
     },
     ..Rule::DEFAULT
 };

@@ -16,13 +16,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let stopped = units_down(cluster).filter(|(_, activity, _)| *activity == Activity::Stopped);
-    stopped.map(|(unit, _, line)| finding(cluster, unit, line)).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let stopped = units_down(input).filter(|(_, activity, _)| *activity == Activity::Stopped);
+    stopped.map(|(unit, _, line)| finding(input, unit, line)).collect()
 }
 
-fn finding(cluster: &Cluster, unit: &Unit, line: Span) -> Candidate {
-    let node = node_of(cluster, unit);
+fn finding(input: &Input<'_>, unit: &Unit, line: Span) -> Candidate {
+    let node = node_of(input, unit);
     let (service, name) = (service_on(&unit.name, &node), command!("{name}", name = unit.name));
     let (masked, disabled) = (unit.line(UnitState::Masked), unit.line(UnitState::Disabled));
     let (title, mut why, fix) = if masked.is_some() {
@@ -32,20 +32,20 @@ fn finding(cluster: &Cluster, unit: &Unit, line: Span) -> Candidate {
     } else {
         (say!(stopped, service), say!(why_unit_not), say!(fix_run_systemctl, name))
     };
-    why = Wording::then(&why, &consequence(duty(&unit.name)));
+    why = why.then(&consequence(duty(&unit.name)));
     let mut proof = Proof::new(line, say!(note_not_running));
     if let Some(loaded) = masked.or(disabled) {
         proof = proof.and(loaded, say!(note_not_start));
     }
-    if let Some(last) = last_word(cluster, unit) {
+    if let Some(last) = last_word(input, unit) {
         let error = say!(why_earlier_run, error = excerpt(&last.message));
-        why = Wording::then(&why, &error);
+        why = why.then(&error);
         proof = proof.and(last.last_span, say!(note_last_error));
     }
-    Candidate::with_severity(severity(cluster, unit), title)
+    Candidate::with_severity(severity(input, unit), title)
         .confidence(if unit.status().is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&node)
-        .also(pods_hit(cluster, unit))
+        .also(pods_hit(input, unit))
         .why(why)
         .fix(fix)
         .run(command!("journalctl -u {name} -n 50 --no-pager", name).suggest_on(host_name(&node), say!(shows)))

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl version",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],
-    check: |cluster| finding(cluster).into_iter().collect(),
+    check: |input| finding(input).into_iter().collect(),
     ..Rule::DEFAULT
 };
 

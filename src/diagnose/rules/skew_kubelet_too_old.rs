@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl version; kubectl get nodes",
     depth: Depth::Cause,
     site: &[Site::Kubelet],
-    check: |cluster| finding(cluster).into_iter().collect(),
+    check: |input| finding(input).into_iter().collect(),
     ..Rule::DEFAULT
 };
 

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get nodes",
     depth: Depth::Cause,
-    check: |cluster| finding(cluster).into_iter().collect(),
+    check: |input| finding(input).into_iter().collect(),
     ..Rule::DEFAULT
 };
 

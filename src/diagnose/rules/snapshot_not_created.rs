@@ -18,10 +18,9 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 600;
 
 /// Source: external-snapshotter, `snapshot_controller.go`: `Waiting for a snapshot NAMESPACE/NAME to be created by the CSI driver.`
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    cluster
-        .events
-        .iter()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    input
+        .events()
         .filter_map(|event| {
             let name = event.message.strip_prefix("Waiting for a snapshot ")?.split_once(" to be created")?.0;
             let (namespace, bare) = name.split_once('/')?;
@@ -33,9 +32,9 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
                     "SnapshotCreated" | "SnapshotReady" | "SnapshotCreationFailed" | "SnapshotContentCreationFailed"
                 ) && (it.object.as_ref() == Some(&id) || it.message.contains(name))
             };
-            let shown = cluster.others.get(&id);
+            let shown = input.others.get(&id);
             let ready = shown.is_some_and(|it| it.text_at("status.readyToUse") == "true");
-            if !waited || ready || cluster.events.iter().any(|it| is_explanation(&it)) {
+            if !waited || ready || input.events().any(|it| is_explanation(&it)) {
                 return None;
             }
             Some(finding(&id, event.span))

@@ -23,19 +23,19 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let context = Context::new(cluster);
-    let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(cluster, it);
-    let workloads: Vec<&Spec> = cluster.graph.workloads().filter(is_checked).collect();
-    let mut found = listing::findings(cluster);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let context = Context::new(input);
+    let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(input, it);
+    let workloads: Vec<&Spec> = input.graph.workloads().filter(is_checked).collect();
+    let mut found = listing::findings(input);
     for trap in [routes::TRAPS, services::TRAPS, pods::TRAPS].into_iter().flatten() {
         let specs: Vec<&Spec> = if trap.kinds == POD {
             workloads.clone()
         } else {
-            trap.kinds.split('|').flat_map(|kind| cluster.graph.of_kind(kind)).filter(is_checked).collect()
+            trap.kinds.split('|').flat_map(|kind| input.graph.of_kind(kind)).filter(is_checked).collect()
         };
         let sites = specs.into_iter().filter_map(|spec| first_site(&context, trap, spec));
-        found.extend(sites.filter(|it| trap.kinds != POD || !is_working(cluster, it.spec)).map(|it| finding(trap, &it)));
+        found.extend(sites.filter(|it| trap.kinds != POD || !is_working(input, it.spec)).map(|it| finding(trap, &it)));
     }
     found
 }

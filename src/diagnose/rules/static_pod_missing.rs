@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     site: &[Site::Kubelet],
-    check: |cluster| cluster.topology.control_plane.iter().filter_map(|member| finding(cluster, member)).collect(),
+    check: |input| input.topology.control_plane.iter().filter_map(|member| finding(input, member)).collect(),
     explains: &[
         Link::new("scheduler-down-symptoms", NO_SCHEDULER),
         Link::new("sched-no-event", NO_SCHEDULER),

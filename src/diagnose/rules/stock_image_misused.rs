@@ -28,17 +28,17 @@ const STOPS_CONTAINER: Because =
 /// Parts of the names of variables that may move a port.
 const PORT_WORDS: [&str; 8] = ["PORT", "CONF", "OPTS", "OPTIONS", "ARGS", "ADDR", "LISTEN", "FLAGS"];
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(cluster, it);
-    let services = cluster.graph.of_kind("Service").iter().filter(is_checked);
-    let mut found: Vec<Candidate> = services.filter_map(|it| wrong_port(cluster, it)).collect();
-    for workload in cluster.graph.workloads().filter(is_checked) {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(input, it);
+    let services = input.graph.of_kind("Service").iter().filter(is_checked);
+    let mut found: Vec<Candidate> = services.filter_map(|it| wrong_port(input, it)).collect();
+    for workload in input.graph.workloads().filter(is_checked) {
         let containers = workload.containers();
         let fault = containers
             .iter()
             .find_map(|it| missing_variable(workload, it))
             .or_else(|| containers.iter().find_map(|it| as_root(workload, it)));
-        found.extend(fault.filter(|_| !is_working(cluster, workload)));
+        found.extend(fault.filter(|_| !is_working(input, workload)));
     }
     found
 }

@@ -13,14 +13,14 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let all: Vec<&Other> = cluster.others_of(&Kind::StorageClass).filter(|it| default(it)).collect();
-    finding(cluster, &all).into_iter().collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let all: Vec<&Other> = input.others_of(&Kind::StorageClass).filter(|it| default(it)).collect();
+    finding(input, &all).into_iter().collect()
 }
 
 fn default(class: &Other) -> bool {
     let annotated = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
-    let marked = |name: &&str| class.fields.get(format!("metadata.annotations.{name}").as_str()).is_some_and(|it| it.value == "true");
+    let marked = |name: &&str| class.at(&format!("metadata.annotations.{name}")).is_some_and(|it| it.value == "true");
     class.column("summary.isDefault").is_some()
         || class.label("summary.isDefault").is_some_and(|it| it.value == "Yes")
         || annotated.iter().any(marked)

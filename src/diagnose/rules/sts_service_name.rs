@@ -1,6 +1,5 @@
 //! A `StatefulSet` does not name the headless Service of its pods, so DNS has no names for them.
 
-use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sts_service_name as texts;
 use crate::model::query::services::selects_pods_of;
@@ -9,30 +8,31 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary,
     needs: "kubectl get sts,svc -o yaml",
     depth: Depth::Cause,
-    check: |cluster| cluster.others_of(&Kind::StatefulSet).filter_map(|set| finding(cluster, set)).collect(),
+    check: |input| input.others_of(&Kind::StatefulSet).filter_map(|set| finding(input, set)).collect(),
     ..Rule::DEFAULT
 };
 
 /// Source: kubernetes.io, stable network ID of a `StatefulSet`: a pod is called `$(pod).$(serviceName).$(namespace).svc`.
-fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
+fn finding(input: &Input<'_>, set: &Other) -> Option<Candidate> {
     let stated = set.at("spec.serviceName");
     let named = stated.map_or("", |it| it.value.as_str());
     let headless = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == "None");
-    let its = |it: &&Other| selects_pods_of(cluster, &it.id, set) == Some(true);
-    let beside = || cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == set.id.namespace);
+    let its = |it: &&Other| selects_pods_of(input, &it.id, set) == Some(true);
+    let beside = || input.others_of(&Kind::Service).filter(|it| it.id.namespace == set.id.namespace);
     let service = beside().filter(headless).find(its)?;
     // Several may select the same pods.
     if service.id.name == named || beside().any(|it| it.id.name == named && headless(&it)) {
         return None;
     }
     // A table does not show the name. A Service that is named but not in the text may still exist.
-    set.fields.get("spec.template.spec.containers.0.name")?;
+    set.at("spec.template.spec.containers.0.name")?;
     let certain = named.is_empty() || beside().any(|it| it.id.name == named);
     let (name, service_name) = (set.id.name.as_str(), service.id.name.as_str());
     let proof = service.sightings.first().copied().unwrap_or_default();
     let place = stated.map(|it| it.span).or(set.sightings.first().copied())?;
     // The Service that it names may exist unpasted, and no pod fails without one unless it looks up its peers.
-    let severity = if certain || !current_facts(cluster, "host-unknown").is_empty() { Severity::Warning } else { Severity::Info };
+    let severity =
+        if certain || !input.logs_meaning("host-unknown").collect::<Vec<_>>().is_empty() { Severity::Warning } else { Severity::Info };
     Some(
         Candidate::with_severity(severity, say!(title, name, service = service_name))
             .confidence(if certain { Confidence::Certain } else { Confidence::Possible })

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get svc",
     depth: Depth::Cause,
     site: &[Site::Entry],
-    check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
+    check: |input| input.others_of(&Kind::Service).filter_map(|service| finding(input, service)).collect(),
     explains: &[Link::new("hostport-conflict", own_pods), Link::new("sched-no-event", own_pods)],
     ..Rule::DEFAULT
 };
@@ -20,37 +20,37 @@ pub(super) const RULE: Rule = Rule {
 /// A cloud creates a load balancer within a minute or two.
 const GRACE_SECS: i64 = 180;
 
-fn finding(cluster: &Cluster, service: &Other) -> Option<Candidate> {
+fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
     let kind = service.load_balancer_sign()?;
     let pending = service.has_load_balancer_address() == Some(false);
     let is_warning = |it: &&crate::model::event::Event| it.kind == "Warning";
-    let event = cluster
+    let event = input
         .events_about(&service.id)
         .filter(is_warning)
         .find(|it| matches!(it.reason.as_str(), "SyncLoadBalancerFailed" | "AllocationFailed" | "FailedBuildModel" | "FailedDeployModel"));
-    let old = cluster.has_had_time(service, GRACE_SECS);
+    let old = input.has_had_time(service, GRACE_SECS);
     if !pending {
         return None;
     }
     if !old && event.is_none() {
         // A manifest has no age, and waits for nothing.
-        let is_chosen = !cluster.provenance.is_collected(kind.span);
-        return cluster.age_of(service).filter(|_| is_chosen).map(|_| still_waits(service, kind.span));
+        let is_chosen = !input.provenance.is_collected(kind.span);
+        return input.age_of(service).filter(|_| is_chosen).map(|_| still_waits(service, kind.span));
     }
     let name = service.id.name.as_str();
     let gives = |role: Role| matches!(role, Role::LoadBalancer | Role::CloudControllerManager);
-    let giver = cluster.has_role(gives);
-    let nobody = !giver && !on_cloud(cluster) && cluster.scope.covers_all(&Kind::Pod);
+    let giver = input.has_role(gives);
+    let nobody = !giver && !on_cloud(input) && input.scope.covers_all(&Kind::Pod);
     let mut evidence = Proof::new(service.column("status.loadBalancer.ingress").unwrap_or(kind).span, say!(note_no_address));
     if let Some(event) = event {
         evidence = evidence.and(event.span, say!(note_reason));
     }
-    if let Some((holder, port)) = port_holder(cluster, service).filter(|_| event.is_none()) {
+    if let Some((holder, port)) = port_holder(input, service).filter(|_| event.is_none()) {
         return Some(port_in_use(service, holder, port, evidence));
     }
     let (confidence, why, fix) = if let Some(event) = event {
         (Confidence::Certain, say!(load_balancer_could, message = event.message), say!(fix_fix_error))
-    } else if !giver && cluster.distribution.as_ref().is_some_and(|it| it.value == "minikube") {
+    } else if !giver && input.distribution.as_ref().is_some_and(|it| it.value == "minikube") {
         let of = service.id.namespace.as_ref().map(|it| format!(" -n {it}")).unwrap_or_default();
         (
             Confidence::Likely,
@@ -60,7 +60,7 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Candidate> {
         )
     } else if nobody {
         (Confidence::Likely, say!(why_kubernetes_not), say!(fix_install_metallb))
-    } else if !giver && !on_cloud(cluster) {
+    } else if !giver && !on_cloud(input) {
         (Confidence::Possible, say!(why_outside_cloud), say!(why_minikube_run))
     } else {
         (Confidence::Possible, say!(why_cloud_providers), say!(fix_check_service))
@@ -77,8 +77,8 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Candidate> {
 }
 
 /// A wait that is still normal explains nothing.
-fn own_pods(cluster: &Cluster, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    link_own_pods(cluster, cause, effect).filter(|_| cause.severity > Severity::Info)
+fn own_pods(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    link_own_pods(input, cause, effect).filter(|_| cause.severity > Severity::Info)
 }
 
 fn still_waits(service: &Other, line: Span) -> Candidate {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::order::Map;
 use crate::base::span::Span;
-use crate::diagnose::families::log_findings::{current_facts, log_proof};
+use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;
 use crate::model::query::pods::{on_lost_node, pod_line};
@@ -23,18 +23,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut namespaces: BTreeMap<Option<&str>, Neighbours<'_>> = BTreeMap::new();
-    let shown = cluster.others_of(&Kind::Service).filter_map(|service| {
-        let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
-        finding(
-            cluster,
-            service,
-            span,
-            namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(cluster, service)),
-        )
+    let shown = input.others_of(&Kind::Service).filter_map(|service| {
+        let Some(span) = input.no_endpoints(service) else { return of_port(service) };
+        finding(input, service, span, namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(input, service)))
     });
-    shown.chain(from_ingress_logs(cluster)).chain(without_service(cluster)).collect()
+    shown.chain(from_ingress_logs(input)).chain(without_service(input)).collect()
 }
 
 /// The facts that all Services of a namespace share.
@@ -56,13 +51,13 @@ impl<'a> Neighbours<'a> {
 }
 
 /// Services that the text does not show, from the log of an ingress controller.
-fn from_ingress_logs(cluster: &Cluster) -> Vec<Candidate> {
+fn from_ingress_logs(input: &Input<'_>) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = Vec::new();
-    for fact in current_facts(cluster, "svc-no-endpoints") {
+    for fact in input.logs_meaning("svc-no-endpoints").collect::<Vec<_>>() {
         // `Service "shop/web" does not have any active Endpoint.`
         let Some((namespace, name)) = fact.message.split('"').find_map(|it| it.split_once('/')) else { continue };
         let id = ObjectRef::namespaced(Kind::Service, namespace, name);
-        let shown = [Kind::Service, Kind::Endpoints].into_iter().any(|kind| cluster.others.contains_key(&ObjectRef { kind, ..id.clone() }));
+        let shown = [Kind::Service, Kind::Endpoints].into_iter().any(|kind| input.others.contains_key(&ObjectRef { kind, ..id.clone() }));
         if !shown && !found.iter().any(|it| it.subject == id) {
             found.push(no_endpoints_finding(id, Confidence::Likely, nothing_behind(), log_proof(fact)));
         }

@@ -11,10 +11,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl describe svc,pods",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
-    check: |cluster| {
-        let services =
-            cluster.graph.of_kind("Service").iter().filter(|it| !it.is_partial && !it.is_headless() && !is_unchosen(cluster, it));
-        services.filter_map(|service| service.service_ports().into_iter().find_map(|port| finding(cluster, service, port))).collect()
+    check: |input| {
+        let services = input.graph.of_kind("Service").iter().filter(|it| !it.is_partial && !it.is_headless() && !is_unchosen(input, it));
+        services.filter_map(|service| service.service_ports().into_iter().find_map(|port| finding(input, service, port))).collect()
     },
     explains: &[Link::new("log-refused-joined", link_called_service), Link::new("svc-no-endpoints", SAME)],
     ..Rule::DEFAULT

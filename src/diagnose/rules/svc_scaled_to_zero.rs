@@ -19,10 +19,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let kinds = [Kind::Deployment, Kind::ReplicationController, Kind::StatefulSet];
-    let stopped: Vec<&Other> = kinds.iter().flat_map(|kind| cluster.others_of(kind)).filter(|it| is_zero(it)).collect();
-    cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service, &stopped)).collect()
+    let stopped: Vec<&Other> = kinds.iter().flat_map(|kind| input.others_of(kind)).filter(|it| is_zero(it)).collect();
+    input.others_of(&Kind::Service).filter_map(|service| finding(input, service, &stopped)).collect()
 }
 
 fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Candidate> {

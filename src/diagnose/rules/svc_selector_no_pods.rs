@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl get pods --show-labels",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
-    check: |cluster| cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service)).collect(),
+    check: |input| input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service)).collect(),
     explains: &[
         Link::new("svc-no-endpoints", SAME),
         Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),

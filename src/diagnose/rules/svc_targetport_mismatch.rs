@@ -23,9 +23,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let by_hand = |service: &Spec| other_name(cluster, cluster.others.get(&service.id)?);
-    cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service).or_else(|| by_hand(service))).collect()
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let by_hand = |service: &Spec| other_name(input, input.others.get(&service.id)?);
+    input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service).or_else(|| by_hand(service))).collect()
 }
 
 /// Hand-written endpoints whose port name differs from the Service's: kube-proxy matches them by name. Source: pkg/proxy,
@@ -34,11 +34,11 @@ fn other_name(cluster: &Cluster, service: &Other) -> Option<Candidate> {
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() })?;
     // A port without a name has the empty one.
     let ports = |it: &Other, begin: &str| -> Vec<Seen<String>> {
-        let numbers = it.fields.iter().filter(|(path, _)| path.starts_with(begin) && path.contains("ports."));
+        let numbers = it.below(begin).filter(|(path, _)| path.contains("ports."));
         let named = numbers.filter_map(|(path, seen)| Some((path.strip_suffix(".port")?, seen)));
-        named.map(|(path, seen)| it.fields.get(&format!("{path}.name")).cloned().unwrap_or(Seen::new(String::new(), seen.span))).collect()
+        named.map(|(path, seen)| it.at(&format!("{begin}.{path}.name")).cloned().unwrap_or(Seen::new(String::new(), seen.span))).collect()
     };
-    let (wanted, have) = (ports(service, "spec.ports."), ports(endpoints, "subsets."));
+    let (wanted, have) = (ports(service, "spec"), ports(endpoints, "subsets"));
     let port = wanted.iter().find(|port| have.iter().all(|it| it.value != port.value))?;
     let other = have.first()?;
     let shown = |it: &Seen<String>| if it.value.is_empty() { "\"\"".to_owned() } else { it.value.clone() };

@@ -15,9 +15,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateUnknown));
-    let address = kubectl_errors::server_address(cluster, &errors);
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateUnknown));
+    let address = kubectl_errors::server_address(input, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
     // All CAs of kubeadm are called `kubernetes`: only the key identifiers tell them apart.
@@ -35,5 +35,5 @@ fn check(cluster: &Cluster) -> Vec<Candidate> {
         )
         .suggest(say!(shows_key_identifier)),
     ];
-    kubectl_errors::candidates(cluster, &errors, Candidate::warning(say!(title, at)).why(say!(why)).fix(say!(fix)).steps(next))
+    kubectl_errors::candidates(input, &errors, Candidate::warning(say!(title, at)).why(say!(why)).fix(say!(fix)).steps(next))
 }

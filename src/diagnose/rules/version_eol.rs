@@ -7,12 +7,12 @@ use crate::diagnose::texts::rules_version_eol as texts;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary, needs: "kubectl get nodes; kubectl version", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let Some(version) = &cluster.version else { return Vec::new() };
-    let day = day(cluster.now.as_ref().map(|it| it.value));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let Some(version) = &input.version else { return Vec::new() };
+    let day = day(input.now.as_ref().map(|it| it.value));
     let Some(end) = end_of_life(&version.value).filter(|end| *end < day.as_str()) else { return Vec::new() };
     let mut evidence = Proof::new(version.span, say!(note_version));
-    for node in cluster.nodes.values().filter_map(|node| node.version.as_ref()) {
+    for node in input.nodes.values().filter_map(|node| node.version.as_ref()) {
         evidence = evidence.and(node.span, say!(note_kubelet_version));
     }
     vec![

@@ -16,9 +16,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let all =
-        [MountProblem::Mount, MountProblem::Attach, MountProblem::TimedOut].into_iter().flat_map(|sort| mount_problems(cluster, sort));
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let all = [MountProblem::Mount, MountProblem::Attach, MountProblem::TimedOut].into_iter().flat_map(|sort| mount_problems(input, sort));
     all.map(|it| finding(&it)).collect()
 }
 

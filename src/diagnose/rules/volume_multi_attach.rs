@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::Storage],
-    check: |cluster| mount_problems(cluster, MountProblem::MultiAttach).iter().map(|it| finding(cluster, it)).collect(),
+    check: |input| mount_problems(input, MountProblem::MultiAttach).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![
         Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
     ],

@@ -11,18 +11,18 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Storage],
     check,
-    explains: &[Link::new("volume-terminating-stuck", |cluster, cause, effect| {
+    explains: &[Link::new("volume-terminating-stuck", |input, cause, effect| {
         let claim = [cause.subject.namespace.as_deref().unwrap_or_default(), "/", cause.subject.name.as_str()].concat();
-        let bound = |id| cluster.others.get(id).and_then(|it| it.known_at("spec.claimRef.name")).is_some_and(|it| it.value == claim);
+        let bound = |id| input.others.get(id).and_then(|it| it.known_at("spec.claimRef.name")).is_some_and(|it| it.value == claim);
         effect.objects().all(bound).then(|| say!(volume_deleted_only))
     })],
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
-    let leaves = |it: &&Other| volume_status(it).starts_with("Terminating") || it.fields.contains_key("metadata.deletionTimestamp");
-    let claims = cluster.others_of(&Kind::PersistentVolumeClaim).filter(leaves).map(|it| claim(cluster, it));
-    let volumes: Vec<&Other> = cluster.others_of(&Kind::PersistentVolume).filter(leaves).collect();
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let leaves = |it: &&Other| volume_status(it).starts_with("Terminating") || it.at("metadata.deletionTimestamp").is_some();
+    let claims = input.others_of(&Kind::PersistentVolumeClaim).filter(leaves).map(|it| claim(input, it));
+    let volumes: Vec<&Other> = input.others_of(&Kind::PersistentVolume).filter(leaves).collect();
     claims.chain(volume(&volumes)).collect()
 }
 

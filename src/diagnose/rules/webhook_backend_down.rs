@@ -15,11 +15,11 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let why = say!(why);
     let fix = || say!(fix);
-    let all = webhook::failing_webhooks(cluster, Failure::Backend);
-    all.iter().filter_map(|it| webhook::finding(cluster, it, title(it), &why, fix())).collect()
+    let all = webhook::failing_webhooks(input, Failure::Backend);
+    all.iter().filter_map(|it| webhook::finding(input, it, title(it), &why, fix())).collect()
 }
 
 fn title(it: &Failing<'_>) -> Wording {

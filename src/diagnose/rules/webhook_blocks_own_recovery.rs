@@ -3,7 +3,6 @@
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;
 use crate::model::event::Event;
 
@@ -17,27 +16,26 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut res = Vec::new();
-    for it in webhook::failing_webhooks(cluster, Failure::Backend).into_iter().filter(|it| !it.ignored) {
+    for it in webhook::failing_webhooks(input, Failure::Backend).into_iter().filter(|it| !it.ignored) {
         let Some(service) = &it.service else { continue };
         let Some(namespace) = service.namespace.as_deref() else { continue };
         // The refused object belongs to the Service, by namespace and the first part of the name.
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
             FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
-                && !event.age_secs.is_some_and(is_old)
                 && event
                     .object
                     .as_ref()
                     .is_some_and(|of| of.namespace.as_deref() == Some(namespace) && first(&of.name) == first(&service.name))
         };
-        let Some(event) = cluster.events.iter().find(own) else { continue };
+        let Some(event) = input.events().find(own) else { continue };
         let mut next = vec![
             command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
                 .suggest(say!(shows_configuration_contains)),
         ];
-        if let Some(configuration) = webhook::configuration(cluster, it.name) {
+        if let Some(configuration) = webhook::configuration(input, it.name) {
             let (kind, name) = (configuration.kind.plural(), configuration.name.as_str());
             // Each copy gets its own name, so that a second run does not overwrite the first copy with nothing.
             next.push(

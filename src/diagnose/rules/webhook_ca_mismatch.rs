@@ -15,10 +15,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: cert-manager/cert-manager pkg/controller/cainjector.
     let why = say!(why);
     let fix = || say!(fix);
-    let all = webhook::failing_webhooks(cluster, Failure::Certificate);
-    all.iter().filter_map(|it| webhook::finding(cluster, it, say!(api_server_not, name = it.name), &why, fix())).collect()
+    let all = webhook::failing_webhooks(input, Failure::Certificate);
+    all.iter().filter_map(|it| webhook::finding(input, it, say!(api_server_not, name = it.name), &why, fix())).collect()
 }

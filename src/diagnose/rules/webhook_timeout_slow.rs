@@ -15,10 +15,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: k8s.io/api admissionregistration/v1/types.go.
     let why = say!(why);
     let fix = || say!(fix);
-    let all = webhook::failing_webhooks(cluster, Failure::Slow);
-    all.iter().filter_map(|it| webhook::finding(cluster, it, say!(webhook_timing_out, name = it.name), &why, fix())).collect()
+    let all = webhook::failing_webhooks(input, Failure::Slow);
+    all.iter().filter_map(|it| webhook::finding(input, it, say!(webhook_timing_out, name = it.name), &why, fix())).collect()
 }

@@ -66,21 +66,21 @@ impl Usage {
     }
 }
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Most names repeat in many objects.
     let mut verdicts: BTreeMap<(Usage, &str), Option<&'static str>> = BTreeMap::new();
     let mut found = Vec::new();
-    for spec in cluster.graph.specs().iter().filter(|it| it.form > Form::Row && !is_unchosen(cluster, it)) {
+    for spec in input.graph.specs().iter().filter(|it| it.form > Form::Row && !is_unchosen(input, it)) {
         // A pod or ReplicaSet repeats the typo of its controller.
-        if spec.pod_spec().is_some() && cluster.graph.workload_of(cluster, &spec.id).is_none_or(|it| it.id != spec.id) {
+        if spec.pod_spec().is_some() && input.graph.workload_of(input, &spec.id).is_none_or(|it| it.id != spec.id) {
             continue;
         }
         let fields = fields(spec);
         for &(usage, field, name) in &fields {
-            let verdict = verdicts.entry((usage, name)).or_insert_with(|| meant(usage, name).filter(|_| !usage.is_defined(cluster, name)));
+            let verdict = verdicts.entry((usage, name)).or_insert_with(|| meant(usage, name).filter(|_| !usage.is_defined(input, name)));
             let Some(right) = *verdict else { continue };
             let has_both = usage.is_key() && fields.iter().any(|it| it.2 == right);
-            if !has_both && !is_working(cluster, spec) {
+            if !has_both && !is_working(input, spec) {
                 found.push(finding(spec, usage, field, name, right));
             }
         }

@@ -28,9 +28,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(cluster: &Cluster) -> Vec<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<Short<'_>>> = BTreeMap::new();
-    for short in cluster.others.values().filter_map(|it| short(cluster, it)) {
+    for short in input.others.values().filter_map(|it| short(input, it)) {
         by_namespace.entry(short.it.id.namespace.as_deref()).or_default().push(short);
     }
     by_namespace.values().filter_map(|all| finding(all)).collect()
@@ -60,7 +60,7 @@ fn owns(it: &Other, pod: &Pod) -> bool {
     own && pod.id.namespace == it.id.namespace
 }
 
-fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
+fn short<'a>(input: &'a Input<'_>, it: &'a Other) -> Option<Short<'a>> {
     if !matches!(it.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicationController) {
         return None;
     }
@@ -68,23 +68,23 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     // Its newest version was complete once, so it is not starting.
     let served = it.condition("Progressing").is_some_and(|it| it.reason == "NewReplicaSetAvailable");
     // Only a Deployment has conditions. Without its pods in the text, the one that says it is unavailable is the answer.
-    let unavailable = cluster.pods.is_empty() && it.condition("Available").is_some_and(|it| it.status == "False");
+    let unavailable = input.pods.is_empty() && it.condition("Available").is_some_and(|it| it.status == "False");
     // A row without an age, or a description that ends before its conditions, shows no sign of a start.
     let only_counts = it.condition("Progressing").is_none() && it.at("summary.replicas").or(it.column("spec.replicas")).is_some();
-    let may_be_starting = it.id.kind == Kind::Deployment && cluster.age_of(it).is_none() && !only_counts;
-    let old = served || unavailable || !may_be_starting && cluster.has_had_time(it, STARTING_SECS);
+    let may_be_starting = it.id.kind == Kind::Deployment && input.age_of(it).is_none() && !only_counts;
+    let old = served || unavailable || !may_be_starting && input.has_had_time(it, STARTING_SECS);
     // A rollout replaces some of the pods at a time.
     let rolling = ready > 0 && updated.is_some_and(|it| it < created.unwrap_or(wanted).min(wanted));
     // Missing pods on a node that is down are a fault of the node.
-    let down = cluster.nodes.values().filter(|node| node.is_ready() == Some(false)).count() as u64;
+    let down = input.nodes.values().filter(|node| node.is_ready() == Some(false)).count() as u64;
     let of_node = if it.id.kind == Kind::DaemonSet { wanted - ready <= down } else { down > 0 };
     let stuck = it.condition("Progressing").is_some_and(|it| it.reason == "ProgressDeadlineExceeded")
-        || cluster.messages.iter().any(|message| message.text.contains(&format!("deployment \"{}\"", it.id.name)));
+        || input.answers().any(|message| message.text.contains(&format!("deployment \"{}\"", it.id.name)));
     if !old || rolling || of_node || stuck {
         return None;
     }
     // A pod that is not ready has its own finding, or is starting. If one has just become ready, the counts are older than the list.
-    let pods: Vec<&Pod> = cluster.pods_related(it.id.namespace.as_deref(), &it.id.name).filter(|pod| owns(it, pod)).collect();
+    let pods: Vec<&Pod> = input.pods_related(it.id.namespace.as_deref(), &it.id.name).filter(|pod| owns(it, pod)).collect();
     let enough = pods.len() as u64 >= wanted;
     let for_long = |pod: &&Pod| {
         let restarted =
@@ -96,24 +96,21 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     }
     let listed = pods.first().copied().filter(|_| enough);
     let refused =
-        refused(cluster, &[""]).iter().any(|refused| refused.workload.name == it.id.name && refused.workload.namespace == it.id.namespace);
-    let has_event = cluster.events.iter().any(|event| {
+        refused(input, &[""]).iter().any(|refused| refused.workload.name == it.id.name && refused.workload.namespace == it.id.namespace);
+    let has_event = input.events().any(|event| {
         event.kind == "Warning"
             && event.object.as_ref().is_some_and(|id| {
-                id.kind == Kind::Pod
-                    && id.name.starts_with(&it.id.name)
-                    && !cluster.pods.contains_key(id)
-                    && owns(it, &Pod::new(id.clone()))
+                id.kind == Kind::Pod && id.name.starts_with(&it.id.name) && !input.pods.contains_key(id) && owns(it, &Pod::new(id.clone()))
             })
     });
     if refused || has_event {
         return None;
     }
     // Pod names truncate a long workload name, so the pods cannot be matched to it.
-    if it.id.name.len() > 40 && cluster.pods_in(it.id.namespace.as_deref()).next().is_some() {
+    if it.id.name.len() > 40 && input.pods_in(it.id.namespace.as_deref()).next().is_some() {
         return None;
     }
-    let uncreated = it.id.namespace.is_some() && cluster.scope.covering(&Kind::Pod, it.id.namespace.as_deref()).is_some();
+    let uncreated = it.id.namespace.is_some() && input.scope.covering(&Kind::Pod, it.id.namespace.as_deref()).is_some();
     Some(Short { it, wanted, ready, uncreated, listed, span })
 }
 

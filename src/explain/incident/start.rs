@@ -10,6 +10,7 @@ use crate::base::i18n::{Phrase, Text, thousands};
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::read::standing::is_old;
 use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State, dependencies};
 use crate::explain::words::ago;
@@ -22,8 +23,6 @@ use crate::{phrase, text};
 
 /// Maximum number of other affected pods that are shown by name.
 const MAX_OTHER_PODS: usize = 11;
-/// Older restarts are ignored.
-const RECENT_SECS: i64 = 3_600;
 
 /// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 9] = [
@@ -247,7 +246,7 @@ fn states(pod: Option<&Pod>, statements: &[Statement<'_>]) -> Vec<(Stage, Text, 
         progress.from = Stage::Volumes;
     }
     let serves = pod.is_some_and(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(true));
-    let restarted_recently = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS);
+    let restarted_recently = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| !is_old(it));
     let ended = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some()));
     let has_init =
         pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || progress.as_ref().is_some_and(|it| it.to == Stage::Init);

@@ -7,6 +7,7 @@ use crate::catalogue::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::graph::LoggedCall;
 use crate::model::log_fact::{LogFact, LogText};
+use crate::model::masking;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
@@ -29,6 +30,8 @@ pub(super) struct Logs {
     pub calls: Vec<(u32, LoggedCall)>,
     /// The time of the next line, and whether it is from a journal.
     pub next_line: (Option<Clock>, bool),
+    /// The values of the next line, if its reader has recognised it.
+    pub next_values: Option<Vec<(&'static str, String)>>,
 }
 
 /// A fact that is being collected.
@@ -90,12 +93,18 @@ impl Logs {
     /// Adds a line.
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
+        let mut values = self.next_values.take();
+        values.iter_mut().flatten().for_each(|(_, value)| masking::text("", value));
         let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
         let pod = pod.or_else(|| reconciled_in(line.message));
         let mut recent = self.facts.iter_mut().enumerate().rev().take(RECENT_FACTS);
         if let Some((at, group)) = recent.find(|(_, group)| group.takes(&line, part, pod.as_ref())) {
             self.last = at;
-            return group.add(&line, clock);
+            group.add(&line, clock);
+            if group.fact.last_span == line.span {
+                group.series.values = values;
+            }
+            return;
         }
         if self.facts.len() >= MAX_FACTS {
             return;
@@ -115,7 +124,7 @@ impl Logs {
             last_span: line.span,
         };
         self.last = self.facts.len();
-        let series = Series { first: line.span, from_journal, repeats: 1, last: clock, ..Series::default() };
+        let series = Series { first: line.span, from_journal, repeats: 1, last: clock, values, ..Series::default() };
         self.facts.push(Group { part, fact, pod, series, since: clock, last_line: line.span.last.max(line.span.line) });
     }
 

@@ -8,6 +8,7 @@ type Row = (&'static str, &'static [&'static str], &'static [&'static str]);
 /// Paths below `summary` are not in the API: they hold what kubectl computes from several fields or from other objects.
 const PRINTED: &[Row] = &[
     // Any kind.
+    ("metadata.annotations", &[], &["Annotations"]),
     ("metadata.creationTimestamp", &[], &["CreationTimestamp"]),
     ("metadata.deletionTimestamp", &[], &["Metadata.Deletion Timestamp"]),
     ("metadata.finalizers", &[], &["Metadata.Finalizers"]),

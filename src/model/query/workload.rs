@@ -54,6 +54,11 @@ pub fn groups(cluster: &Cluster, wanted: fn(&Pod) -> bool) -> Vec<Group<'_>> {
 
 /// Pods by workload and the value of `alike`, sorted by name.
 pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
+    groups_with(pods, alike)
+}
+
+/// [`groups_by`] for a closure.
+pub(crate) fn groups_with<'a>(pods: Vec<&'a Pod>, alike: impl Fn(&'a Pod) -> &'a str) -> Vec<Group<'a>> {
     let mut by_workload: BTreeMap<(Option<&str>, String, &str), Vec<&Pod>> = BTreeMap::new();
     let mut sets: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
     for (pod, set) in pods.iter().filter_map(|pod| Some((pod, set_of(pod)?))) {

@@ -19,6 +19,7 @@ use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::truncate;
 use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
+use crate::parse::stated::Stated;
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
 use crate::parse::unit::UnitReader;
@@ -141,13 +142,17 @@ impl Output {
         if program == "helm" && self.release.is_inert(text) || self.emitted > 0 && text.trim() == "Error: unhealthy cluster" {
             return;
         }
-        let in_words = if program == "etcdctl" { self.members.row(text, span) } else { None };
-        let text = in_words.as_deref().unwrap_or(text);
+        let message = match (program == "etcdctl").then(|| self.members.row(text, span)).flatten() {
+            Some(etcdctl::Fault::Stated(fault)) => return self.emit_fault(fault, text, span, sink),
+            Some(etcdctl::Fault::Message(message)) => Some(message),
+            None => None,
+        };
+        let text = message.as_deref().unwrap_or(text);
         if program == "ls" && text.contains("kube-apiserver.yaml") {
             self.manifest = Some(span);
         }
-        if let Some(fault) = self.machine.line(program, text) {
-            return self.emit_fault(&fault, span, sink);
+        if let Some(fault) = self.machine.fault(program, text) {
+            return self.emit_fault(fault, text, span, sink);
         }
         let signal = match program.split(' ').next().unwrap_or_default() {
             "systemctl" => {
@@ -155,8 +160,8 @@ impl Output {
                 None
             }
             "crictl" | "docker" => {
-                if let Some(message) = crictl::failing_container(text) {
-                    return self.emit_fault(&message, span, sink);
+                if let Some(fault) = crictl::failing_container(text) {
+                    return self.emit_fault(fault, text, span, sink);
                 }
                 self.containers.note(text, span);
                 self.containers.exits(text).map(|name| (name, "controlplane-container-exits"))
@@ -170,8 +175,8 @@ impl Output {
         };
         let of = LogOf { program: Some(program).filter(|it| !it.is_empty()), ..LogOf::default() };
         let bad_state = self.states.line(program, text);
-        if let Some(message) = bad_state.filter(|_| find(text, Circumstances::default()).is_none_or(|it| it.entry.general)) {
-            return self.emit_fault(&message, span, sink);
+        if let Some(fault) = bad_state.filter(|_| find(text, Circumstances::default()).is_none_or(|it| it.entry.general)) {
+            return self.emit_fault(fault, text, span, sink);
         }
         // An error of the cluster means the same whichever program prints it.
         let meaning = || find(text, Circumstances::default()).map(|it| it.entry.id).or_else(|| reports_failure(text).then_some(""));
@@ -183,13 +188,13 @@ impl Output {
         sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(text.trim()), span }));
     }
 
-    /// Emits a fault that the output shows only as a value, in words that the catalogue knows.
-    fn emit_fault(&mut self, message: &str, span: Span, sink: &mut dyn Sink) {
+    /// Emits a fault that the output shows only as a value.
+    fn emit_fault(&mut self, fault: Stated, text: &str, span: Span, sink: &mut dyn Sink) {
         self.emitted += 1;
         let of = LogOf { program: self.sign.map_or_else(|| self.program(), |sign| sign.program).split(' ').next(), ..LogOf::default() };
         // Within one part, lines with the same signature become one fact. Each row is about another object.
         sink.begin(span, &self.context);
-        sink.record(Record::Log(LogLine { of, signature: "", level: Level::Error, at: None, message, span }));
+        fault.emit(of, Level::Error, text, span, sink);
     }
 
     /// The number of blank lines before the output continues; 0 if it ends here.
@@ -233,12 +238,12 @@ impl Reading for Output {
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        if let Some((fault, line)) = self.machine.end().zip(self.manifest) {
-            self.emit_fault(fault, line, sink);
+        if let Some((fault, line)) = self.machine.listing_fault().zip(self.manifest) {
+            self.emit_fault(fault, "kube-apiserver.yaml", line, sink);
         }
         // Releases before 3.4 have no column for errors.
         if let Some(row) = self.members.without_leader().filter(|_| self.emitted == 0 && self.context.typed.text.contains(" --cluster")) {
-            self.emit_fault(etcdctl::NO_LEADER, row, sink);
+            self.emit_line(etcdctl::NO_LEADER, row, sink);
         }
         if self.release.is_dry_run() && self.emitted == 0 {
             return Part::new("objects", 0, phrase!("a dry run of Helm", "Helm 的试运行"));

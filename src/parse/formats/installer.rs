@@ -14,8 +14,8 @@ use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::formats::unit_states::units_of;
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::level::level_of_word;
-use crate::parse::log::said::truncate;
-use crate::parse::record::{Level, LogLine, LogOf, Record};
+use crate::parse::record::{Level, LogOf};
+use crate::parse::stated::Stated;
 use crate::parse::unit::{UnitReader, active_state};
 use crate::phrase;
 
@@ -115,11 +115,15 @@ impl Run {
             units.state_of(unit, state, span);
             return units.emit(&self.context, sink);
         }
-        let place = host.map_or_else(String::new, |host| format!("on {host} "));
-        let message = format!("{place}the installer ran «{command}», which failed: {output}");
         let of = LogOf { program: Some(tool), ..LogOf::default() };
-        let signature = "installer-command-failed";
-        sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(&message), span }));
+        let values = [("node", host.unwrap_or_default()), ("command", command), ("reason", output)];
+        Stated::new("installer-command-failed", &values).emit(
+            of,
+            Level::Error,
+            if output.is_empty() { command } else { output },
+            span,
+            sink,
+        );
     }
 }
 

@@ -10,8 +10,8 @@ use crate::ingest::window::{AHEAD, Lookahead};
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::rollout::deleted;
 use crate::parse::formats::sentence::sentence_meaning;
-use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
+use crate::parse::stated::Stated;
 use crate::phrase;
 
 pub(crate) const FORMAT: Unfinished = Unfinished;
@@ -174,10 +174,8 @@ impl End {
             is_custom || ["customresourcedefinition", "namespace", "persistentvolume"].iter().any(|it| kind.starts_with(it))
         };
         let Some(((kind, name), at)) = objects().max_by_key(|((kind, _), _)| has_finalizers(kind)) else { return };
-        let place = self.context.namespace().map_or_else(String::new, |namespace| format!(" in {namespace}"));
-        let message = format!("interrupted while deleting {kind} «{name}»{place}");
-        let (of, signature) = (LogOf::default(), "deletion-interrupted");
-        sink.record(Record::Log(LogLine { of, signature, level: Level::Unknown, at: None, message: &message, span: look.span(at) }));
+        let values = [("type", kind), ("item", name), ("place", self.context.namespace().unwrap_or_default())];
+        Stated::new("deletion-interrupted", &values).emit(LogOf::default(), Level::Unknown, look.text(at), look.span(at), sink);
     }
 }
 
@@ -193,10 +191,8 @@ impl Reading for End {
         let Some((Wait { what, object, namespace }, lines)) = wait(look, &self.context) else { return 1 };
         let namespace = namespace.as_deref().or_else(|| typed_namespace(&self.context)).filter(|_| object.is_some());
         let of = LogOf { namespace, name: object.as_deref(), program: None };
-        let frame = if object.is_some() { "the object " } else { "" };
-        let message = format!("the output ends in a wait for {frame}«{what}»");
-        let (message, span) = (truncate(&message), look.span(lines - 1));
-        sink.record(Record::Log(LogLine { of, signature: "output-ends-in-wait", level: Level::Unknown, at: None, message, span }));
+        let values = [("what", what.as_str()), ("awaited", object.as_deref().unwrap_or_default())];
+        Stated::new("output-ends-in-wait", &values).emit(of, Level::Unknown, look.text(lines - 1), look.span(lines - 1), sink);
         lines
     }
 

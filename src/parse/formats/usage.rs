@@ -10,6 +10,7 @@ use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::log::of_path::of_path;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
+use crate::parse::stated::Stated;
 use crate::phrase;
 
 pub(crate) const FORMAT: Usage = Usage;
@@ -19,19 +20,25 @@ pub(crate) struct Usage;
 /// What tools print before the error.
 const PREFIXES: &[&str] =
     &["error: ", "Error: ", "ERROR: ", "✗ ", "Incorrect Usage: ", "Incorrect Usage. ", "FATA[0000] ", "An error occurred: "];
-/// The words before what was rejected, and what that is. Sources: spf13/pflag, spf13/cobra, Go's `flag`, argparse, getopt.
+const UNKNOWN_FLAG: &str = "cli-unknown-flag";
+const UNKNOWN_COMMAND: &str = "cli-unknown-command";
+const BAD_VALUE: &str = "cli-flag-value";
+/// This entry matches kubectl's own words, and also explains plugins.
+const UNKNOWN_TO_KUBECTL: &str = "kubectl-unknown-command";
+/// The words before what was rejected, and the entry for them.
+/// Sources: spf13/pflag, spf13/cobra, Go's `flag`, argparse, getopt.
 const ERRORS: &[(&str, &str)] = &[
-    ("unknown flag: ", "unknown flag"),
-    ("unknown shorthand flag: ", "unknown flag"),
-    ("flag provided but not defined: ", "unknown flag"),
-    ("bad flag syntax: ", "unknown flag"),
-    ("unrecognized arguments: ", "unknown flag"),
-    ("unrecognized option ", "unknown flag"),
-    ("Unknown options: ", "unknown flag"),
-    ("unknown command ", "unknown subcommand"),
-    ("No help topic for ", "unknown subcommand"),
-    ("flag needs an argument: ", "bad value for"),
-    ("invalid argument \"", "bad value for"),
+    ("unknown flag: ", UNKNOWN_FLAG),
+    ("unknown shorthand flag: ", UNKNOWN_FLAG),
+    ("flag provided but not defined: ", UNKNOWN_FLAG),
+    ("bad flag syntax: ", UNKNOWN_FLAG),
+    ("unrecognized arguments: ", UNKNOWN_FLAG),
+    ("unrecognized option ", UNKNOWN_FLAG),
+    ("Unknown options: ", UNKNOWN_FLAG),
+    ("unknown command ", UNKNOWN_COMMAND),
+    ("No help topic for ", UNKNOWN_COMMAND),
+    ("flag needs an argument: ", BAD_VALUE),
+    ("invalid argument \"", BAD_VALUE),
 ];
 /// Beginnings of the names of servers, for which the catalogue knows more, and of programs that print what another program wrote.
 const NOT_TOOLS: &[&str] =
@@ -41,7 +48,7 @@ const RELAYING: &[&str] = &["logs", "exec", "run", "debug", "attach"];
 /// Beginnings of the lines that tools print below the error.
 const ADVICE: &[&str] = &["See '", "Run '", "Use \"", "Did you mean", "Usage:", "Flags:", "Global Flags:", "To see the stack trace of"];
 
-/// What was rejected, and the word for it.
+/// The entry for the error, and the word that was rejected.
 fn rejected(line: &str) -> Option<(&'static str, &str)> {
     let line = PREFIXES.iter().find_map(|it| line.strip_prefix(it)).unwrap_or(line);
     let (what, rest) = ERRORS.iter().find_map(|(words, what)| Some((*what, line.strip_prefix(words)?)))?;
@@ -93,34 +100,26 @@ impl Format for Usage {
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
         let tool = tool(look, context).unwrap_or_default();
-        let (what, word) = rejected(look.text(0)).unwrap_or_default();
-        // That entry also explains plugins.
-        let message = if sentence_meaning(look.text(0)) == Some("kubectl-unknown-command") {
-            look.text(0).to_owned()
-        } else {
-            format!("the command line of «{tool}» has an error, {what} «{word}»")
-        };
-        Opened::Lines(Box::new(Rejection { message: Some(message) }))
+        let (entry, word) = rejected(look.text(0)).unwrap_or_default();
+        let slot = if entry == UNKNOWN_COMMAND { "command" } else { "flag" };
+        Opened::Lines(Box::new(Rejection { error: Some(Stated::new(entry, &[("tool", tool), (slot, word)])) }))
     }
 }
 
 struct Rejection {
-    /// The error in words that the catalogue knows, until it is emitted.
-    message: Option<String>,
+    /// `None` once it is emitted.
+    error: Option<Stated>,
 }
 
 impl Reading for Rejection {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
-        if let Some(message) = &self.message.take() {
-            let signature = sentence_meaning(message).unwrap_or_default();
-            sink.record(Record::Log(LogLine {
-                of: LogOf::default(),
-                signature,
-                level: Level::Error,
-                at: None,
-                message,
-                span: look.span(0),
-            }));
+        if let Some(error) = self.error.take() {
+            let (of, level, message, span) = (LogOf::default(), Level::Error, look.text(0), look.span(0));
+            if sentence_meaning(message) == Some(UNKNOWN_TO_KUBECTL) {
+                sink.record(Record::Log(LogLine { of, signature: UNKNOWN_TO_KUBECTL, level, at: None, message, span }));
+            } else {
+                error.emit(of, level, message, span, sink);
+            }
             return 1;
         }
         let blank = usize::from(look.text(0).trim().is_empty());

@@ -21,6 +21,8 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
         &["ProvisioningSucceeded"],
     ),
     (&["SyncLoadBalancerFailed", "AllocationFailed"], &["EnsuredLoadBalancer", "IPAllocated"]),
+    (&["MissSchedule", "TooManyMissedTimes", "FailedNeedsStart", "UnknownTimeZone"], &["SuccessfulCreate"]),
+    (&["VolumeResizeFailed", "FileSystemResizeFailed"], &["VolumeResizeSuccessful", "FileSystemResizeSuccessful"]),
     (&["FailedToCreateEndpoint"], &[]),
 ];
 

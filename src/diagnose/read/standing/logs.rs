@@ -1,6 +1,7 @@
 //! Whether the lines of a log fact are still true, by what follows them in the log and by the state of their object.
 
 use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::base::time::Clock;
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
@@ -29,12 +30,7 @@ const MIN_LASTED_SECS: i64 = 10;
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
 /// The standing of a log fact.
-pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
-    of_fact(cluster, fact, &|| cluster.shows_state())
-}
-
-/// Like [`of_log`], for a caller that may already know whether the text shows the state of a pod or node.
-pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() -> bool) -> Standing {
+pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> Standing {
     if let Some(resolution) = by_later_lines(cluster, fact) {
         return Standing::Resolved(resolution);
     }
@@ -58,7 +54,7 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() 
             Standing::Resolved(Resolution::Old)
         }
         State::Harmed => Standing::Current,
-        State::Unknown if is_collected && shows_state() => Standing::Resolved(Resolution::Unchosen),
+        State::Unknown if is_collected && shows_state => Standing::Resolved(Resolution::Unchosen),
         State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !keeps_failing(fact, &series) && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
@@ -167,6 +163,12 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
     let mut runs = cluster.log_texts_in(own.span.source).filter(is_same);
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
+}
+
+/// Whether a later line of the same host says that its node service has started.
+pub(crate) fn starts_after(cluster: &Cluster, host: Option<&str>, line: Span) -> bool {
+    let is_later = |it: &LogFact| it.last_span.source == line.source && it.last_span.start > line.start && it.name.as_deref() == host;
+    cluster.logs_meaning("node-service-up").any(is_later)
 }
 
 fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {

@@ -9,6 +9,7 @@
 //! ```
 
 use crate::base::span::Span;
+use crate::parse::stated::Stated;
 
 /// The static pods of the control plane.
 const COMPONENTS: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
@@ -69,13 +70,13 @@ impl<'a> Row<'a> {
     }
 }
 
-/// The fault of a container outside the control plane, in words that the catalogue knows. After a reboot, every container is new and has
+/// The fault of a container outside the control plane. After a reboot, every container is new and has
 /// one more attempt, so one that runs proves nothing once its first minute is over.
-pub(super) fn failing_container(text: &str) -> Option<String> {
+pub(super) fn failing_container(text: &str) -> Option<Stated> {
     let row = Row::parse(text).filter(|row| row.component().is_none() && row.name != "POD")?;
     let loops = row.keeps_restarting() && !text.contains("Exited (0)") && (row.has_exited || row.age_secs < JUST_STARTED_SECS);
     let fault = if loops || text.contains(" Restarting (") { "restarting" } else { text.contains("(unhealthy)").then_some("unhealthy")? };
-    Some(format!("the runtime lists container «{}» ({}) as {fault}", row.name, row.id))
+    Some(Stated::new("runtime-container-fails", &[("container", row.name), ("id", row.id), ("fault", fault)]))
 }
 
 /// The state of a container list, which has the newest container first.

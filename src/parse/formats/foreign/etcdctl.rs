@@ -7,15 +7,23 @@
 //! ```
 
 use crate::base::span::Span;
+use crate::parse::stated::Stated;
 
-/// The words of the simple form for a failed health check.
+/// A failed health check, as etcdctl prints it without `--write-out`.
 pub(crate) fn unhealthy(endpoint: &str, error: &str) -> String {
-    format!("{endpoint} is unhealthy: {}", if error.is_empty() { "the health check failed" } else { error })
+    format!("{endpoint} is unhealthy: {}", if error.is_empty() { "unknown error" } else { error })
 }
 
-/// Words that the catalogue knows for a member that was added and has never joined.
-pub(crate) fn unstarted(peer: &str) -> String {
-    format!("etcdctl lists the member at «{peer}» as unstarted")
+/// The fault of a member, which a table or JSON shows only as a value.
+pub(crate) enum Fault {
+    /// In the words of etcd, or of etcdctl's simple format.
+    Message(String),
+    Stated(Stated),
+}
+
+/// A member that was added and has never joined.
+pub(crate) fn unstarted(peer: &str) -> Fault {
+    Fault::Stated(Stated::new("etcd-member-unstarted", &[("peer", peer)]))
 }
 
 /// The words with which a member reports that it has no leader.
@@ -41,10 +49,10 @@ pub(super) struct Members {
 }
 
 impl Members {
-    /// The fault that a row shows only as a value, in words.
-    pub(super) fn row(&mut self, line: &str, span: Span) -> Option<String> {
+    /// The fault that a row shows only as a value.
+    pub(super) fn row(&mut self, line: &str, span: Span) -> Option<Fault> {
         match cells(line).as_slice() {
-            [endpoint, "false", _, error, ..] if endpoint.contains(':') => Some(unhealthy(endpoint, error)),
+            [endpoint, "false", _, error, ..] if endpoint.contains(':') => Some(Fault::Message(unhealthy(endpoint, error))),
             [id, "unstarted", _, peer, ..] if is_id(id) => Some(unstarted(peer)),
             [_, id, rest @ ..] if is_id(id) => {
                 // In every release, IS LEADER is the first column with a truth value.

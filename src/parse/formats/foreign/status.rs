@@ -5,6 +5,7 @@
 //! billing   in-cluster  OutOfSync  Degraded
 //! ```
 
+use crate::parse::stated::Stated;
 /// Headers of columns with a state, in lower case.
 const COLUMNS: [&str; 5] = ["status", "health", "state", "phase", "provisioningstate"];
 /// States that are bad for every tool, in lower case. So is any state that ends in `failed`.
@@ -38,8 +39,8 @@ pub(super) struct States {
 }
 
 impl States {
-    /// The bad state on a line, in words that the catalogue knows.
-    pub(super) fn line(&mut self, program: &str, line: &str) -> Option<String> {
+    /// The bad state on a line.
+    pub(super) fn line(&mut self, program: &str, line: &str) -> Option<Stated> {
         if EXCLUDED.iter().any(|it| program.starts_with(it)) {
             return None;
         }
@@ -68,6 +69,6 @@ impl States {
             is_bad(word) && (word.starts_with(char::is_uppercase) || !states.trim().contains(' ') || states.contains(&format!("  {word}")))
         };
         let bad: Vec<&str> = states.split_whitespace().filter(is_state).collect();
-        (!bad.is_empty() && !item.is_empty()).then(|| format!("the tool lists «{item}» as {}", bad.join(", ")))
+        (!bad.is_empty() && !item.is_empty()).then(|| Stated::new("tool-lists-bad-state", &[("item", item), ("states", &bad.join(", "))]))
     }
 }

@@ -1,18 +1,18 @@
 //! The commands for a finding from the catalogue. Those that cannot work for the message's source, or while the API server is down, are
 //! left out.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::{Command as Template, Entry, fill_slots, slots};
-use crate::catalogue::schema::{Speaker, Tag};
-use crate::diagnose::command::{Call, Command, Program, command, namespace_flag};
-use crate::diagnose::finding::{Place, Step};
+use crate::catalogue::schema::Speaker;
+use crate::diagnose::command::{Call, Program};
+use crate::diagnose::finding::Place;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
+use crate::diagnose::texts::advise_steps as texts;
+use crate::model::object_ref::NODE;
 use crate::model::statement::Carrier;
-use crate::phrase;
+
+const STATIC_PODS: [&str; 4] = ["etcd-", "kube-apiserver-", "kube-controller-manager-", "kube-scheduler-"];
 
 /// What the commands of a finding are about.
 pub(super) struct Advice<'a> {
@@ -25,11 +25,12 @@ pub(super) struct Advice<'a> {
 
 impl Advice<'_> {
     /// The commands of the wrapper, which knows the context, then those of the cause.
-    pub(super) fn steps(&self, chain: &Chain) -> Vec<Step> {
+    pub(super) fn steps(&self, chain: &Chain) -> Vec<Suggestion> {
         let entries = std::iter::once(&chain.outer).chain(&chain.inner).map(|meaning| meaning.entry);
         let commands = entries.flat_map(|entry| entry.next.iter().filter(move |command| self.fits(chain, entry, command)));
-        let mut steps: Vec<Step> = Vec::new();
-        for step in commands.filter_map(|command| self.step(command)).chain(self.for_silent_api_server(chain)) {
+        let step = |command| if self.lacks_name(command) { Some(find_name(self.subject)) } else { self.filled(command) };
+        let mut steps: Vec<Suggestion> = Vec::new();
+        for step in commands.filter_map(step).chain(self.for_silent_api_server(chain)) {
             if steps.iter().all(|have| have.command != step.command) {
                 steps.push(step);
             }
@@ -64,21 +65,20 @@ impl Advice<'_> {
             && self.cluster.scope.listings.is_empty()
     }
 
-    fn for_silent_api_server(&self, chain: &Chain) -> Vec<Step> {
+    fn for_silent_api_server(&self, chain: &Chain) -> Vec<Suggestion> {
         let on_host = self.is_api_server_silent(chain) && self.message.speaker == Some(Speaker::Node);
         let Some(address) = chain.target.address.as_ref().filter(|_| on_host) else { return Vec::new() };
         let (node, url) = (self.node(), format!("https://{address}/livez"));
-        let containers = phrase!("on a control-plane node: which of the two has exited", "在控制平面节点上：两者中哪个已退出");
+        let containers = say!(control_plane_node);
         vec![
-            command!("curl -k --max-time 5 {url}", url).step_on(&node, phrase!("whether that address responds", "该地址是否有应答")),
-            command!("crictl ps -a --name 'kube-apiserver|etcd'").step_on(&node, containers),
+            command!("curl -k --max-time 5 {url}", url).suggest_on(&node, say!(shows_address_responds)),
+            command!("crictl ps -a --name 'kube-apiserver|etcd'").suggest_on(&node, containers),
         ]
     }
 
     /// A command with its values filled in, each quoted as one shell word; `None` if a value is unknown.
-    fn step(&self, command: &Template) -> Option<Step> {
+    fn filled(&self, command: &Template) -> Option<Suggestion> {
         let subject = self.subject;
-        let known = subject.kind != Kind::Cluster && !subject.kind.name().is_empty();
         let is_missing = |(slot, has_default): (&str, bool)| match slot {
             // Lists of other programs have no API kind, and a description may be cut off above its name.
             "object" => subject.kind.name().contains(' ') || subject.name.is_empty(),
@@ -90,44 +90,73 @@ impl Advice<'_> {
         }
         let of = namespace_flag(subject);
         let words = |slot: &str| match slot {
-            "object" if known => Some(command!("{kind} {name}{of}", kind = subject.kind.name().to_lowercase(), name = subject.name, of)),
-            "object" => Some(command!("pod POD")),
-            "pod" if subject.kind == Kind::Pod => Some(command!("{name}{of}", name = subject.name, of)),
-            "pod" => Some(command!("POD")),
+            "object" => Some(command!("{kind} {name}{of}", kind = subject.kind.name().to_lowercase(), name = subject.name, of)),
+            "pod" => Some(command!("{name}{of}", name = subject.name, of)),
             "all" if subject.namespace.is_none() => Some(command!(" -A")),
             "in" | "all" => Some(of.clone()),
             _ => (self.value)(slot).map(|value| command!("{value}", value)),
         };
         let run = Command::parse(&fill_slots(command.run, &|slot| words(slot).map(|it| it.render())));
-        let purpose = if command.en.is_empty() { purpose(&run) } else { Phrase { en: command.en.to_owned(), zh: command.zh.to_owned() } };
+        let purpose = if command.en.is_empty() { purpose(&run) } else { Wording::of_templates([command.en, command.zh], &|_| None) };
         let place = if command.on_node { Place::Node((self.value)("node").unwrap_or_else(|| self.node())) } else { Place::Kubectl };
-        Some(run.step_at(place, purpose))
+        Some(run.suggest_at(place, purpose))
+    }
+
+    /// Whether a command is about a pod or an object that the text does not name.
+    fn lacks_name(&self, command: &Template) -> bool {
+        let subject = self.subject;
+        slots(command.run).any(|(slot, _)| match slot {
+            "object" => subject.kind == Kind::Cluster || subject.kind.name().is_empty() || subject.is_stand_in(),
+            "pod" => subject.kind != Kind::Pod || subject.is_stand_in(),
+            _ => false,
+        })
     }
 
     fn node(&self) -> String {
         let of_pod = || Some(self.cluster.pods.get(self.subject)?.node.as_ref()?.value.clone());
         let of_prompt = || self.message.origin?.host.clone();
         let own = Some(self.subject.name.clone()).filter(|_| self.subject.kind == Kind::Node);
-        own.or_else(of_pod).or_else(of_prompt).unwrap_or_else(|| "NODE".to_owned())
+        // The kubelet appends the name of its node to that of a static pod.
+        let of_name = || {
+            STATIC_PODS
+                .iter()
+                .find_map(|it| self.subject.name.strip_prefix(it))
+                .filter(|_| self.subject.namespace.as_deref() == Some("kube-system"))
+                .map(str::to_owned)
+        };
+        own.or_else(of_pod).or_else(of_name).or_else(of_prompt).unwrap_or_else(|| NODE.to_owned())
     }
 }
 
+/// The list in which the user finds an object that the text does not name.
+pub(super) fn find_name(subject: &ObjectRef) -> Suggestion {
+    let scope = if subject.namespace.is_some() { namespace_flag(subject) } else { command!(" -A") };
+    if subject.is_stand_in() && !matches!(subject.kind, Kind::Pod | Kind::Other(_)) {
+        let scope = if subject.kind.namespaced() == Some(false) { Command::default() } else { scope };
+        let list = command!("kubectl get {kind}{scope}", kind = subject.kind.plural(), scope);
+        return list.suggest(say!(shows_name_object));
+    }
+    command!("kubectl get pods{scope} -o wide", scope).suggest(say!(shows_pod_affected))
+}
+
 /// The command that shows more output from the source of a message; `None` if the text already has all of it.
-pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Step> {
-    let state = || phrase!("status and recent events", "状态和最近的事件");
-    let describe =
-        |kind: &str| command!("kubectl describe {kind} {name}{of}", kind, name = subject.name, of = namespace_flag(subject)).step(state());
+pub(crate) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Suggestion> {
+    let state = || say!(status_recent_events);
+    let describe = |kind: &str| {
+        command!("kubectl describe {kind} {name}{of}", kind, name = subject.name, of = namespace_flag(subject)).suggest(state())
+    };
     let unit = message.statement.program.filter(|it| !matches!(*it, "kernel" | "systemd"));
     match (&subject.kind, message.speaker, message.statement.carrier) {
         (Kind::Node | Kind::Cluster, Some(Speaker::Node), Carrier::Log) => {
             let filter = unit.map_or_else(|| command!("-p warning"), |unit| command!("-u {unit}", unit));
-            let node = if subject.kind == Kind::Node { &subject.name } else { "NODE" };
-            Some(command!("journalctl {filter} -n 100 --no-pager", filter).step_on(node, phrase!("earlier errors", "在它之前的错误")))
+            let node = if subject.kind == Kind::Node { &subject.name } else { NODE };
+            Some(command!("journalctl {filter} -n 100 --no-pager", filter).suggest_on(node, say!(shows_earlier_errors)))
         }
         (Kind::Cluster, Some(Speaker::Tool | Speaker::Installer), _) | (Kind::Cluster, _, Carrier::Answer) => None,
-        (Kind::Cluster, ..) => Some(command!("kubectl get pods -A -o wide").step(phrase!("which pods are failing", "哪些 Pod 有问题"))),
+        (Kind::Cluster, ..) => Some(command!("kubectl get pods -A -o wide").suggest(say!(shows_pods_failing))),
         // There may be no cluster to ask yet.
         (Kind::Node, Some(Speaker::Installer), _) => None,
+        _ if subject.is_stand_in() => Some(find_name(subject)),
         (Kind::Pod, ..) => Some(describe("pod")),
         // Lists of other programs have no API kind.
         (kind, ..) if kind.name().is_empty() || kind.name().contains(' ') => None,
@@ -136,27 +165,27 @@ pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<
 }
 
 /// The purpose of a command, if the entry does not give one.
-fn purpose(command: &Command) -> Phrase {
+fn purpose(command: &Command) -> Wording {
     let has = |word: &str| command.words().any(|it| it == word);
     let after = |word: &str, nth: usize| command.words().skip_while(|it| *it != word).nth(nth).unwrap_or_default();
     let getter = command.statements().flatten().map(Call::arguments).find(|words| words.contains(&"get")).unwrap_or_default();
     let name = getter.iter().skip_while(|it| **it != "get").nth(2);
     let named = name.is_some_and(|it| !it.starts_with('-')) || after("get", 1).contains('/');
     if has("logs") && has("--previous") {
-        phrase!("the last log lines before the container exited", "容器退出前的最后几行日志")
+        say!(last_log_lines)
     } else if has("logs") {
-        phrase!("errors in the log", "日志中的错误")
+        say!(errors_log)
     } else if has("describe") {
-        phrase!("status and recent events", "状态和最近的事件")
+        say!(status_recent_events)
     } else if after("get", 1).starts_with("events") {
-        phrase!("related events", "相关事件")
+        say!(related_events)
     } else if after("-o", 1) == "yaml" || after("-o", 1).starts_with("json") {
-        phrase!("the full spec and status", "完整的定义和状态")
+        say!(full_spec_status)
     } else if has("get") && named {
-        phrase!("whether the object exists, and its status", "对象是否存在及其状态")
+        say!(object_exists_status)
     } else if has("get") {
-        phrase!("which objects exist, and their status", "现有对象及其状态")
+        say!(objects_exist_status)
     } else {
-        phrase!("more details", "更多信息")
+        say!(more_details)
     }
 }

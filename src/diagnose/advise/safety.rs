@@ -1,67 +1,51 @@
 //! Decides whether dangerous advice is given. Every fix passes through here, and every command through `command::fit`.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::command::{Command, command, namespace_flag};
-use crate::diagnose::families::node_trouble::is_silent;
-use crate::diagnose::finding::{Finding, Step};
-use crate::diagnose::hazard::{Hazard, LastResort, Needs};
-use crate::diagnose::read::{Message, Messages, Record};
-use crate::diagnose::render::words::join_sentences;
-use crate::model::cluster::Cluster;
+use crate::diagnose::hazard::{Hazard, Needs};
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::node_trouble::is_silent;
+use crate::diagnose::read::{Message, Record};
+use crate::diagnose::texts::advise_safety as texts;
 use crate::model::component::Certainty;
 use crate::model::health::Health;
 use crate::model::node::Node;
-use crate::model::object_ref::{NODE, ObjectRef};
+use crate::model::object_ref::NODE;
 use crate::model::unit::Activity;
-use crate::phrase;
 
 /// Steps that only the set-up of a new node has. Source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/{init,join}.
 const INSTALL_SIGNS: [&str; 3] = ["wait-control-plane", "couldn't initialize a Kubernetes cluster", "phase kubelet-start"];
 
 /// Completes the fix with the dangerous advice that the text proves safe, or with the reason why it is withheld.
-pub(super) fn settle(messages: &Messages<'_>, candidate: &Candidate, hazards: Vec<Hazard>, finding: &mut Finding) {
+pub(super) fn settle(input: &Input<'_>, candidate: &mut Candidate) {
+    let hazards = std::mem::take(&mut candidate.hazards);
     if hazards.is_empty() {
         return;
     }
-    let quoted = candidate.messages.iter().filter_map(|at| messages.get(*at)).collect();
-    let case = Case { cluster: messages.cluster, candidate, quoted };
+    let quoted = candidate.messages.iter().filter_map(|at| input.message(*at)).collect();
+    let case = Case { cluster: input.cluster, candidate, quoted };
+    let (mut fix, mut next) = (candidate.fix.clone(), candidate.next.clone());
     let mut last_resorts = Vec::new();
     for hazard in hazards {
         match hazard {
             Hazard::LastResort(it) => last_resorts.push(it),
-            Hazard::Grant(account) => finding.fix = limit_grant(&finding.fix, account.or_else(|| case.account()).as_deref()),
+            Hazard::Grant(account) => fix = limit_grant(&fix, account.or_else(|| case.account()).as_deref()),
         }
     }
     if let Some(proved) = last_resorts.iter().find(|it| case.meets(it) && case.is_on(it.distribution)) {
-        finding.fix = join_sentences(&finding.fix, &proved.advice.phrase());
+        fix = fix.then(&proved.advice);
     } else if let Some((reason, step)) = last_resorts.last().map(|it| case.missing_proof(it)) {
-        finding.fix = join_sentences(&finding.fix, &reason);
-        if finding.next.iter().all(|it| it.command != step.command) {
-            finding.next.push(step);
+        fix = fix.then(&reason);
+        if next.iter().all(|it| it.command != step.command) {
+            next.push(step);
         }
     }
+    (candidate.fix, candidate.next) = (fix, next);
 }
 
-fn limit_grant(fix: &Phrase, account: Option<&str>) -> Phrase {
+fn limit_grant(fix: &Wording, account: Option<&str>) -> Wording {
     match account {
-        Some("default") => phrase!(
-            "Do not grant this to the `default` service account: every pod in the namespace would get the permission. Give the \
-            workload its own service account with `serviceAccountName`, and bind a Role with only this permission to that account. \
-            If a Helm chart installed the workload, enable its RBAC and service account options.",
-            "不要把该权限授予 `default` ServiceAccount，否则命名空间中的每个 Pod 都会得到它。请用 `serviceAccountName` \
-            为工作负载指定专用的 ServiceAccount，再把只含该权限的 Role 绑定到它。如果工作负载由 Helm chart 安装，请启用其 RBAC 和 \
-            ServiceAccount 选项。"
-        ),
+        Some("default") => say!(why_not_grant),
         Some(_) => fix.clone(),
-        None => join_sentences(
-            fix,
-            &phrase!(
-                "Grant permissions only to the workload's own service account, never to `default`.",
-                "只把权限授予工作负载专用的 ServiceAccount，不要授予 `default`。"
-            ),
-        ),
+        None => fix.then(&say!(fix)),
     }
 }
 
@@ -139,48 +123,24 @@ impl Case<'_> {
     }
 
     /// Why the advice is withheld, and the command that would supply the proof.
-    fn missing_proof(&self, advice: &LastResort) -> (Phrase, Step) {
-        let nodes = |purpose: Phrase| command!("kubectl get nodes -o wide").step(purpose);
+    fn missing_proof(&self, advice: &LastResort) -> (Wording, Suggestion) {
+        let nodes = |purpose: Wording| command!("kubectl get nodes -o wide").suggest(purpose);
         match advice.needs {
-            Needs::NodeLost => (
-                phrase!(
-                    "Do not force anything yet: the input does not show that the node is down.",
-                    "暂时不要执行任何强制操作：输入中看不出该节点已宕机。"
-                ),
-                self.node_step(),
-            ),
-            Needs::FailedInstall => (
-                phrase!(
-                    "Do not reset the node unless it is new: it may hold the data of a cluster.",
-                    "除非这是新节点，否则不要重置它：其上可能存有集群的数据。"
-                ),
-                nodes(phrase!("whether the node already belongs to a cluster", "该节点是否已属于某个集群")),
-            ),
-            _ if self.meets(advice) => (
-                phrase!(
-                    "Do not erase anything yet: the safe procedure depends on the distribution, which the input does not show.",
-                    "暂时不要清除任何数据：安全的做法取决于发行版，而输入中看不出是哪一种。"
-                ),
-                nodes(phrase!("the versions, which show the distribution", "版本号，从中可以看出发行版")),
-            ),
-            _ => (
-                phrase!(
-                    "Do not erase anything yet: the input does not show that the component is down.",
-                    "暂时不要清除任何数据：输入中看不出该组件已停止工作。"
-                ),
-                self.state_step(),
-            ),
+            Needs::NodeLost => (say!(why_not_force), self.node_step()),
+            Needs::FailedInstall => (say!(why_not_reset), nodes(say!(node_already_belongs))),
+            _ if self.meets(advice) => (say!(why_not_erase_safe), nodes(say!(versions_show_distribution))),
+            _ => (say!(why_not_erase_component), self.state_step()),
         }
     }
 
-    fn node_step(&self) -> Step {
+    fn node_step(&self) -> Suggestion {
         let node = self.candidate.objects().filter_map(|id| self.node_of(id)).min_by_key(|it| it.is_ready() == Some(true));
         let describe = node.map_or_else(|| command!("kubectl describe nodes"), |it| Command::describe("node", &it.id));
-        describe.step(phrase!("whether the node still reports", "该节点是否仍在上报状态"))
+        describe.suggest(say!(shows))
     }
 
-    fn state_step(&self) -> Step {
-        let (subject, purpose) = (&self.candidate.subject, phrase!("whether the component is down", "该组件是否已停止工作"));
+    fn state_step(&self) -> Suggestion {
+        let (subject, purpose) = (&self.candidate.subject, say!(component_down));
         let service = self.quoted.iter().find_map(|it| match it.record {
             Record::Log(fact) if fact.is_of_node_service() => fact.program.as_deref(),
             _ => None,
@@ -188,10 +148,10 @@ impl Case<'_> {
         match service {
             Some(unit) => {
                 let node = if subject.kind == Kind::Node { &subject.name } else { NODE };
-                command!("systemctl status {unit}", unit).step_on(node, purpose)
+                command!("systemctl status {unit}", unit).suggest_on(node, purpose)
             }
-            None if subject.namespace.is_some() => command!("kubectl get pods{of} -o wide", of = namespace_flag(subject)).step(purpose),
-            None => command!("kubectl get pods -A -o wide").step(purpose),
+            None if subject.namespace.is_some() => command!("kubectl get pods{of} -o wide", of = namespace_flag(subject)).suggest(purpose),
+            None => command!("kubectl get pods -A -o wide").suggest(purpose),
         }
     }
 }

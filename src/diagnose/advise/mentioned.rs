@@ -1,13 +1,10 @@
 //! Objects in the text that a message refers to by address or name.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::catalogue::Meaning;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::object_ref::ObjectRef;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::advise_mentioned as texts;
 use crate::model::query::pods as queries;
-use crate::phrase;
 
 /// Ports that are assigned to one server, or that nearly all of its installations use.
 const PORTS: [(&str, &str); 12] = [
@@ -26,36 +23,30 @@ const PORTS: [(&str, &str); 12] = [
 ];
 
 /// A sentence about the server that usually listens on the port of an address: `10.0.0.4:2379`, `db port 5432`.
-pub(super) fn usual_server(address: &str) -> Option<Phrase> {
+pub(super) fn usual_server(address: &str) -> Option<Wording> {
     let (_, port) = address.rsplit_once([':', ' '])?;
     let (port, server) = *PORTS.iter().find(|(known, _)| *known == port)?;
-    Some(phrase!("Port {port} is typically used by {server}.", "端口 {port} 通常属于 {server}。", port = port, server = server))
+    Some(say!(why_port_typically, port, server))
 }
 
 /// The pod or Service with an address, if the text shows one: `10.244.2.11:80`, `10.244.2.11 port 80`.
-pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)> {
+pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Wording, Span)> {
     let host = address.split([':', ' ', ',']).next().filter(|it| it.contains('.'))?;
     let mut pods = cluster.pods_with_ip(host);
     // Pods on the network of their node share its address.
     if let Some(pod) = pods.next().filter(|_| pods.next().is_none()) {
         let node = pod.node.as_ref().map_or("?", |it| it.value.as_str());
-        let sentence = phrase!(
-            "{host} is pod {pod} on node {node}.",
-            "{host} 是节点 {node} 上的 Pod {pod}。",
-            host = host,
-            pod = pod.id.name,
-            node = node
-        );
+        let sentence = say!(why_pod_node, host, pod = pod.id.name, node);
         return Some((sentence, queries::pod_line(pod)));
     }
     let own = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == host);
     let service = cluster.others_of(&Kind::Service).find(own)?;
-    let sentence = phrase!("{host} is Service {service}.", "{host} 是 Service {service}。", host = host, service = service.id.name);
+    let sentence = say!(why_service, host, service = service.id.name);
     Some((sentence, *service.sightings.first()?))
 }
 
 /// An object with the name of a missing ConfigMap or Secret: of the other kind, or in another namespace.
-pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef) -> Option<(Phrase, Span)> {
+pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef) -> Option<(Wording, Span)> {
     let kind = |slot: &str| Some(Kind::parse(slot)).filter(|it| matches!(it, Kind::ConfigMap | Kind::Secret));
     let (kind, name) = meaning.slots.iter().find_map(|(slot, value)| Some((kind(slot)?, value)))?;
     let namespace = subject.namespace.as_ref()?;
@@ -65,11 +56,6 @@ pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef
         return None;
     }
     let other = named().find(own).or_else(|| named().find(|it| it.id.kind == kind))?;
-    let sentence = phrase!(
-        "A {kind} with that name exists in namespace {namespace}.",
-        "命名空间 {namespace} 中有同名的 {kind}。",
-        kind = other.id.kind,
-        namespace = other.id.namespace.as_deref()?
-    );
+    let sentence = say!(why_name_exists, kind = other.id.kind.name(), namespace = other.id.namespace.as_deref()?);
     Some((sentence, *other.sightings.first()?))
 }

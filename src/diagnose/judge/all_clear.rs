@@ -2,25 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::base::span::Seen;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::workload_key;
-use crate::diagnose::diagnosis::{Gap, Limit};
+use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
-use crate::diagnose::finding::Finding;
+use crate::diagnose::judge::Ranked;
+use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
-use crate::diagnose::render::Reasoned;
-use crate::diagnose::wording::Worded;
-use crate::model::cluster::{Cluster, Other};
+use crate::diagnose::texts::judge_all_clear as texts;
 use crate::model::health::Health;
-use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::{list_names, pod_status};
 use crate::model::statement::Carrier;
-use crate::phrase;
 
 /// Columns and fields that hold the state of an object as a word.
 const STATE_PATHS: [&str; 3] = ["status.phase", "status.state", "status.health.status"];
@@ -46,9 +41,16 @@ const GOOD_CONDITIONS: [&str; 6] = ["Established", "Healthy", "Programmed", "Rea
 /// Longest message in a headline.
 const MAX_MESSAGE_CHARS: usize = 160;
 
-/// The limit, with the sentence that names what is in doubt if the limit is about one object or event.
-pub(super) fn limit(reasoned: &Reasoned<'_>, findings: &[Finding]) -> (Option<Limit>, Option<Phrase>) {
-    let cluster = reasoned.messages.cluster;
+/// What keeps an input from being called healthy.
+pub(crate) enum Doubt {
+    /// The index of a candidate that is only a note.
+    Note(usize),
+    Own(Wording),
+}
+
+/// The limit, with what is in doubt if the limit is about one object or event.
+pub(super) fn limit(ranked: &Ranked<'_, '_>) -> (Option<Limit>, Option<Doubt>) {
+    let cluster = ranked.input.cluster;
     if cluster.messages.iter().any(|it| it.is_collection_gap()) {
         return (Some(Limit::NotCollected), None);
     }
@@ -57,16 +59,16 @@ pub(super) fn limit(reasoned: &Reasoned<'_>, findings: &[Finding]) -> (Option<Li
     }
     if let Some(spec) = cluster.graph.specs().iter().find(|it| it.is_cut) {
         let object = described(&spec.id);
-        let doubt = phrase!("{object} is too large to be checked completely", "{object} 过大，无法完整检查", object = object);
-        return (Some(Limit::TooLarge), Some(doubt));
+        let doubt = say!(too_large_checked, object);
+        return (Some(Limit::TooLarge), Some(Doubt::Own(doubt)));
     }
     // Beside an incident, a doubt adds nothing.
-    let doubt = || open_warning(reasoned, findings).or_else(|| unsettled_object(reasoned, findings));
-    if let Some(doubt) = reasoned.incidents.is_empty().then(doubt).flatten() {
+    let doubt = || open_warning(ranked).or_else(|| unsettled_object(ranked));
+    if let Some(doubt) = (!ranked.has_incidents).then(doubt).flatten() {
         return (Some(Limit::Unsettled), Some(doubt));
     }
     let is_checked = manifests(cluster).any(|it| !it.is_partial);
-    ((!has_positive_sign(reasoned)).then_some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None)
+    ((!has_positive_sign(ranked)).then_some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None)
 }
 
 fn state(it: &Other) -> Option<&Seen<String>> {
@@ -74,31 +76,23 @@ fn state(it: &Other) -> Option<&Seen<String>> {
 }
 
 /// Counts the objects that have a state which is neither known to be good nor known to be bad.
-pub(super) fn not_understood(cluster: &Cluster) -> Option<Gap> {
+pub(super) fn not_understood(cluster: &Cluster) -> Option<(Wording, Suggestion)> {
     let has_state = |it: &&Other| state(it).or(it.at("status")).is_some();
     let custom = cluster.others.values().filter(|it| matches!(it.id.kind, Kind::Other(_))).filter(has_state);
     let objects: Vec<&ObjectRef> = custom.filter(|it| !is_good(cluster, it)).map(|it| &it.id).collect();
     let first = objects.iter().find(|id| can_be_described(id))?;
     let kinds: BTreeSet<&str> = objects.iter().map(|id| id.kind.name()).collect();
-    Some(Gap {
-        what: phrase!(
-            "{n} ‹object|objects› whose state is not known to be good: {kinds}.",
-            "{n} 个无法确认状态正常的对象：{kinds}。",
-            n = objects.len(),
-            kinds = list_names(kinds.into_iter())
-        ),
-        step: describe(first, phrase!("status and recent events", "状态和最近的事件").wording()).step(),
-    })
+    Some((say!(why, n = objects.len(), kinds = list_names(kinds.into_iter())), describe(first, say!(shows))))
 }
 
-fn has_positive_sign(reasoned: &Reasoned<'_>) -> bool {
-    let cluster = reasoned.messages.cluster;
+fn has_positive_sign(ranked: &Ranked<'_, '_>) -> bool {
+    let cluster = ranked.input.cluster;
     let mut pods_and_nodes = cluster.nodes.values().map(|it| &it.id).chain(cluster.pods.values().map(|it| &it.id));
     pods_and_nodes.any(|id| cluster.health(id) == Health::Healthy)
         || cluster.others.values().any(|it| is_good(cluster, it))
         || cluster.checks.iter().any(|it| it.passed)
-        || reasoned.messages.all.iter().any(|it| it.standing == Standing::Resolved(Resolution::Succeeded))
-        || !reasoned.dismissed.is_empty()
+        || ranked.input.messages.iter().any(|it| it.standing == Standing::Resolved(Resolution::Succeeded))
+        || !ranked.dismissed.is_empty()
 }
 
 fn is_good(cluster: &Cluster, it: &Other) -> bool {
@@ -117,9 +111,9 @@ fn is_good(cluster: &Cluster, it: &Other) -> bool {
 }
 
 /// A Warning event, or the error of a command that the user ran, if nothing shows that it is over.
-fn open_warning(reasoned: &Reasoned<'_>, findings: &[Finding]) -> Option<Phrase> {
-    let cluster = reasoned.messages.cluster;
-    let dismissed: BTreeSet<usize> = reasoned.dismissed.iter().flat_map(|(it, _)| &it.messages).copied().collect();
+fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let cluster = ranked.input.cluster;
+    let dismissed: BTreeSet<usize> = ranked.dismissed.iter().flat_map(|(it, _)| &it.messages).copied().collect();
     let is_open = |message: &Message<'_>| {
         let is_healthy = message.statement.object.as_ref().is_some_and(|id| cluster.health(id) == Health::Healthy);
         let is_harmless = message.chain.as_ref().is_some_and(|it| it.harm() == Harm::None);
@@ -128,23 +122,23 @@ fn open_warning(reasoned: &Reasoned<'_>, findings: &[Finding]) -> Option<Phrase>
             _ => !(is_healthy && is_harmless),
         }
     };
-    let mut messages = reasoned.messages.all.iter().enumerate().rev().filter(|(at, _)| !dismissed.contains(at));
+    let mut open = ranked.input.messages.iter().enumerate().rev().filter(|(at, _)| !dismissed.contains(at));
     let is_warning = |it: &Message<'_>| matches!(it.record, Record::Event(event) if event.kind == "Warning");
     let is_refusal = |it: &Message<'_>| {
         let is_harmful = it.chain.as_ref().is_some_and(|chain| chain.harm() != Harm::None);
         it.statement.carrier == Carrier::Answer && is_harmful && it.is_open() && !it.is_collected()
     };
-    let (at, message) = messages.find(|(_, it)| is_warning(it) && is_open(it) || is_refusal(it))?;
-    let note = reasoned.candidates.iter().zip(findings).find(|(candidate, _)| candidate.messages.contains(&at));
+    let (at, message) = open.find(|(_, it)| is_warning(it) && is_open(it) || is_refusal(it))?;
+    let note = ranked.candidates.iter().position(|candidate| candidate.messages.contains(&at));
     let said = truncate(message.statement.text, MAX_MESSAGE_CHARS);
-    let quoted = || phrase!("A warning that may be temporary: {said}", "有一条可能是暂时的警告：{said}", said = said);
-    Some(note.map_or_else(quoted, |(_, finding)| finding.title.clone()))
+    let quoted = say!(warning_may_temporary, said);
+    Some(note.map_or(Doubt::Own(quoted), Doubt::Note))
 }
 
 /// A pod, node or workload that has a state, but not a good one.
-fn unsettled_object(reasoned: &Reasoned<'_>, findings: &[Finding]) -> Option<Phrase> {
-    let cluster = reasoned.messages.cluster;
-    let dismissed: BTreeSet<_> = reasoned.dismissed.iter().flat_map(|(it, _)| it.workloads(cluster)).collect();
+fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let cluster = ranked.input.cluster;
+    let dismissed: BTreeSet<_> = ranked.dismissed.iter().flat_map(|(it, _)| it.workloads(cluster)).collect();
     let is_harmed = |id: &&ObjectRef| cluster.health(id) == Health::Harmed && !is_leftover_pod(cluster, id);
     // A row of `kubectl get nodes` has a version, and so must have a state.
     let nodes = cluster.nodes.values().filter(|it| it.is_ready().map_or(it.version.is_some() && it.age_secs.is_some(), |ready| !ready));
@@ -154,17 +148,17 @@ fn unsettled_object(reasoned: &Reasoned<'_>, findings: &[Finding]) -> Option<Phr
     let workloads = cluster.others.keys().filter(|id| is_workload(&id.kind));
     let harmed = cluster.noteworthy_pods().map(|it| &it.id).chain(workloads).filter(is_harmed);
     let id = nodes.map(|it| &it.id).chain(harmed).find(|id| !dismissed.contains(&workload_key(cluster, id)))?;
-    let mut notes = reasoned.candidates.iter().zip(findings).filter(|(it, _)| !it.rule.is_some_and(|rule| rule.posture));
+    let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture());
     let note = notes.find(|(_, it)| it.objects().any(|own| own == id) && (it.subject.kind != Kind::Cluster || id.kind != Kind::Node));
-    Some(note.map_or_else(|| state_in_words(cluster, id), |(_, finding)| finding.title.clone()))
+    Some(note.map_or_else(|| Doubt::Own(state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))
 }
 
-fn state_in_words(cluster: &Cluster, id: &ObjectRef) -> Phrase {
+fn state_in_words(cluster: &Cluster, id: &ObjectRef) -> Wording {
     let object = described(id);
     match cluster.pods.get(id).map(pod_status) {
-        Some("" | "Running") => phrase!("{object} is not ready", "{object} 未就绪", object = object),
-        Some(status) => phrase!("{object} has the status {status}", "{object} 的状态为 {status}", object = object, status = status),
-        None if id.kind == Kind::Node => phrase!("{object} is not known to be Ready", "无法确认 {object} 是否为 Ready", object = object),
-        None => phrase!("Some pods of {object} are not ready", "{object} 有 Pod 未就绪", object = object),
+        Some("" | "Running") => say!(not_ready, object),
+        Some(status) => say!(status, object, status),
+        None if id.kind == Kind::Node => say!(not_known_ready, object),
+        None => say!(some_pods_not, object),
     }
 }

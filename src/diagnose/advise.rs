@@ -1,0 +1,103 @@
+//! The seventh stage: completes what each candidate says and suggests, now that its causes and effects are known.
+
+mod entry;
+mod mentioned;
+mod safety;
+mod steps;
+
+pub(super) use self::steps::ask_speaker;
+use crate::base::strings::truncate;
+use crate::diagnose::judge::Judgement;
+use crate::diagnose::link::Causes;
+use crate::diagnose::link::node_groups::{NodeGroup, Shared};
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::texts::advise as texts;
+
+/// Maximum length of a probe's response in a title.
+const MAX_ANSWER_CHARS: usize = 120;
+
+pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &Causes, judgement: &Judgement<'_>) {
+    for candidate in candidates.iter_mut() {
+        complete(input, candidate);
+    }
+    if let Some(error) = judgement.unexplained.first() {
+        add_exit_reason(candidates, &error.summary());
+    }
+    for group in &causes.node_groups {
+        if let Some(first) = group.members.first().and_then(|at| candidates.get_mut(*at)) {
+            first.title = title_of_group(&first.title, group);
+        }
+    }
+    defer_to_causes(candidates, causes);
+}
+
+/// The part that does not depend on other candidates.
+pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
+    if let Some((reading, message)) = candidate.reading.clone().and_then(|it| input.message(it.message).map(|message| (it, message))) {
+        entry::fill(input, candidate, &reading, message);
+    } else if candidate.depth == Depth::Failure
+        && candidate.is_alarm()
+        && let Some(reason) = quoted_reason(input, candidate)
+    {
+        candidate.title = candidate.title.clone().with_reason(Wording::Value(reason));
+    }
+    safety::settle(input, candidate);
+    replace_unnamed(candidate);
+}
+
+/// A command about an object without a name cannot be run, so the list that shows the name takes its place.
+fn replace_unnamed(candidate: &mut Candidate) {
+    let Some(at) = candidate.next.iter().position(|it| it.command.lacks_name()) else { return };
+    let list = steps::find_name(&candidate.subject);
+    candidate.next.retain(|it| !it.command.lacks_name());
+    if candidate.next.iter().all(|it| it.command != list.command) {
+        candidate.next.insert(at, list);
+    }
+}
+
+/// The innermost reason in the longest message of a failure that no entry explains.
+fn quoted_reason(input: &Input<'_>, candidate: &Candidate) -> Option<String> {
+    let quoted = candidate.messages.iter().filter_map(|at| input.message(*at)).filter(|it| it.statement.is_loud());
+    // A message about a state or an outcome, such as a timeout, has no reason.
+    let with_reason = quoted.filter(|it| it.chain.as_ref().is_none_or(|chain| Depth::from(chain.cause().entry.role()) >= Depth::Failure));
+    let text = with_short_paths(with_reason.map(|it| it.statement.text).max_by_key(|text| text.len())?);
+    match text.split_once("probe failed: ") {
+        Some((_, answer)) => Some(innermost(answer).map_or_else(|| truncate(answer.trim(), MAX_ANSWER_CHARS), str::to_owned)),
+        None => innermost(&text).map(str::to_owned),
+    }
+}
+
+/// If all that is known is that a program exited, its unexplained error is the reason.
+fn add_exit_reason(candidates: &mut [Candidate], error: &str) {
+    if candidates.iter().all(|it| it.has_tag(Tag::Exit) || !it.is_alarm()) {
+        for candidate in candidates.iter_mut().filter(|it| it.has_tag(Tag::Exit)) {
+            candidate.title = candidate.title.clone().with_reason(Wording::value(error));
+        }
+    }
+}
+
+fn title_of_group(title: &Wording, group: &NodeGroup) -> Wording {
+    let n = group.members.len();
+    let nodes = match &group.shared {
+        Shared::AllNodes => say!(all_nodes, n),
+        Shared::Zone(zone) => say!(nodes_zone, n, zone),
+        Shared::Pool(pool) => say!(nodes_pool, n, pool),
+        Shared::Nothing => say!(nodes, n),
+    };
+    say!(affected, title, nodes)
+}
+
+/// Once a message has given the cause of a state, the state's own guesses and commands are replaced by a reference to it.
+fn defer_to_causes(candidates: &mut [Candidate], causes: &Causes) {
+    for edge in causes.of.values() {
+        let is_explained = candidates.get(edge.cause).is_some_and(|it| it.reading.is_some() && it.depth > Depth::Failure)
+            && candidates.get(edge.effect).is_some_and(|it| it.rule.is_some() && it.depth <= Depth::Failure);
+        let cause = candidates.get(edge.cause).filter(|_| is_explained).map(|it| it.title.clone());
+        if let Some((cause, effect)) = cause.zip(candidates.get_mut(edge.effect)) {
+            effect.why = edge.because.clone();
+            effect.fix = say!(fix, cause);
+            effect.next = Vec::new();
+        }
+    }
+}

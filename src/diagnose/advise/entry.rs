@@ -1,0 +1,112 @@
+//! The title, reason, fix and commands of a candidate that the catalogue explains.
+
+use crate::base::time::age;
+use crate::catalogue::Meaning;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entry::{Harm, fill_slots};
+use crate::catalogue::schema::Speaker;
+use crate::diagnose::advise::mentioned;
+use crate::diagnose::advise::steps::Advice;
+use crate::diagnose::candidate::{Reading, workload_key};
+use crate::diagnose::entry_fix::{fix, hazards};
+use crate::diagnose::entry_title;
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::Message;
+use crate::diagnose::read::innermost_error::outermost;
+use crate::diagnose::texts::advise_entry as texts;
+use crate::model::query::pods::list_names;
+use crate::model::statement::Carrier;
+
+/// Fills in the candidate from its catalogue match.
+pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Reading, message: &Message<'_>) {
+    let (cluster, chain) = (input.cluster, &reading.chain);
+    let subject = &candidate.subject.clone();
+    // The wrapper's own advice is better than a generic one if it was written for this cause.
+    let advisor = if chain.outer.entry.covers(chain.cause().entry) { &chain.outer } else { chain.cause() };
+    let wording = |name: &str| {
+        let of_subject = || match name {
+            "name" => Some(Wording::name(&subject.name)).filter(|_| subject.kind != Kind::Cluster),
+            "namespace" => subject.namespace.clone().map(Wording::Value),
+            _ => None,
+        };
+        entry_title::slot(input, message, chain, advisor, name).or_else(|| chain.outer.slot(name)).map(Wording::Value).or_else(of_subject)
+    };
+    let value = |name: &str| match wording(name)? {
+        Wording::Value(value) => Some(value),
+        _ => None,
+    };
+    let why = Wording::of_entry(advisor.entry, |text| text.why, &wording);
+    let core = entry_title::without_subject(input, message, chain);
+    if reading.is_only_reason {
+        candidate.title = candidate.title.clone().with_reason(core);
+        // A rule that supersedes an entry has read more than the line.
+        if !chain.cause().entry.rule.split_whitespace().any(|id| id == candidate.id) {
+            (candidate.why, candidate.fix, candidate.hazards) = (why, fix(advisor, &wording), hazards(advisor, &wording));
+        }
+        return;
+    }
+    candidate.title = core.about(who(input, candidate, message, chain), chain.harm() == Harm::None);
+    (candidate.why, candidate.fix, candidate.hazards) = (why, fix(advisor, &wording), hazards(advisor, &wording));
+    candidate.next = Advice { cluster, message, subject, value: &value }.steps(chain);
+    if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic())
+        && !has_matched(&chain.outer, action)
+    {
+        candidate.why = candidate.why.then(&say!(why_error_starts, action));
+    }
+    if let Some(secs) = reading.overdue_secs {
+        candidate.hazards.clear();
+        candidate.title = say!(title, title = candidate.title, n = secs / 60);
+        candidate.why = say!(why_message_normal, age = age(secs));
+        candidate.fix = say!(fix);
+    }
+    if let Some((sentence, span)) = value("address").and_then(|it| mentioned::holder(cluster, &it)) {
+        candidate.why = candidate.why.then(&sentence);
+        candidate.evidence.add(span, say!(address));
+    } else if advisor.entry.is_generic()
+        && advisor.entry.has_tag(Tag::Unreachable)
+        && let Some(sentence) = value("address").and_then(|it| mentioned::usual_server(&it))
+    {
+        candidate.why = candidate.why.then(&sentence);
+    }
+    if let Some((sentence, span)) = mentioned::namesake(cluster, chain.cause(), subject) {
+        candidate.why = candidate.why.then(&sentence);
+        candidate.evidence.add(span, say!(name));
+    }
+}
+
+/// Whether these words are part of one of the entry's own patterns.
+fn has_matched(meaning: &Meaning, words: &str) -> bool {
+    let words = words.to_lowercase();
+    meaning.entry.says.iter().any(|pattern| fill_slots(pattern, &|name| meaning.slot(name)).to_lowercase().contains(&words))
+}
+
+/// The name for the beginning of a title; empty if unknown. For a generic entry, it includes the program that wrote the message.
+fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Wording {
+    let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
+    let program = match message.speaker {
+        Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.program.as_str()).filter(|it| !it.is_empty()),
+        Some(Speaker::Person) => None,
+        _ => message.statement.program.filter(|_| message.statement.carrier == Carrier::Log),
+    };
+    let program = program.filter(|_| is_for_any_program);
+    if candidate.subject.kind == Kind::Cluster || candidate.subject.is_stand_in() {
+        return Wording::value(program.unwrap_or_default());
+    }
+    // Objects that a rule added are affected, but did not report the message.
+    let spoke =
+        candidate.messages.iter().filter_map(|at| input.message(*at)?.statement.object.as_ref()).filter(|id| candidate.also.contains(id));
+    let mut objects = vec![&candidate.subject];
+    for id in spoke.filter(|id| !id.is_stand_in()) {
+        objects.extend(Some(id).filter(|id| !objects.contains(id)));
+    }
+    let (_, workload, _) = workload_key(input.cluster, &candidate.subject);
+    let names = match objects.as_slice() {
+        [one] => one.name.clone(),
+        all if all.iter().all(|id| workload_key(input.cluster, id).1 == workload) => workload,
+        all => list_names(all.iter().map(|id| id.name.as_str())),
+    };
+    match program.filter(|_| candidate.subject.kind == Kind::Node) {
+        Some(program) => say!(program_node, program, node = names),
+        None => Wording::value(names),
+    }
+}

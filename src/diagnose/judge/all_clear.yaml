@@ -1,0 +1,18 @@
+en:
+  too_large_checked: '{object} is too large to be checked completely'
+  why: '{n} ‹object|objects› whose state is not known to be good: {kinds}.'
+  shows: status and recent events
+  warning_may_temporary: 'A warning that may be temporary: {said}'
+  not_ready: '{object} is not ready'
+  status: '{object} has the status {status}'
+  not_known_ready: '{object} is not known to be Ready'
+  some_pods_not: Some pods of {object} are not ready
+zh:
+  too_large_checked: '{object} 过大，无法完整检查'
+  why: '{n} 个无法确认状态正常的对象：{kinds}。'
+  shows: 状态和最近的事件
+  warning_may_temporary: 有一条可能是暂时的警告：{said}
+  not_ready: '{object} 未就绪'
+  status: '{object} 的状态为 {status}'
+  not_known_ready: 无法确认 {object} 是否为 Ready
+  some_pods_not: '{object} 有 Pod 未就绪'

@@ -1,0 +1,82 @@
+//! The errors that are in no finding: those that nothing explains, and those that are resolved.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::strings::truncate;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::schema::Speaker;
+use crate::diagnose::judge::Ranked;
+use crate::diagnose::read::Message;
+use crate::diagnose::read::innermost_error::headline;
+use crate::diagnose::read::standing::Standing;
+use crate::model::statement::Carrier;
+
+const MAX_UNEXPLAINED: usize = 12;
+/// Longer messages do not fit a line.
+const MAX_MESSAGE_CHARS: usize = 160;
+/// Messages are compared by this many of their first words.
+const COMPARED_WORDS: usize = 12;
+
+/// Errors that differ only in numbers and generated names.
+pub(crate) struct ErrorGroup<'a> {
+    /// The clearest of them.
+    pub message: &'a Message<'a>,
+    pub count: u64,
+}
+
+impl ErrorGroup<'_> {
+    /// The decisive words of the error, short enough for one line.
+    pub(crate) fn summary(&self) -> String {
+        let plain = self.message.statement.text.replace("\\\"", "\"");
+        truncate(headline(&plain).trim().trim_end_matches(':'), MAX_MESSAGE_CHARS)
+    }
+}
+
+/// The open errors without a meaning that no finding quotes, the most serious first, each kind once.
+pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
+    let unknown = || unquoted(ranked).filter(|it| it.chain.is_none() && it.is_open() && !it.statement.text.trim().is_empty());
+    // Every healthy program in a bundle logs some error now and then.
+    let is_ordinary = |it: &Message<'_>| it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected();
+    let mut groups = by_shape(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it)));
+    // Without any other error, use a sentence in which the author reports a problem.
+    if groups.is_empty() && !ranked.candidates.iter().any(|it| it.is_alarm()) {
+        groups.extend(unknown().filter(|it| it.speaker == Some(Speaker::Person)).last().map(|it| (it, 1)));
+    }
+    groups.sort_by_key(|(Message { statement: it, .. }, count)| {
+        (Reverse(it.level), it.carrier, !tells_of_failure(it.text), Reverse(*count), it.span)
+    });
+    groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| ErrorGroup { message, count }).collect()
+}
+
+/// The resolved errors, the most frequent first, each kind once.
+pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
+    let is_error =
+        |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
+    let mut groups = by_shape(unquoted(ranked).filter(|it| !it.is_open() && is_error(it)));
+    groups.sort_by_key(|(it, count)| (Reverse(*count), it.statement.text));
+    groups.into_iter().map(|(message, count)| ErrorGroup { message, count }).collect()
+}
+
+fn unquoted<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'a Message<'a>> + use<'a> {
+    let candidates = ranked.candidates.iter().chain(ranked.dismissed.iter().map(|(it, _)| it));
+    let quoted: BTreeSet<usize> = candidates.flat_map(|it| &it.messages).copied().collect();
+    ranked.input.messages.iter().enumerate().filter(move |(at, _)| !quoted.contains(at)).map(|(_, message)| message)
+}
+
+/// The clearest of the messages that differ only in numbers and generated names, with the count of all.
+fn by_shape<'a>(messages: impl Iterator<Item = &'a Message<'a>>) -> Vec<(&'a Message<'a>, u64)> {
+    let clarity = |it: &Message<'_>| (it.statement.level, it.statement.count, it.statement.span);
+    let mut groups = BTreeMap::new();
+    for message in messages {
+        let words = message.statement.text.split_whitespace().take(COMPARED_WORDS);
+        let shape: Vec<&str> = words.map(|word| if word.bytes().any(|byte| byte.is_ascii_digit()) { "#" } else { word }).collect();
+        let (best, count): &mut (_, u64) = groups.entry((message.statement.reason, shape)).or_insert((message, 0));
+        *count = count.saturating_add(message.statement.count);
+        if clarity(message) > clarity(best) {
+            *best = message;
+        }
+    }
+    groups.into_values().collect()
+}

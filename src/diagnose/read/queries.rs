@@ -1,0 +1,96 @@
+//! How a rule gets events, log lines and kubectl's answers. Those that are over are left out, unless it asks for the history.
+
+use crate::base::span::Span;
+use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::read::{Input, Message, Record};
+use crate::model::cluster::KubectlMessage;
+use crate::model::event::Event;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+
+impl Input<'_> {
+    /// The events that are not over, in the order of the text.
+    pub(crate) fn events(&self) -> impl Iterator<Item = &Event> + Clone {
+        self.cluster.events.iter().filter(|it| !self.is_event_over(it))
+    }
+
+    /// The events of a pod that are not over.
+    pub(crate) fn events_of<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'p Event> + Clone {
+        pod.events.iter().filter(|it| !self.is_event_over(it))
+    }
+
+    /// Whether the text shows any event of a pod.
+    pub(crate) fn has_events(&self, pod: &Pod) -> bool {
+        self.history_of(&pod.id).next().is_some()
+    }
+
+    /// A pod that only its events show.
+    pub(crate) fn pod_from_events(&self, id: &ObjectRef) -> Pod {
+        Pod { events: self.history_of(id).cloned().collect(), ..Pod::new(id.clone()) }
+    }
+
+    /// The events about an object that are not over.
+    pub(crate) fn events_about<'s>(&'s self, id: &ObjectRef) -> impl Iterator<Item = &'s Event> + use<'s> {
+        self.history_of(id).filter(|it| !self.is_event_over(it)).collect::<Vec<_>>().into_iter()
+    }
+
+    /// All events about an object. They show what has happened to it, not what is wrong now.
+    pub(crate) fn history_of<'s>(&'s self, id: &ObjectRef) -> impl Iterator<Item = &'s Event> + use<'s> {
+        self.cluster.events_about(id)
+    }
+
+    /// The events before one in the text, the nearest first.
+    pub(crate) fn events_before(&self, event: &Event) -> impl Iterator<Item = &Event> {
+        let end = self.cluster.events.element_offset(event).unwrap_or_default();
+        self.cluster.events.iter().take(end).rev()
+    }
+
+    /// The log lines that are not over, grouped by meaning.
+    pub(crate) fn logs(&self) -> impl DoubleEndedIterator<Item = &LogFact> + Clone {
+        self.cluster.logs.iter().filter(|it| !self.is_log_over(it))
+    }
+
+    /// The same with one meaning.
+    pub(crate) fn logs_meaning(&self, signature: &str) -> impl Iterator<Item = &LogFact> {
+        self.cluster.logs_meaning(signature).filter(|it| !self.is_log_over(it))
+    }
+
+    /// The same from the pods or nodes with a name.
+    pub(crate) fn logs_named(&self, name: &str) -> impl Iterator<Item = &LogFact> {
+        self.cluster.logs_named(name).filter(|it| !self.is_log_over(it))
+    }
+
+    /// All log lines. They show what has happened, not what is wrong now.
+    pub(crate) fn log_history(&self) -> impl DoubleEndedIterator<Item = &LogFact> + Clone {
+        self.cluster.logs.iter()
+    }
+
+    /// What kubectl printed in place of output, unless a later attempt has replaced it.
+    pub(crate) fn answers(&self) -> impl Iterator<Item = &KubectlMessage> + Clone {
+        let is_replaced = |it: &Message<'_>| it.standing == Standing::Resolved(Resolution::Superseded);
+        self.cluster.messages.iter().filter(move |it| !self.starting_at(it.span).any(is_replaced))
+    }
+
+    /// Whether the input contains the log of a pod with such a name, even one without an error.
+    pub(crate) fn has_log(&self, is_wanted: impl Fn(&str) -> bool) -> bool {
+        self.cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(&is_wanted))
+    }
+
+    /// An event outlives its object and its fault, and then still explains a state. It is over once something has replaced it.
+    fn is_event_over(&self, event: &Event) -> bool {
+        let own = self.starting_at(event.span).find(|it| matches!(it.record, Record::Event(other) if other.reason == event.reason));
+        own.is_some_and(|it| matches!(it.standing, Standing::Resolved(Resolution::Succeeded | Resolution::Superseded | Resolution::Old)))
+    }
+
+    fn is_log_over(&self, fact: &LogFact) -> bool {
+        let own = self.starting_at(fact.last_span).find(|it| matches!(it.record, Record::Log(other) if std::ptr::eq(other, fact)));
+        own.is_some_and(|it| matches!(it.standing, Standing::Resolved(resolution) if resolution != Resolution::Isolated))
+    }
+
+    fn starting_at(&self, span: Span) -> impl Iterator<Item = &Message<'_>> {
+        let start = |it: &Message<'_>| (it.statement.span.source, it.statement.span.start);
+        let first = self.messages.partition_point(|it| start(it) < (span.source, span.start));
+        self.messages.iter().skip(first).take_while(move |it| start(it) == (span.source, span.start))
+    }
+}
