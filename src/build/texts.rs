@@ -26,8 +26,9 @@ pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
     Ok(code)
 }
 
-/// For each text, a constant and a struct of the same name with one field for each slot. `say!` fills in the struct, so a missing or
-/// surplus value does not compile, and an unused constant is a warning.
+/// For each text, a function and a struct of the same name with one field for each slot. `say!` fills in the struct, so a missing or
+/// surplus value does not compile, and an unused function is a warning. Constants would need upper-case names: even where it is allowed,
+/// the lint `non_upper_case_globals` searches the whole crate once for each, which takes minutes.
 fn items(yaml: &str) -> Result<String> {
     // Unlike a `BTreeMap`, a `Value` refuses a key that appears twice.
     let Texts { en, mut zh } = serde_yaml_ng::from_value(serde_yaml_ng::from_str(yaml)?)?;
@@ -36,7 +37,7 @@ fn items(yaml: &str) -> Result<String> {
         let chinese = zh.remove(key).ok_or_else(|| format!("`{key}` has no Chinese text"))?;
         let text = text(english, &chinese).map_err(|error| format!("`{key}`: {error}"))?;
         let fields: Vec<String> = slots(english).iter().map(|slot| format!("pub {slot}: ()")).collect();
-        code += &format!("pub(crate) const {key}: crate::base::i18n::Text = {text};\n");
+        code += &format!("pub(crate) const fn {key}() -> crate::base::i18n::Text {{ {text} }}\n");
         code += &format!("#[allow(dead_code)] pub(crate) struct {key} {{ {} }}\n", fields.join(", "));
     }
     zh.keys().next().map_or(Ok(code), |key| Err(format!("`{key}` has no English text").into()))

@@ -19,7 +19,7 @@ macro_rules! say {
     ($key:ident $(, $slot:ident $(= $value:expr)?)* $(,)?) => {{
         let _ = texts::$key { $($slot: ()),* };
         $crate::diagnose::wording::Wording::new(
-            texts::$key,
+            texts::$key(),
             &[$((stringify!($slot), &$crate::diagnose::wording::say!(@value $slot $($value)?))),*],
         )
     }};

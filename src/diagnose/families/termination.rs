@@ -22,18 +22,18 @@ pub struct Meaning {
 /// not start) and 255 (lost), and pkg/oom/v2 for `OOMKilled`, which cgroup v2 also reports if the node ran out of memory.
 pub fn exit_code_meaning(code: i64) -> Meaning {
     let (why, fix) = match code {
-        0 => (texts::why_container_exited, texts::fix_run_one),
-        126 => (texts::why_command_exists, texts::fix_correct_permissions),
-        127 => (texts::why_command_not, texts::fix_check_command),
-        128 => (texts::why_runtime_could, texts::fix_check_message),
-        132 => (texts::why_process_hit, texts::fix_set_virtual),
-        134 => (texts::why_process_aborted, texts::fix_check_log_abort),
-        137 => (texts::why_container_killed, texts::fix_check_killing_pod),
-        139 => (texts::why_process_crashed, texts::why_roll_back),
-        130 | 143 => (texts::why_container_stopped, texts::fix_check_killing_see),
-        255 => (texts::why_process_exited, texts::why_reason_unknown),
-        2 => (texts::why_often_indicates, texts::fix_check_log_failed),
-        _ => (texts::why_usually_indicates, texts::fix_check_log_failed),
+        0 => (texts::why_container_exited(), texts::fix_run_one()),
+        126 => (texts::why_command_exists(), texts::fix_correct_permissions()),
+        127 => (texts::why_command_not(), texts::fix_check_command()),
+        128 => (texts::why_runtime_could(), texts::fix_check_message()),
+        132 => (texts::why_process_hit(), texts::fix_set_virtual()),
+        134 => (texts::why_process_aborted(), texts::fix_check_log_abort()),
+        137 => (texts::why_container_killed(), texts::fix_check_killing_pod()),
+        139 => (texts::why_process_crashed(), texts::why_roll_back()),
+        130 | 143 => (texts::why_container_stopped(), texts::fix_check_killing_see()),
+        255 => (texts::why_process_exited(), texts::why_reason_unknown()),
+        2 => (texts::why_often_indicates(), texts::fix_check_log_failed()),
+        _ => (texts::why_usually_indicates(), texts::fix_check_log_failed()),
     };
     Meaning { why, fix }
 }

@@ -13,7 +13,7 @@ use crate::model::cluster::MessageClass;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "any kubectl command; kubeadm certs check-expiration",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_apiserver_crashloop as texts;
 use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     site: &[Site::ApiServer],

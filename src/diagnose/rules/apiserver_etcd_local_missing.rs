@@ -7,7 +7,7 @@ use crate::model::query::pods::{pod_line, pods_of};
 use crate::model::topology::Presence;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system; kubectl describe pod kube-apiserver-…",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Etcd],

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_etcd_unreachable as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system kube-apiserver-…",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Etcd],

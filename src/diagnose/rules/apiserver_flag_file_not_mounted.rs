@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_flag_file_not_mounted as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system kube-apiserver-… --previous",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

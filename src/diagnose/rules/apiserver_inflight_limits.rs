@@ -7,7 +7,7 @@ use crate::model::component::Role;
 use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod kube-apiserver-…",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

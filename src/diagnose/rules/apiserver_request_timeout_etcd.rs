@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_apiserver_request_timeout_etcd as texts;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs, or the error of kubectl",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Etcd],

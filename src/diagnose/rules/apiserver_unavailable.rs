@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_apiserver_unavailable as texts;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "any kubectl command",
     depth: Depth::State,
     site: &[Site::ApiServer],

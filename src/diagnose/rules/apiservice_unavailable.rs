@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_apiservice_unavailable as texts;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get apiservices",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Service],

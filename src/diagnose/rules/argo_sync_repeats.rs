@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_argo_sync_repeats as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl describe application", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl describe application", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_object: BTreeMap<Option<&ObjectRef>, Vec<(&Event, SyncEvent<'_>)>> = BTreeMap::new();

@@ -8,7 +8,7 @@ use crate::model::event::Event;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pods of calico-node; its log",
     depth: Depth::Cause,
     site: &[Site::Network],

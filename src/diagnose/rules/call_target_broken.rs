@@ -11,7 +11,7 @@ use crate::model::graph::{Address, Break, Link as Reference, Relation, closest};
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get svc,deploy -o yaml; kubectl logs …",
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Service],

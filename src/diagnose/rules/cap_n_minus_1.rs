@@ -7,7 +7,7 @@ use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{allocatable, requested_on_node, takes_pods};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes,pods -A -o yaml, kubectl cluster-info dump",
     depth: Depth::Cause,
     check: |input| ["cpu", "memory"].into_iter().find_map(|resource| finding(input, resource)).into_iter().collect(),

@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_certmanager_not_ready as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get certificates -A",
     depth: Depth::Cause,
     check,
@@ -52,10 +52,10 @@ fn secret(it: &Other) -> Option<&str> {
 /// Substrings of the reason in a challenge or order, each with its meaning and fix. The last entry is the fallback. Source: cert-manager,
 /// pkg/controller/acmechallenges, pkg/issuer/acme, pkg/controller/certificates/trigger.
 static CHECKS: &[(&[&str], Text, Text)] = &[
-    (&["self check GET", "wrong status code"], texts::why_cert_manager, texts::why_request_http),
-    (&["ateLimited", "rate limit", "too many "], texts::why_issuer_rate, texts::fix_wait_until),
-    (&["DNS record", "DNS-01", "dns-01", "zone"], texts::why_challenge_txt, texts::fix_check_dns),
-    (&[""], texts::cert_manager_reports, texts::fix_fix_reported),
+    (&["self check GET", "wrong status code"], texts::why_cert_manager(), texts::why_request_http()),
+    (&["ateLimited", "rate limit", "too many "], texts::why_issuer_rate(), texts::fix_wait_until()),
+    (&["DNS record", "DNS-01", "dns-01", "zone"], texts::why_challenge_txt(), texts::fix_check_dns()),
+    (&[""], texts::cert_manager_reports(), texts::fix_fix_reported()),
 ];
 
 /// A challenge or order that says why it fails.

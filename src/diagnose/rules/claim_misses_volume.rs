@@ -13,7 +13,7 @@ use crate::diagnose::texts::rules_claim_misses_volume as texts;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pvc,pv,sc -o yaml",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -8,7 +8,7 @@ use crate::model::node::Node;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system kube-apiserver-…",
     depth: Depth::Cause,
     check,

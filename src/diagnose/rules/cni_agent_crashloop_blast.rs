@@ -7,7 +7,7 @@ use crate::model::node::Node;
 use crate::model::query::pods::{list_names, pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
     site: &[Site::Network],

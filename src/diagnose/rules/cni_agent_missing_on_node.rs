@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_cni_agent_missing_on_node as texts;
 use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
     site: &[Site::Network],

@@ -6,7 +6,7 @@ use crate::model::component::Certainty;
 use crate::model::products;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get pods", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(cni) = input.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred) else { return Vec::new() };

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_cni_none_detected as texts;
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe nodes; kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Network],

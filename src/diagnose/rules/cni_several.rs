@@ -8,7 +8,7 @@ use crate::model::products;
 use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get pods -A", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get pods -A", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };
 
 /// Each of these can give pods their addresses. A cloud's own plugin often runs beside one of them, which then only enforces policies.
 const WHOLE: [&str; 8] = ["flannel", "weave-net", "calico", "canal", "cilium", "antrea", "kube-router", "kube-ovn"];

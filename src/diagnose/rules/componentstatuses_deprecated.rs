@@ -4,7 +4,7 @@ use crate::catalogue::connection::{Failure, host_on_port};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_componentstatuses_deprecated as texts;
 
-pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl get cs", depth: Depth::Cause, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get cs", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers probe the insecure

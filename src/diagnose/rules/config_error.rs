@@ -11,7 +11,7 @@ use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, groups};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::Failure,
     site: &[Site::Kubelet, Site::Config],

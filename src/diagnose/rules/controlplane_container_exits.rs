@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_controlplane_container_exits as texts;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "crictl ps -a; journalctl -u kubelet",
     depth: Depth::State,
     check,

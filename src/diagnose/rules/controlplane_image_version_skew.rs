@@ -8,7 +8,7 @@ use crate::model::component::Role;
 use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl describe pod -n kube-system", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl describe pod -n kube-system", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let servers: Vec<Running<'_>> = pods_of(input, Role::ApiServer).filter_map(running).collect();

@@ -3,8 +3,13 @@
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_controlplane_lb_single_point as texts;
 
-pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl cluster-info; kubectl get nodes -o wide", depth: Depth::Cause, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule {
+    summary: texts::summary(),
+    needs: "kubectl cluster-info; kubectl get nodes -o wide",
+    depth: Depth::Cause,
+    check,
+    ..Rule::DEFAULT
+};
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(endpoint) = input.endpoints.first().filter(|_| input.topology.control_plane.len() > 1) else { return Vec::new() };

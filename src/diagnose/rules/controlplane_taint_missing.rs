@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_controlplane_taint_missing as texts;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get nodes; kubectl get pods -A", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get nodes; kubectl get pods -A", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 /// Add-ons whose own manifests tolerate no control-plane taint. Most others do (CoreDNS of kubeadm, CNI operators, `DaemonSets`),
 /// so they say nothing about the taint. Source: the projects' release manifests.

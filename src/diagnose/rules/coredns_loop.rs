@@ -8,7 +8,7 @@ use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system -l k8s-app=kube-dns",
     depth: Depth::Cause,
     site: &[Site::Dns],

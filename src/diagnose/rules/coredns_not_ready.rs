@@ -8,7 +8,7 @@ use crate::model::products;
 use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     site: &[Site::Dns],

@@ -10,7 +10,7 @@ use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Dns],

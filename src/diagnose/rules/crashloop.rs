@@ -18,7 +18,7 @@ use crate::model::query::pods::{pod_reason, pod_status};
 use crate::model::query::workload::{Group, groups_by, replica_set};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
     site: &[Site::Pod],

@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_cron_missed as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe cronjob …",
     depth: Depth::Cause,
     site: &[Site::Controllers],

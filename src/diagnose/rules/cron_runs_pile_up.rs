@@ -11,7 +11,7 @@ use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::workload::Outcome;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get cronjobs,jobs",
     depth: Depth::State,
     site: &[Site::Controllers],

@@ -4,7 +4,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_suspended as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get cronjobs -A",
     depth: Depth::Cause,
     site: &[Site::Controllers],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_csi_node_plugin_missing_on_node as texts;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -8,7 +8,7 @@ use crate::model::query::pods::list_names;
 use crate::model::signing::Signing;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get csr",
     depth: Depth::Cause,
     check,

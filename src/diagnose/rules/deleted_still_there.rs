@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_deleted_still_there as texts;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl delete …, then kubectl get …", depth: Depth::State, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl delete …, then kubectl get …", depth: Depth::State, check, ..Rule::DEFAULT };
 
 /// An object younger than this has been recreated.
 const RECREATED_SECS: i64 = 60;

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deletion_waits as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get … -o yaml",
     depth: Depth::Cause,
     check: |input| input.others.values().filter_map(|it| finding(input, it)).collect(),

@@ -4,7 +4,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deploy_paused as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe deployment …; kubectl get deployments -A -o yaml",
     depth: Depth::Cause,
     site: &[Site::Controllers],

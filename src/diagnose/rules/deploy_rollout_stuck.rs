@@ -11,7 +11,7 @@ use crate::model::query::services::is_zero;
 use crate::model::query::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe deployment …; kubectl rollout status",
     depth: Depth::Outcome,
     check,

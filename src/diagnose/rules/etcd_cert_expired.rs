@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_cert_expired as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system etcd-…",
     depth: Depth::Cause,
     site: &[Site::Etcd],

@@ -9,7 +9,7 @@ use crate::model::object_ref::NODE;
 use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     site: &[Site::Etcd],

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_endpoint_unhealthy as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "etcdctl endpoint health --cluster",
     depth: Depth::State,
     site: &[Site::Etcd],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_etcd_initial_cluster_state_existing_wrong as t
 use crate::model::health::Health;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system etcd-…",
     depth: Depth::Cause,
     site: &[Site::Etcd],

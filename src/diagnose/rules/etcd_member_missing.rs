@@ -8,7 +8,7 @@ use crate::model::query::pods::{list_names, pod_line};
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::Cause,
     site: &[Site::Etcd],

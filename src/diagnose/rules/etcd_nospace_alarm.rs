@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_etcd_nospace_alarm as texts;
 use crate::model::object_ref::POD;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs -n kube-system etcd-…, or any write",
     depth: Depth::Cause,
     site: &[Site::Etcd],

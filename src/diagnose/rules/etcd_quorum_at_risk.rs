@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_etcd_quorum_at_risk as texts;
 use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::Cause,
     site: &[Site::Etcd],

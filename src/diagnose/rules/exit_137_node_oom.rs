@@ -12,7 +12,7 @@ use crate::model::pod::Container;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Pod],

@@ -6,7 +6,7 @@ use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_extended_resource_missing as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl describe nodes",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],

@@ -10,7 +10,7 @@ use crate::diagnose::texts::rules_gateway_reference_not_granted as texts;
 use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get gateways,httproutes,referencegrants -A -o yaml",
     depth: Depth::Cause,
     site: &[Site::Entry],

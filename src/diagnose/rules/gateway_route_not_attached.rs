@@ -11,7 +11,7 @@ use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector, is_placeholder};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get gateways,httproutes -A -o yaml",
     depth: Depth::Cause,
     site: &[Site::Entry],

@@ -4,7 +4,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hpa_at_max as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get hpa",
     depth: Depth::Cause,
     site: &[Site::Controllers],

@@ -10,7 +10,7 @@ use crate::model::graph::Relation;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get hpa,deploy -o yaml",
     depth: Depth::Cause,
     site: &[Site::Controllers],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_hpa_unknown_metric as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get hpa, kubectl describe hpa …",
     depth: Depth::Failure,
     site: &[Site::Controllers],

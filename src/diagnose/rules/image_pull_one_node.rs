@@ -10,7 +10,7 @@ use crate::model::query::pods::{list_names, pod_line, pod_reason, pod_status};
 use crate::model::query::workload::replica_set;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A -o wide; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Runtime, Site::Registry],

@@ -11,7 +11,7 @@ use crate::model::query::pods::{list_names, pod_reason};
 use crate::model::query::workload::status_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Runtime, Site::Registry],

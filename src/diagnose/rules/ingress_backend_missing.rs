@@ -10,7 +10,7 @@ use crate::diagnose::texts::rules_ingress_backend_missing as texts;
 use crate::model::graph::{Break, Link as Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl describe ingress …",
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Service],

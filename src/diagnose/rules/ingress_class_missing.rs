@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_ingress_class_missing as texts;
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get ingress,ingressclass -A",
     depth: Depth::Cause,
     site: &[Site::Entry],

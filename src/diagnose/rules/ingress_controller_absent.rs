@@ -7,7 +7,7 @@ use crate::model::query::pods::list_names;
 use crate::model::query::services::on_cloud;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get ingress -A; kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Entry],

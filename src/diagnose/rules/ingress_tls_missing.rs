@@ -6,7 +6,7 @@ use crate::diagnose::shell_quote::quote_value;
 use crate::diagnose::texts::rules_ingress_tls_missing as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get ingress,secrets -o yaml; kubectl describe ingress …",
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Config],

@@ -9,7 +9,7 @@ use crate::model::pod::Container;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
     site: &[Site::Pod],

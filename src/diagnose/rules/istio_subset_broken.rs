@@ -12,7 +12,7 @@ use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector, may_be_same_namespace};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get virtualservices,destinationrules,svc,deploy -o yaml",
     depth: Depth::Cause,
     check,

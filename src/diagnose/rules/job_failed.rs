@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_job_failed as texts;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);

@@ -9,7 +9,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubeadm init, join, upgrade", depth: Depth::Outcome, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubeadm init, join, upgrade", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Failed checks come before timeouts.

@@ -9,7 +9,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "journalctl -u kubelet",
     depth: Depth::State,
     site: &[Site::Kubelet, Site::ApiServer],

@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_kubelet_port_unreachable as texts;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "the error of kubectl logs or exec",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Kubelet],

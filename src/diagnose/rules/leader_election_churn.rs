@@ -8,7 +8,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::query::pods::{member_of, pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     check,

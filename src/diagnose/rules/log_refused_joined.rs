@@ -11,7 +11,7 @@ use crate::model::query::services::selector;
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
     depth: Depth::State,
     check: |input| input.logs_meaning("connection-refused").filter_map(|fact| finding(input, fact)).collect(),

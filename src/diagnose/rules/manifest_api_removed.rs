@@ -11,7 +11,7 @@ use crate::model::graph::edit_distance;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

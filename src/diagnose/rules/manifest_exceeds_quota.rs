@@ -13,7 +13,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get quota,limitrange -o yaml",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -13,7 +13,7 @@ use crate::diagnose::texts::rules_manifest_field_unknown as texts;
 use crate::model::spec::{Content, Node};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -10,7 +10,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_not_checked as texts;
 use crate::model::spec::{Node, is_placeholder};
 
-pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "manifests", depth: Depth::Cause, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "manifests", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 /// Fields that hold scripts and files, in which `$NAME` and `<tag>` are meant literally.
 const FREE_TEXT: [&str; 6] = ["command", "args", "data", "stringData", "binaryData", "annotations"];

@@ -11,7 +11,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_pod_security as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get namespace … -o yaml",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -24,7 +24,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "cat FILE.yaml",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -8,7 +8,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_yaml_invalid as texts;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "manifests", depth: Depth::Cause, site: &[Site::Kubectl], check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "manifests", depth: Depth::Cause, site: &[Site::Kubectl], check, ..Rule::DEFAULT };
 
 /// Maximum number of lines that one finding quotes.
 const MAX_LINES: usize = 5;

@@ -7,7 +7,7 @@ use crate::model::component::Role;
 use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl top",
     depth: Depth::Cause,
     check,

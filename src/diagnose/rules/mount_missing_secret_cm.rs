@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_mount_missing_secret_cm as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Kubelet, Site::Config],

@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_namespace_terminating_stuck as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get namespaces; kubectl describe namespace …",
     depth: Depth::Cause,
     site: &[Site::Controllers],

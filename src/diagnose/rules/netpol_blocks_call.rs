@@ -14,7 +14,7 @@ use crate::model::query::pods::pod_reason;
 use crate::model::spec::{Node, Selector};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "the manifests of both workloads, the Service and the NetworkPolicies",
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Service],

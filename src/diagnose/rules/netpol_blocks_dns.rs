@@ -12,7 +12,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::spec::may_be_same_namespace;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe networkpolicies; the error of the program",
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Dns],

@@ -6,7 +6,7 @@ use crate::model::component::Role;
 use crate::model::query::pods::{list_names, pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get networkpolicies -A; kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Network],

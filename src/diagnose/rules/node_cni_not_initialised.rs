@@ -10,7 +10,7 @@ use crate::model::node::Node;
 use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe nodes; kubectl get pods -A -o wide; journalctl -u kubelet",
     depth: Depth::Cause,
     site: &[Site::Kubelet, Site::Network],

@@ -7,7 +7,7 @@ use crate::model::node::Node;
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes -o wide",
     depth: Depth::Cause,
     site: &[Site::Node],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_node_evicts_pods as texts;
 use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::Cause,
     site: &[Site::Kubelet],

@@ -11,7 +11,7 @@ use crate::diagnose::texts::rules_node_image_gc_failing as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe node …",
     depth: Depth::Cause,
     site: &[Site::Kubelet],

@@ -8,7 +8,7 @@ use crate::model::node::Node;
 use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
     site: &[Site::Node],

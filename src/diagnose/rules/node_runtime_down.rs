@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_node_runtime_down as texts;
 use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe nodes; journalctl -u kubelet",
     depth: Depth::Cause,
     site: &[Site::Kubelet, Site::Runtime],

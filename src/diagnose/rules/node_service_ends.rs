@@ -10,7 +10,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::unit::{Activity, Unit, UnitState};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "systemctl status kubelet; journalctl -u kubelet",
     depth: Depth::State,
     site: &[Site::Node],

@@ -8,10 +8,10 @@ use crate::diagnose::texts::rules_of_entries as texts;
 const ETCD_LOG: &str = "kubectl logs -n kube-system etcd-…";
 
 pub(super) const ENTRIES: [Rule; 4] = [
-    Rule { id: "etcd-clock-drift", summary: texts::etcd_clock_drift, needs: ETCD_LOG, ..Rule::ENTRY },
+    Rule { id: "etcd-clock-drift", summary: texts::etcd_clock_drift(), needs: ETCD_LOG, ..Rule::ENTRY },
     Rule {
         id: "etcd-data-corrupt",
-        summary: texts::etcd_data_corrupt,
+        summary: texts::etcd_data_corrupt(),
         needs: ETCD_LOG,
         explains: &[Link::new("etcd-crashloop", |input, cause, effect| {
             is_about_pod(input, cause, &effect.subject).then(|| say!(log_reports_corruption))
@@ -20,13 +20,13 @@ pub(super) const ENTRIES: [Rule; 4] = [
     },
     Rule {
         id: "priority-and-fairness-reject",
-        summary: texts::priority_and_fairness_reject,
+        summary: texts::priority_and_fairness_reject(),
         needs: "kubectl logs, or the error of kubectl",
         ..Rule::ENTRY
     },
     Rule {
         id: "metrics-server-kubelet-san",
-        summary: texts::metrics_server_kubelet_san,
+        summary: texts::metrics_server_kubelet_san(),
         needs: "kubectl logs -n kube-system deploy/metrics-server",
         explains: &[
             Link::new("apiservice-unavailable", LACKS_METRICS),

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_olm_approval_waits as texts;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "oc get installplans -A", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "oc get installplans -A", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let of = |kind: &'static str| {

@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_openshift_node_config_degraded as texts;
 use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "oc describe nodes",
     depth: Depth::Cause,
     check,

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_openshift_operator_degraded as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "oc get clusteroperators,machineconfigpools",
     depth: Depth::Cause,
     check,

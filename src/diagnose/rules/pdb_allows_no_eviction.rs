@@ -8,7 +8,7 @@ use crate::model::graph::Relation;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pdb,deploy,sts -o yaml",
     depth: Depth::Cause,
     check: |input| input.graph.of_kind("PodDisruptionBudget").iter().filter_map(|budget| finding(input, budget)).collect(),

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pdb_blocks_drain as texts;
 use crate::model::cluster::KubectlMessage;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pdb -A",
     depth: Depth::Cause,
     check: |input| input.others_of(&Kind::PodDisruptionBudget).filter_map(|pdb| finding(input, pdb)).collect(),

@@ -9,7 +9,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs …",
     depth: Depth::Cause,
     site: &[Site::Pod, Site::ApiServer],

@@ -12,7 +12,7 @@ use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Pod],

@@ -9,7 +9,7 @@ use crate::model::query::pods::{is_row_without_age, on_lost_node, pod_status};
 use crate::model::query::workload::{Group, groups_by, youngest_sibling};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods; kubectl describe pod …",
     depth: Depth::Cause,
     check: |input| {
@@ -45,24 +45,24 @@ static MEANINGS: &[Meaning] = &[
     Meaning {
         words: &["ContainerCreating", "PodInitializing"],
         last: false,
-        title: texts::title_not_started,
-        why: texts::why_pod_scheduled,
+        title: texts::title_not_started(),
+        why: texts::why_pod_scheduled(),
     },
     Meaning {
         words: &["PreStartHookError", "PreCreateHookError"],
         last: false,
-        title: texts::title_cannot_start_kubelet,
-        why: texts::why_internal_kubelet,
+        title: texts::title_cannot_start_kubelet(),
+        why: texts::why_internal_kubelet(),
     },
-    Meaning { words: &["SchedulingGated"], last: false, title: texts::title_held_back, why: texts::why_scheduler_ignores },
-    Meaning { words: &["Preempting"], last: true, title: texts::title_killed_make, why: texts::why_node_did },
+    Meaning { words: &["SchedulingGated"], last: false, title: texts::title_held_back(), why: texts::why_scheduler_ignores() },
+    Meaning { words: &["Preempting"], last: true, title: texts::title_killed_make(), why: texts::why_node_did() },
     Meaning {
         words: &["Terminated", "NodeShutdown", "Shutdown"],
         last: true,
-        title: texts::title_stopped_because,
-        why: texts::why_kubelet_stops,
+        title: texts::title_stopped_because(),
+        why: texts::why_kubelet_stops(),
     },
-    Meaning { words: &["PostStartHookError"], last: false, title: texts::title_keeps_restarting, why: texts::why_kubelet_kills },
+    Meaning { words: &["PostStartHookError"], last: false, title: texts::title_keeps_restarting(), why: texts::why_kubelet_kills() },
     Meaning {
         words: &[
             "UnexpectedAdmissionError",
@@ -77,27 +77,27 @@ static MEANINGS: &[Meaning] = &[
             "VolumeAttachmentLimitExceeded",
         ],
         last: true,
-        title: texts::title_rejected_node,
-        why: texts::why_kubelet_did,
+        title: texts::title_rejected_node(),
+        why: texts::why_kubelet_did(),
     },
     Meaning {
         words: &["Unknown", "NodeLost", "ContainerStatusUnknown"],
         last: false,
-        title: texts::title_unknown_state,
-        why: texts::why_pod_node,
+        title: texts::title_unknown_state(),
+        why: texts::why_pod_node(),
     },
     Meaning {
         words: &["Init:"],
         last: false,
-        title: texts::title_cannot_start_init,
+        title: texts::title_cannot_start_init(),
         // Not "all must have succeeded": a sidecar only has to start.
-        why: texts::why_init_container,
+        why: texts::why_init_container(),
     },
-    Meaning { words: &["DeadlineExceeded"], last: true, title: texts::title_exceeded_deadline, why: texts::why_pod_terminated },
-    Meaning { words: &["NotReady"], last: false, title: texts::title_only_partly, why: texts::why_job_only },
-    Meaning { words: &["Failed"], last: true, title: texts::title_failed, why: texts::why_pod_failed },
-    Meaning { words: &["ExitCode:", "Signal:"], last: true, title: texts::title_failed, why: texts::why_one_pod },
-    Meaning { words: &[""], last: false, title: texts::title_stuck, why: texts::why_pod_status },
+    Meaning { words: &["DeadlineExceeded"], last: true, title: texts::title_exceeded_deadline(), why: texts::why_pod_terminated() },
+    Meaning { words: &["NotReady"], last: false, title: texts::title_only_partly(), why: texts::why_job_only() },
+    Meaning { words: &["Failed"], last: true, title: texts::title_failed(), why: texts::why_pod_failed() },
+    Meaning { words: &["ExitCode:", "Signal:"], last: true, title: texts::title_failed(), why: texts::why_one_pod() },
+    Meaning { words: &[""], last: false, title: texts::title_stuck(), why: texts::why_pod_status() },
 ];
 
 fn meaning(pod: &Pod) -> Option<&'static Meaning> {

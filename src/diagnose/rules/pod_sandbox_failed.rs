@@ -12,7 +12,7 @@ use crate::model::query::pods::{pod_line, pod_reason};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Failure,
     site: &[Site::Runtime],

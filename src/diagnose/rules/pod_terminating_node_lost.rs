@@ -9,7 +9,7 @@ use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
 use crate::model::query::workload::status_line;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
     check: |input| input.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(input, &node.id.name)).collect(),

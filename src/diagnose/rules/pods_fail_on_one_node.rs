@@ -12,7 +12,7 @@ use crate::model::query::pods::{on_lost_node, pod_reason};
 use crate::model::query::workload::{replica_set, status_line, workload_name};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
     site: &[Site::Node],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pods_hang_together as texts;
 use crate::model::query::workload::{status_line, youngest_sibling};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A",
     depth: Depth::State,
     check,

@@ -7,7 +7,7 @@ use crate::model::query::pods::list_names;
 use crate::model::spec::{ContainerPort, Node};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests",
     depth: Depth::Cause,
     site: &[Site::Pod],

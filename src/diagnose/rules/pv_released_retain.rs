@@ -6,7 +6,7 @@ use crate::model::query::pods::list_names;
 use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get pv", depth: Depth::Cause, site: &[Site::Storage], check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get pv", depth: Depth::Cause, site: &[Site::Storage], check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let released = || input.others_of(&Kind::PersistentVolume).filter(|it| volume_status(it) == "Released");

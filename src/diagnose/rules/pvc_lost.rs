@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_pvc_lost as texts;
 use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pvc -A, kubectl get pv",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pvc_pending as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pvc,pv,sc -A",
     depth: Depth::State,
     site: &[Site::Storage],

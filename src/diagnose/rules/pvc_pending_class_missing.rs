@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_pvc_pending_class_missing as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pvc …, kubectl get pvc,sc",
     depth: Depth::Cause,
     site: &[Site::Storage],

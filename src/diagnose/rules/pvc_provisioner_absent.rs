@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_pvc_provisioner_absent as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pvc …, kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pvc_provisioning_failed as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pvc …, kubectl get events",
     depth: Depth::Failure,
     site: &[Site::Storage],

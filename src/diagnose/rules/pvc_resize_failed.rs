@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_pvc_resize_failed as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events, kubectl describe pvc …",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pvc_same_class_many as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pvc -A",
     depth: Depth::Cause,
     site: &[Site::Storage],

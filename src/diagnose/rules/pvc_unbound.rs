@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_pvc_unbound as texts;
 use crate::model::query::storage::{claims_of, pending_claims};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get pvc",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Storage],

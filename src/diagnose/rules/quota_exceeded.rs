@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_quota_exceeded as texts;
 use crate::model::quantity::milli;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events, kubectl describe rs …",
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::ApiServer],

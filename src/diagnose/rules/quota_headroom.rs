@@ -8,7 +8,7 @@ use crate::model::quantity::milli;
 use crate::model::query::services::{selector, selects_pods_of};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get quota -A, kubectl describe quota …",
     depth: Depth::Cause,
     check: |input| input.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(input, quota)).collect(),

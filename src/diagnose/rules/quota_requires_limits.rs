@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_requires_limits as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events, kubectl describe rs …",
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::ApiServer],

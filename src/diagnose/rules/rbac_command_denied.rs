@@ -13,7 +13,7 @@ use crate::diagnose::texts::rules_rbac_command_denied as texts;
 use crate::model::spec::{Node, may_be_same_namespace};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get role,rolebinding -o yaml",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],

@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_rbac_forbidden_app as texts;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl logs …",
     depth: Depth::Cause,
     site: &[Site::Pod, Site::ApiServer],

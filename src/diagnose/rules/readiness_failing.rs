@@ -10,7 +10,7 @@ use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, groups_with};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Failure,
     site: &[Site::Pod],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_readiness_gate_unmet as texts;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -o wide; kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Pod],

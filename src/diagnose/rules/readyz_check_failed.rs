@@ -7,7 +7,7 @@ use crate::model::cluster::Check;
 use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get --raw '/readyz?verbose'",
     depth: Depth::Cause,
     site: &[Site::ApiServer],

@@ -11,7 +11,7 @@ use crate::model::graph::{Break, Link as Reference, Relation, closest};
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get deploy,configmaps,secrets,pvc,serviceaccounts -o yaml",
     depth: Depth::Cause,
     check,

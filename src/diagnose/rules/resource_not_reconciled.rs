@@ -6,7 +6,7 @@ use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_resource_not_reconciled as texts;
 
-pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl get KIND", depth: Depth::State, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get KIND", depth: Depth::State, check, ..Rule::DEFAULT };
 
 /// A controller writes a first status within seconds, and most work is done within minutes.
 const GRACE_SECS: i64 = 600;

@@ -12,7 +12,7 @@ use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
-pub(super) const RULE: Rule = Rule { summary: texts::summary, needs: "kubectl get pods", depth: Depth::State, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, check, ..Rule::DEFAULT };
 
 /// Fewer restarts may have had a single transient cause.
 const MIN_RESTARTS: u64 = 5;

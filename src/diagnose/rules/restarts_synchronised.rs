@@ -9,7 +9,7 @@ use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
     check: |input| input.on_node.keys().filter_map(|node| finding(input, node)).collect(),

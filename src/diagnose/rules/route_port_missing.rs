@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_route_port_missing as texts;
 use crate::model::graph::{Break, Link as Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get ingress,svc -o yaml; kubectl describe ingress,svc",
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Service],

@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rs_failedcreate as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events, kubectl describe rs …",
     depth: Depth::Failure,
     site: &[Site::Controllers, Site::ApiServer],

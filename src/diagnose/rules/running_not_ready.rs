@@ -10,7 +10,7 @@ use crate::model::query::pods::{is_row_without_age, pod_status};
 use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
     site: &[Site::Pod],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_runtime_dockershim as texts;
 use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes -o wide",
     depth: Depth::Cause,
     site: &[Site::Runtime],

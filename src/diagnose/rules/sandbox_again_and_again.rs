@@ -14,7 +14,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get pods -A -o wide",
     depth: Depth::State,
     site: &[Site::Runtime],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_sched_anti_affinity_replicas_gt_nodes as texts
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],

@@ -8,7 +8,7 @@ use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],

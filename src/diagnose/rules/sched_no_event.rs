@@ -12,7 +12,7 @@ use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
     site: &[Site::Scheduler],

@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_sched_node_selector_none as texts;
 use crate::model::query::node_fit::{affinity, selected, selector};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],

@@ -7,7 +7,7 @@ use crate::diagnose::read::scheduler::RefusalReason;
 use crate::diagnose::texts::rules_sched_topology_spread as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],

@@ -11,7 +11,7 @@ use crate::model::object_ref::NODE;
 use crate::model::query::node_fit::{selected, selector, untolerated};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
@@ -25,12 +25,12 @@ pub(super) const RULE: Rule = Rule {
 
 /// Taints that Kubernetes sets by itself. Source: kubernetes.io/docs/reference/labels-annotations-taints.
 static OWN: &[(&str, Text, Text)] = &[
-    ("node.kubernetes.io/not-ready", texts::why_kubernetes_taints, texts::fix_fix_problem_node),
-    ("node.kubernetes.io/unreachable", texts::why_kubernetes_sets, texts::fix_bring_node),
-    ("node.kubernetes.io/disk-pressure", texts::why_node_disk, texts::fix_free_disk),
-    ("node.kubernetes.io/memory-pressure", texts::why_node_low, texts::fix_find_out),
-    ("node.cloudprovider.kubernetes.io/uninitialized", texts::why_kubelet_configured, texts::fix_install_cloud),
-    ("node.kubernetes.io/unschedulable", texts::why_node_cordoned, texts::fix_uncordon_node),
+    ("node.kubernetes.io/not-ready", texts::why_kubernetes_taints(), texts::fix_fix_problem_node()),
+    ("node.kubernetes.io/unreachable", texts::why_kubernetes_sets(), texts::fix_bring_node()),
+    ("node.kubernetes.io/disk-pressure", texts::why_node_disk(), texts::fix_free_disk()),
+    ("node.kubernetes.io/memory-pressure", texts::why_node_low(), texts::fix_find_out()),
+    ("node.cloudprovider.kubernetes.io/uninitialized", texts::why_kubelet_configured(), texts::fix_install_cloud()),
+    ("node.kubernetes.io/unschedulable", texts::why_node_cordoned(), texts::fix_uncordon_node()),
 ];
 
 /// The nodes that would take the pod are cordoned, or in old releases not ready.

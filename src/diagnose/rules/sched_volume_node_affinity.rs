@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_sched_volume_node_affinity as texts;
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Storage],

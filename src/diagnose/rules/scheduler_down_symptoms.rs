@@ -7,7 +7,7 @@ use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Cause,
     site: &[Site::Scheduler],

@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_scope_forbidden as texts;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "any kubectl command",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],

@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_selector_matches_nothing as texts;
 use crate::model::graph::{Link as Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get servicemonitors,pdb,networkpolicies,svc,deploy -o yaml",
     depth: Depth::Cause,
     check: |input| {

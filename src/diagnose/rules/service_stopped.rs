@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_service_stopped as texts;
 use crate::model::unit::{Activity, Unit, UnitState};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "systemctl status kubelet; journalctl -u kubelet",
     depth: Depth::Cause,
     check,

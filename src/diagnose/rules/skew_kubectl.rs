@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_skew_kubectl as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl version",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],

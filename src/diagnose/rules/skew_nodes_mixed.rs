@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_skew_nodes_mixed as texts;
 use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get nodes",
     depth: Depth::Cause,
     check: |input| finding(input).into_iter().collect(),

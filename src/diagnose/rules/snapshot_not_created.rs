@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_snapshot_not_created as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe volumesnapshot …",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -15,7 +15,7 @@ use crate::diagnose::texts::rules_spec_trap as texts;
 use crate::model::spec::is_placeholder;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get ingress,svc,deploy -o yaml",
     depth: Depth::Cause,
     check,

@@ -9,7 +9,7 @@ use crate::diagnose::texts::rules_stock_image_misused as texts;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get deploy,sts,svc -o yaml",
     depth: Depth::Cause,
     check,

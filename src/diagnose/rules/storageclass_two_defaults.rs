@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_storageclass_two_defaults as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get storageclass",
     depth: Depth::Cause,
     site: &[Site::Storage],

@@ -5,7 +5,7 @@ use crate::diagnose::texts::rules_sts_service_name as texts;
 use crate::model::query::services::selects_pods_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get sts,svc -o yaml",
     depth: Depth::Cause,
     check: |input| input.others_of(&Kind::StatefulSet).filter_map(|set| finding(input, set)).collect(),

@@ -8,7 +8,7 @@ use crate::model::component::Role;
 use crate::model::query::services::on_cloud;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get svc",
     depth: Depth::Cause,
     site: &[Site::Entry],

@@ -11,7 +11,7 @@ use crate::model::query::pods::{on_lost_node, pod_line};
 use crate::model::query::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get svc,endpoints -A; kubectl describe svc …",
     depth: Depth::State,
     site: &[Site::Service, Site::Pod],

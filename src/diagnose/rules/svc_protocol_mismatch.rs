@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_svc_protocol_mismatch as texts;
 use crate::model::spec::ServicePort;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl describe svc,pods",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],

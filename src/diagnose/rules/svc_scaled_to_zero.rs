@@ -7,7 +7,7 @@ use crate::model::query::services::{is_external_name, is_zero, pods_beside, sele
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get svc,deploy,sts -o wide",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],

@@ -8,7 +8,7 @@ use crate::model::health::Health;
 use crate::model::query::services::scaled_to_zero;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl get pods --show-labels",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],

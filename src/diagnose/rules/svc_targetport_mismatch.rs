@@ -8,7 +8,7 @@ use crate::diagnose::texts::rules_svc_targetport_mismatch as texts;
 use crate::model::spec::{ContainerPort, Node, ServicePort};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl describe svc,pods",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],

@@ -6,7 +6,7 @@ use crate::diagnose::texts::rules_unknown_authority as texts;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "any kubectl command",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],

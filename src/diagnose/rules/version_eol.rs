@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_version_eol as texts;
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get nodes; kubectl version", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get nodes; kubectl version", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(version) = &input.version else { return Vec::new() };

@@ -8,7 +8,7 @@ use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::Storage],

@@ -6,7 +6,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::query::storage::{claims_of, state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get pvc -A, kubectl get pv",
     depth: Depth::Cause,
     site: &[Site::Storage],

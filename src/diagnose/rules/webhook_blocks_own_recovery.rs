@@ -7,7 +7,7 @@ use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Service],

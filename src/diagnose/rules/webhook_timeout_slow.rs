@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_timeout_slow as texts;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get events -A, or the error of kubectl apply",
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Service],

@@ -12,7 +12,7 @@ use crate::model::graph::edit_distance;
 use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule =
-    Rule { summary: texts::summary, needs: "kubectl get ingress,storageclass -o yaml", depth: Depth::Cause, check, ..Rule::DEFAULT };
+    Rule { summary: texts::summary(), needs: "kubectl get ingress,storageclass -o yaml", depth: Depth::Cause, check, ..Rule::DEFAULT };
 
 /// What a name is for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,7 +13,7 @@ use crate::model::query::workload::workload_name;
 use crate::model::workload::Replicas;
 
 pub(super) const RULE: Rule = Rule {
-    summary: texts::summary,
+    summary: texts::summary(),
     needs: "kubectl get deploy,sts,ds -A",
     depth: Depth::Outcome,
     check,

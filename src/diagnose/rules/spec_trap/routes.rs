@@ -40,13 +40,13 @@ pub(super) const TRAPS: &[Trap] = &[
         // A target that equals the path rewrites nothing.
         when: |it| rewrite(it).is_some_and(|target| !target.contains('$') && target != it.value),
         title: |object, value| say!(title_rewrite_target_sends, object, value),
-        why: texts::why_ingress_nginx,
+        why: texts::why_ingress_nginx(),
         ..REWRITTEN_PATH
     },
     Trap {
         when: |it| rewrite(it).and_then(lowest_group).is_some_and(|group| group > it.value.matches('(').count()),
         title: |object, value| say!(title_rewrite_target_uses, object, value),
-        why: texts::why_missing_capture,
+        why: texts::why_missing_capture(),
         ..REWRITTEN_PATH
     },
     Trap {
@@ -54,8 +54,8 @@ pub(super) const TRAPS: &[Trap] = &[
         field: "spec.ingressClassName",
         when: |it| it.spec.annotation(CLASS).and_then(Node::literal).is_some_and(|name| name != it.value),
         title: |object, value| say!(title_ingressclassname_but, object, value),
-        why: texts::why_api_server,
-        fix: texts::fix_remove_annotation,
+        why: texts::why_api_server(),
+        fix: texts::fix_remove_annotation(),
         other_end: |it| Some(it.spec.annotation(CLASS)?.span),
         ..Trap::DEFAULT
     },
@@ -67,8 +67,8 @@ pub(super) const TRAPS: &[Trap] = &[
 const LITERAL_PATH: Trap = Trap {
     when: |it| is_pattern(it.value),
     title: |object, value| say!(title_path_matched, object, value),
-    why: texts::why_prefix_exact,
-    fix: texts::fix_use_plain,
+    why: texts::why_prefix_exact(),
+    fix: texts::fix_use_plain(),
     ..Trap::DEFAULT
 };
 
@@ -82,7 +82,7 @@ const REWRITTEN_PATH: Trap = Trap {
             || has_annotation(it.spec, &["-snippet"])
             || class(it.spec).is_some_and(|name| !name.contains("nginx"))
     },
-    fix: texts::fix_strip_prefix,
+    fix: texts::fix_strip_prefix(),
     other_end: |it| Some(it.spec.annotation(REWRITE)?.span),
     ..Trap::DEFAULT
 };
@@ -92,8 +92,8 @@ const TLS_HOST: Trap = Trap {
     field: "spec.tls.*.hosts.*",
     unless: |it| it.spec.root.at("spec.defaultBackend").is_some(),
     title: |object, value| say!(title_tls_but, object, value),
-    why: texts::why_none_tls,
-    fix: texts::fix_use_same,
+    why: texts::why_none_tls(),
+    fix: texts::fix_use_same(),
     other_end: |it| Some(it.spec.root.select("spec.rules.*.host").first()?.span),
     ..Trap::DEFAULT
 };
