@@ -85,7 +85,7 @@ fn title_of_group(title: &Wording, group: &NodeGroup) -> Wording {
         Shared::Pool(pool) => say!(nodes_pool, n, pool),
         Shared::Nothing => say!(nodes, n),
     };
-    say!(affected, title, nodes)
+    say!(title_of_group, title, nodes)
 }
 
 /// Once a message has given the cause of a state, the state's own guesses and commands are replaced by a reference to it.
@@ -96,7 +96,7 @@ fn defer_to_causes(candidates: &mut [Candidate], causes: &Causes) {
         let cause = candidates.get(edge.cause).filter(|_| is_explained).map(|it| it.title.clone());
         if let Some((cause, effect)) = cause.zip(candidates.get_mut(edge.effect)) {
             effect.why = edge.because.clone();
-            effect.fix = say!(fix, cause);
+            effect.fix = say!(fix_root_cause, cause);
             effect.next = Vec::new();
         }
     }

@@ -24,7 +24,7 @@ const MAX_PASSING_COUNT: u64 = 20;
 /// The candidates that remain, the most severe first.
 pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     // A candidate rests either on the meaning of one message, or on a check of objects that may quote several.
-    let (mut checks, meanings) = candidates.into_iter().partition::<Vec<_>, _>(|it| it.reading.is_none());
+    let (mut checks, meanings): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| it.reading.is_none());
     checks.retain(|it| {
         let is_passing = it.depth == Depth::Failure && is_passing(input, it);
         is_passing.then(|| trace.note(it, Decision::Passing)).is_none()

@@ -55,13 +55,13 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     }
     if let Some(secs) = reading.overdue_secs {
         candidate.hazards.clear();
-        candidate.title = say!(title, title = candidate.title, n = secs / 60);
-        candidate.why = say!(why_message_normal, age = age(secs));
-        candidate.fix = say!(fix);
+        candidate.title = say!(title_overdue, title = candidate.title, n = secs / 60);
+        candidate.why = say!(why_overdue, age = age(secs));
+        candidate.fix = say!(fix_overdue);
     }
     if let Some((sentence, span)) = value("address").and_then(|it| mentioned::holder(cluster, &it)) {
         candidate.why = candidate.why.then(&sentence);
-        candidate.evidence.add(span, say!(address));
+        candidate.evidence.add(span, say!(note_has_address));
     } else if advisor.entry.is_generic()
         && advisor.entry.has_tag(Tag::Unreachable)
         && let Some(sentence) = value("address").and_then(|it| mentioned::usual_server(&it))
@@ -70,7 +70,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     }
     if let Some((sentence, span)) = mentioned::namesake(cluster, chain.cause(), subject) {
         candidate.why = candidate.why.then(&sentence);
-        candidate.evidence.add(span, say!(name));
+        candidate.evidence.add(span, say!(note_has_name));
     }
 }
 

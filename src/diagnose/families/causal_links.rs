@@ -256,7 +256,7 @@ pub fn nobody_listens(_: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wor
 
 /// A log shows that etcd has no leader, so heartbeats are not stored.
 pub fn nothing_stored(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
-    let has_no_leader = !input.logs_meaning("etcd-no-leader").collect::<Vec<_>>().is_empty();
+    let has_no_leader = input.logs_meaning("etcd-no-leader").next().is_some();
     has_no_leader.then(|| say!(etcd_no_leader))
 }
 

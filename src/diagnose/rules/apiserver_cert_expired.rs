@@ -45,7 +45,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         (title, why, fix) = wrong_clock();
     } else if is_ambiguous {
         title = say!(title_api_server_not);
-        fix = Wording::then(&say!(fix_check_clocks), &fix);
+        fix = say!(fix_check_clocks).then(&fix);
     }
     if address.as_deref().is_some_and(|it| is_managed_host(kubectl_errors::host_of(it))) {
         (why, fix) = managed_words(validity);

@@ -29,7 +29,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Go checks the name before the CA, so the message says nothing about trust. Source: golang/go src/crypto/x509/verify.go.
     let mut why = say!(why_typically_happens);
     if !names.is_empty() {
-        why = Wording::then(&say!(why_certificate_valid, names), &why);
+        why = say!(why_certificate_valid, names).then(&why);
     }
     let next = vec![
         kubectl_errors::show_kubeconfig(),

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts = input.logs_meaning("apiserver-etcd-unreachable").collect::<Vec<_>>();
+    let mut facts: Vec<_> = input.logs_meaning("apiserver-etcd-unreachable").collect();
     facts.retain(|it| log_findings::is_from_program(it, "kube-apiserver"));
     // A few attempts fail while both start.
     let Some(first) = facts.first().filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };

@@ -74,7 +74,7 @@ fn unlisted(input: &Input<'_>) -> Vec<Candidate> {
                 Candidate::warning(say!(title_api_not, name))
                     .likely()
                     .about(&id)
-                    .why(Wording::then(&say!(why_api_server_up), &effect()))
+                    .why(say!(why_api_server_up).then(&effect()))
                     .fix(say!(fix_find_backing))
                     .run(command!("kubectl describe apiservice {name}", name).suggest(say!(shows_backing_service)))
                     .proof(Proof::new(error.span, say!(note_kubectl_error))),

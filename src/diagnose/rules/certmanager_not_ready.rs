@@ -67,7 +67,7 @@ fn refused(it: &Other) -> Option<Candidate> {
     (!matches!(state, "valid" | "ready" | "processing")).then(|| {
         Candidate::warning(say!(title_acme_challenge, name))
             .about(&it.id)
-            .why(Wording::then(&why.wording(), &Wording::value(shorten_message(&reason.value))))
+            .why(why.wording().then(&Wording::value(shorten_message(&reason.value))))
             .fix(fix.wording())
             .run(command!("kubectl get ingress,pods -A -o wide -l acme.cert-manager.io/http01-solver=true").suggest(say!(shows_solver_pod)))
             .proof(Proof::new(reason.span, say!(note_cert_manager)))

@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts = input.logs_meaning("controlplane-container-exits").collect::<Vec<_>>();
+    let mut facts: Vec<_> = input.logs_meaning("controlplane-container-exits").collect();
     // Without etcd the API server cannot start, and without that the others cannot either.
     facts.sort_by_key(|it| {
         let names = ["etcd", "kube-apiserver"];

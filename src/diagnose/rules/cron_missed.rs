@@ -35,10 +35,11 @@ fn finding(input: &Input<'_>, cron: &ObjectRef) -> Option<Candidate> {
     let (why, fix) = match event.reason.as_str() {
         // Source: kubernetes/kubernetes pkg/controller/cronjob/utils.go: since 1.21 only a warning.
         "TooManyMissedTimes" | "FailedNeedsStart" => (
-            Wording::then(
-                &say!(why_cronjob_missed),
-                &if event.reason == "FailedNeedsStart" { say!(why_old_kubernetes) } else { say!(why_controller_starts) },
-            ),
+            say!(why_cronjob_missed).then(&if event.reason == "FailedNeedsStart" {
+                say!(why_old_kubernetes)
+            } else {
+                say!(why_controller_starts)
+            }),
             say!(fix_set_startingdeadlineseconds),
         ),
         "UnknownTimeZone" => (say!(why_controller_not, message = shorten_message(&event.message)), say!(fix_set_timezone)),

@@ -129,7 +129,7 @@ fn finding(input: &Input<'_>, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     .about(id)
     .also(waiting.iter().map(|pod| pod.id.clone()).collect())
     .why(match check.map(|it| explain_probe_answer(&it.message)) {
-        Some(check) => Wording::then(&mechanism.then(&serving), &check),
+        Some(check) => mechanism.then(&serving).then(&check),
         None => mechanism.then(&serving),
     })
     .fix(say!(fix, of, name))

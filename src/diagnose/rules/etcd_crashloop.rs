@@ -42,7 +42,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         it.fix = if log_findings::worst_line(input, &it.subject).is_some_and(|it| Said::DiskFull.is_in(&it.message)) {
             say!(fix)
         } else {
-            Wording::then(&it.fix, &say!(why_common_cause))
+            it.fix.then(&say!(why_common_cause))
         };
         it.next.push(command!("df -h /var/lib/etcd; df -i /var/lib/etcd").suggest_on(node, say!(shows)));
     }

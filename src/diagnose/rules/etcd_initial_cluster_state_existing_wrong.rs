@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts = input.logs_meaning("etcd-initial-cluster-state-existing-wrong").collect::<Vec<_>>();
-    facts.extend(input.logs_meaning("etcd-member-removed").collect::<Vec<_>>());
+    let mut facts: Vec<_> = input.logs_meaning("etcd-initial-cluster-state-existing-wrong").collect();
+    facts.extend(input.logs_meaning("etcd-member-removed"));
     // A member that is ready has joined. It logs the same words about a peer that has not.
     facts.retain(|it| input.health(&log_findings::log_object(input, it)) != Health::Healthy);
     let Some(first) = facts.first() else { return Vec::new() };

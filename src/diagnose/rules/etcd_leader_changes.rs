@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts = input.logs_meaning("etcd-leader-changes").collect::<Vec<_>>();
+    let mut facts: Vec<_> = input.logs_meaning("etcd-leader-changes").collect();
     // Each election writes up to three lines, and every start has one. Elections that are spread over days are routine maintenance.
     facts.retain(|it| it.count >= MIN_LINES && matches!((it.first, it.last), (Some(first), Some(last)) if last.0 - first.0 < DAY_SECS));
     let Some(first) = facts.first() else { return Vec::new() };

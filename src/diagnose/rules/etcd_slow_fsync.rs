@@ -24,13 +24,13 @@ pub(super) const RULE: Rule = Rule {
 const MIN_LINES: u64 = 3;
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts = input.logs_meaning("etcd-slow-fsync").collect::<Vec<_>>();
-    facts.extend(input.logs_meaning("etcd-readindex-slow").collect::<Vec<_>>());
+    let mut facts: Vec<_> = input.logs_meaning("etcd-slow-fsync").collect();
+    facts.extend(input.logs_meaning("etcd-readindex-slow"));
     let lines = log_findings::line_count(&facts);
     let lost = input.logs_meaning("leader-election-lost").next().is_some();
     let Some(first) = facts.first().filter(|_| lost || lines >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
-    let timed_out = !input.logs_meaning("apiserver-request-timeout-etcd").collect::<Vec<_>>().is_empty();
+    let timed_out = input.logs_meaning("apiserver-request-timeout-etcd").next().is_some();
     // Source: etcd's own limits, 100 ms for an answer and 1 s for a write to disk, as its messages print them.
     let (severity, title) = if lost {
         (Severity::Warning, say!(etcd_too_slow_controllers, who))

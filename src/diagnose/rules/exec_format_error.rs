@@ -49,7 +49,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     });
     let mut why = say!(why_image_built);
     if let Some(arch) = arch {
-        why = Wording::then(&say!(why_node_architecture, arch), &why);
+        why = say!(why_node_architecture, arch).then(&why);
     }
     Some(
         Candidate::critical(group.one_or_several(say!(title_cannot_run, name), |n, workload| say!(title_pods_cannot, n, workload)))

@@ -98,7 +98,7 @@ fn lost_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<W
 
 /// Lost leases in the logs of both components.
 fn lost<'a>(input: &'a Input<'_>) -> Vec<&'a LogFact> {
-    let mut facts = input.logs_meaning("leader-election-lost").collect::<Vec<_>>();
+    let mut facts: Vec<_> = input.logs_meaning("leader-election-lost").collect();
     facts.retain(|it| log_findings::is_from_program(it, "kube-controller-manager") || log_findings::is_from_program(it, "kube-scheduler"));
     facts
 }

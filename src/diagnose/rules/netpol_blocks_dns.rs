@@ -55,7 +55,7 @@ fn findings(input: &Input<'_>) -> Vec<Candidate> {
 
 /// The failed lookups that a policy may explain.
 fn lookup_errors<'a>(input: &'a Input<'_>, policies: &Policies<'a>) -> Vec<&'a LogFact> {
-    let all = ["host-unknown", "dns-no-answer"].iter().flat_map(|id| input.logs_meaning(id).collect::<Vec<_>>());
+    let all = ["host-unknown", "dns-no-answer"].iter().flat_map(|id| input.logs_meaning(id));
     // An answer such as "no such name" means that DNS was reached.
     let unanswered = all.filter(|it| !["no such host", "NXDOMAIN"].iter().any(|words| it.message.contains(words)));
     let is_allowed = |fact: &LogFact| {

@@ -84,7 +84,7 @@ fn waits_for_named_volume(
         }
     };
     let title = say!(pvc_waiting_specific, name, wanted);
-    let why = Wording::then(&say!(why_claim_names), &volume_state);
+    let why = say!(why_claim_names).then(&volume_state);
     let fix = say!(fix_create_volume);
     next.insert(0, command!("kubectl get pv {wanted} -o yaml", wanted).suggest(say!(shows_volume_status)));
     Candidate::with_severity(severity, title).confidence(confidence).about(&claim.id).why(why).fix(fix).steps(next).proof(evidence)

@@ -41,7 +41,7 @@ type Bindings<'a> = BTreeMap<&'a str, Vec<(&'a Spec, Option<&'a str>)>>;
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(bindings) = bindings(input).filter(|it| !it.is_empty()) else { return Vec::new() };
     // A log with the refusal is better evidence, and another rule reports it.
-    if !input.logs_meaning("rbac-forbidden-app").collect::<Vec<_>>().is_empty() {
+    if input.logs_meaning("rbac-forbidden-app").next().is_some() {
         return Vec::new();
     }
     input.graph.workloads().filter(|it| it.is_complete()).filter_map(|it| finding(input, &bindings, it)).collect()

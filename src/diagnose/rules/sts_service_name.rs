@@ -31,8 +31,7 @@ fn finding(input: &Input<'_>, set: &Other) -> Option<Candidate> {
     let proof = service.sightings.first().copied().unwrap_or_default();
     let place = stated.map(|it| it.span).or(set.sightings.first().copied())?;
     // The Service that it names may exist unpasted, and no pod fails without one unless it looks up its peers.
-    let severity =
-        if certain || !input.logs_meaning("host-unknown").collect::<Vec<_>>().is_empty() { Severity::Warning } else { Severity::Info };
+    let severity = if certain || input.logs_meaning("host-unknown").next().is_some() { Severity::Warning } else { Severity::Info };
     Some(
         Candidate::with_severity(severity, say!(title, name, service = service_name))
             .confidence(if certain { Confidence::Certain } else { Confidence::Possible })

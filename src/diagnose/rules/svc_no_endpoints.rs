@@ -53,7 +53,7 @@ impl<'a> Neighbours<'a> {
 /// Services that the text does not show, from the log of an ingress controller.
 fn from_ingress_logs(input: &Input<'_>) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = Vec::new();
-    for fact in input.logs_meaning("svc-no-endpoints").collect::<Vec<_>>() {
+    for fact in input.logs_meaning("svc-no-endpoints") {
         // `Service "shop/web" does not have any active Endpoint.`
         let Some((namespace, name)) = fact.message.split('"').find_map(|it| it.split_once('/')) else { continue };
         let id = ObjectRef::namespaced(Kind::Service, namespace, name);

@@ -117,13 +117,7 @@ impl Run {
         }
         let of = LogOf { program: Some(tool), ..LogOf::default() };
         let values = [("node", host.unwrap_or_default()), ("command", command), ("reason", output)];
-        Stated::new("installer-command-failed", &values).emit(
-            of,
-            Level::Error,
-            if output.is_empty() { command } else { output },
-            span,
-            sink,
-        );
+        Stated::new("installer-command-failed", &values).emit(of, Level::Error, &format!("{command}: {output}"), span, sink);
     }
 }
 
