@@ -19,8 +19,15 @@ pub fn follow_ups(diagnosis: &Diagnosis, resources: &[Resource], namespaces: &Na
     let findings = diagnosis.incidents.iter().flat_map(|incident| incident.findings()).filter_map(|at| diagnosis.findings.get(at));
     let steps = own.chain(findings.flat_map(|finding| &finding.next)).chain(diagnosis.unexplained.iter().flat_map(|it| &it.next));
     let mut seen = BTreeSet::new();
-    let details = steps.flat_map(|step| details(step, resources)).filter(|it| is_within(it, namespaces));
+    let details = steps.flat_map(|step| details(step, resources)).filter(|it| is_within(it, namespaces)).flat_map(with_current_log);
     details.filter(|it| seen.insert(it.clone())).map(Query::Detail).collect()
+}
+
+/// Just after a crash, the error is in the current log, and the kubelet may have removed the previous container.
+fn with_current_log(detail: Detail) -> impl Iterator<Item = Detail> {
+    let mut current = detail.clone();
+    let was_previous = if let Subject::Log { is_previous, .. } = &mut current.subject { std::mem::take(is_previous) } else { false };
+    std::iter::once(detail).chain(was_previous.then_some(current))
 }
 
 fn details(step: &Step, resources: &[Resource]) -> Vec<Detail> {
@@ -111,6 +118,14 @@ mod tests {
             ("kubectl delete pod -n shop web-1 && kubectl describe pvc -n shop data", "describe persistentvolumeclaims -n shop data"),
         ] {
             assert_eq!(queries(suggested), expected, "{suggested}");
+        }
+    }
+
+    #[test]
+    fn the_current_log_is_fetched_with_the_previous_one() {
+        for (suggested, expected) in [("kubectl logs -n a b --previous", &[true, false][..]), ("kubectl logs -n a b", &[false])] {
+            let all = details(&Command::parse(suggested).step(Phrase::default()), &[]).into_iter().flat_map(with_current_log);
+            assert_eq!(all.map(|it| matches!(it.subject, Subject::Log { is_previous: true, .. })).collect::<Vec<_>>(), expected);
         }
     }
 

@@ -20,7 +20,7 @@ use crate::options::Options;
 /// New logs can point to another workload, whose logs are then fetched too.
 const FOLLOW_UP_ROUNDS: usize = 3;
 /// The most logs and descriptions in one round.
-const MAX_FOLLOW_UPS: usize = 20;
+const MAX_FOLLOW_UPS: usize = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
@@ -66,6 +66,8 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
         kubectl.notice(&phrase!("{problem}, so no objects were collected", "{problem}，未收集到任何对象", problem = problem));
         return Ok(false);
     }
+    // While etcd hangs, this still answers. After the lists have timed out, the kubelet may have restarted the API server.
+    kubectl.run_one(Query::Readiness)?;
     let mut pods = kubectl.run_one(Query::List(Resource::pods(), namespaces.clone()))?;
     if pods == Outcome::Forbidden && namespaces == Namespaces::All {
         kubectl.notice(&phrase!(
@@ -78,7 +80,6 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     let resources = Resource::wanted(&kubectl.run_one(Query::ApiResources)?.text());
     let others: Vec<&Resource> = resources.iter().filter(|it| **it != Resource::pods()).collect();
     let mut queries: Vec<Query> = others.iter().map(|it| Query::List((*it).clone(), namespaces.clone())).collect();
-    queries.push(Query::Readiness);
     // It reads the Services of kube-system.
     queries.extend((namespaces == Namespaces::All).then_some(Query::ClusterInfo));
     kubectl.expect(queries.len());
