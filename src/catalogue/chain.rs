@@ -124,6 +124,8 @@ fn around_generic<'a>(lead: &'a Match, matches: &'a [Match]) -> (&'a Match, Opti
     let wrapper = heaviest(beside().filter(|it| role(it) == Role::Wrapper && !it.meaning.entry.general && start(it) < start(lead)));
     let is_as_specific = |it: &Match| !it.meaning.entry.general || lead.meaning.entry.general;
     let cause = innermost(beside().filter(|it| role(it) == Role::Generic && is_as_specific(it) && start(it) >= end(lead)));
+    // A second wording of the same cause that follows directly would take the last word of the first for its slot.
+    let cause = cause.filter(|it| it.meaning.entry.id != lead.meaning.entry.id || start(it) > end(lead));
     match wrapper {
         Some(wrapper) => (wrapper, Some(cause.unwrap_or(lead))),
         None => (cause.unwrap_or(lead), None),

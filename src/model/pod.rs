@@ -134,6 +134,8 @@ pub struct Mount {
 /// Source: kubelet `MaxContainerBackOff` (5 minutes), the default of every release to date.
 pub const BACK_OFF_CAP_SECS: i64 = 300;
 
+/// The field of a container with the start of its previous run.
+pub(crate) const LAST_STARTED: &str = "lastState.startedAt";
 /// The field with the number of readiness gates that are met, as tables print it: `0/1`.
 pub(crate) const GATES_MET: &str = "readinessGatesMet";
 

@@ -6,6 +6,7 @@ mod more_objects;
 mod safe_advice;
 mod sharing;
 mod strangers;
+mod twins;
 
 use porthole::base::kind::Kind;
 use porthole::diagnose::diagnosis::Diagnosis;

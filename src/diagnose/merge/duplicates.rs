@@ -3,8 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
+use crate::model::spec::may_be_same_namespace;
 
 /// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.
 pub(super) type Objects = BTreeSet<ObjectRef>;
@@ -22,11 +24,14 @@ pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate
     // A summary of a message lacks its values, and adds nothing if the message itself is there.
     let has_values = |it: &Candidate| it.chain().is_some_and(|chain| !chain.outer.slots.is_empty() || chain.inner.is_some());
     let with_values: BTreeSet<&str> = candidates.iter().filter(|it| has_values(it)).map(|it| it.id).collect();
+    // With a single namespace, a message that names none is from the same.
+    let is_spread = candidates.iter().filter_map(|it| own_namespace(input, it)).collect::<BTreeSet<_>>().len() > 1;
     let mut joined: Vec<Candidate> = Vec::new();
     let mut places: BTreeMap<_, (usize, Objects)> = BTreeMap::new();
     let (detailed, summaries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(has_values);
     for candidate in detailed.into_iter().chain(summaries) {
-        let key = (candidate.id, candidate.title.clone());
+        let namespace = own_namespace(input, &candidate).filter(|_| is_spread).map(str::to_owned);
+        let key = (candidate.id, candidate.title.clone(), namespace);
         if let Some((first, objects)) = places.get_mut(&key).and_then(|(at, objects)| Some((joined.get_mut(*at)?, objects))) {
             absorb(first, &candidate, objects);
         } else if has_values(&candidate) || !with_values.contains(&candidate.id) {
@@ -37,11 +42,30 @@ pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate
     joined
 }
 
+/// The namespace to which a fault is confined. The same words in another one are about another database, Service or ConfigMap,
+/// unless they are about a part of the cluster that all namespaces share.
+fn own_namespace<'c>(input: &Input<'_>, candidate: &'c Candidate) -> Option<&'c str> {
+    let message = input.message(*candidate.messages.first()?)?;
+    // The full name of a Service means the same in every namespace.
+    if message.statement.text.contains(".svc") {
+        return None;
+    }
+    let mut sites = candidate.chain().into_iter().flat_map(|chain| chain.outer.entry.site());
+    let is_shared = sites.any(|site| match site {
+        Site::Pod | Site::Service | Site::Config | Site::Entry | Site::External | Site::Kubectl => false,
+        // A short name means something else in each namespace.
+        Site::Dns => message.speaker != Some(Speaker::Pod),
+        _ => true,
+    });
+    candidate.subject.namespace.as_deref().filter(|_| !is_shared)
+}
+
 /// Joins adjacent findings of one rule that have the same text, as when each API server lacks the same flag. The commands of the first are
 /// kept.
 pub(super) fn join_same_words(candidates: Vec<Candidate>) -> Vec<Candidate> {
     let is_same = |one: &Candidate, other: &Candidate| {
         (one.id, one.severity, one.confidence) == (other.id, other.severity, other.confidence)
+            && may_be_same_namespace(one.subject.namespace.as_deref(), other.subject.namespace.as_deref())
             && (&one.title, &one.why, &one.fix) == (&other.title, &other.why, &other.fix)
     };
     let mut joined: Vec<Candidate> = Vec::with_capacity(candidates.len());

@@ -1,11 +1,12 @@
 //! How long ago a container exited or a pod was evicted, and which of several events is the newest.
 
+use crate::base::time::Stamp;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::is_old;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
-use crate::model::pod::Pod;
+use crate::model::pod::{Container, LAST_STARTED, Pod};
 
 /// Seconds since a container of the pod last exited; `None` if the text does not show it.
 pub(crate) fn ended_ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {
@@ -30,6 +31,24 @@ pub(crate) fn is_eviction_recent(input: &Input<'_>, pod: &Pod) -> bool {
     // If the newest thing in the text is the description of an evicted pod, the user is asking about that eviction.
     let newest = pod.fields.contains_key("message") && input.now.as_ref().map(|it| it.value) == pod.started.as_ref().map(|it| it.value);
     young || newest || event.is_some_and(|age| age.is_none_or(|age| !is_old(age)))
+}
+
+/// A run must outlast the failed one this many times, because the time until a crash varies.
+const RECOVERY_FACTOR: i64 = 3;
+/// A shorter run proves nothing, however quickly the last one failed: a probe needs this long to kill a container.
+const MIN_RECOVERY_SECS: i64 = 120;
+
+/// For how many seconds a restarted pod has been running, if it is ready and that is far longer than its last failed run.
+pub(crate) fn recovered_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
+    let now = cluster.now.as_ref().filter(|_| pod.is_ready() == Some(true))?.value.0;
+    let up_secs = |it: &Container| {
+        let failed_run = it.last_finished.as_ref()?.value.0 - Stamp::parse(&it.fields.get(LAST_STARTED)?.value)?.0;
+        let up = now - it.started.as_ref()?.value.0;
+        (up >= failed_run.saturating_mul(RECOVERY_FACTOR).max(MIN_RECOVERY_SECS)).then_some(up)
+    };
+    let restarted = pod.containers.iter().filter(|it| (!it.init || it.sidecar) && it.restarts.as_ref().is_some_and(|it| it.value > 0));
+    // `None` is the least, so one container without proof decides.
+    restarted.map(up_secs).min()?
 }
 
 /// The newest event: the lowest age, then the last in the text.

@@ -17,14 +17,15 @@ use crate::base::time::Stamp;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::{Role, Speaker};
-use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::recency::{ended_ago, recovered_secs};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
-use crate::model::query::workload::workload_name;
+use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
@@ -127,6 +128,7 @@ impl<'a> Timeline<'a> {
                 Standing::Resolved(Resolution::Isolated)
             }
             (Record::Other, Some(_)) => Standing::Current,
+            (Record::Other, None) if self.asks_for_deleted_pod(statement) => Standing::Resolved(Resolution::Gone),
             // A collector tries many commands, and some fail on every cluster.
             (Record::Other, None) if self.is_beside_state(statement.span) && chain.is_none_or(is_minor) => {
                 Standing::Resolved(Resolution::Isolated)
@@ -139,6 +141,13 @@ impl<'a> Timeline<'a> {
     fn is_side_remark(&self, statement: &Statement<'_>, id: &ObjectRef) -> bool {
         let is_detail = |(name, value): (&str, &str)| matches!(value, "True" | "False") && !MAIN_CONDITIONS.contains(&name);
         id.is_stand_in() || id.kind != Kind::Node && statement.state.is_some_and(is_detail) && self.cluster.health(id) != Health::Harmed
+    }
+
+    /// Whether kubectl did not find a pod that its events show, and that was deleted before the pods were listed.
+    fn asks_for_deleted_pod(&self, statement: &Statement<'_>) -> bool {
+        let quoted = statement.text.split_once("pods \"").and_then(|(_, rest)| rest.split_once("\" not found"));
+        let pod = quoted.filter(|_| statement.carrier == Carrier::Answer).map(|(name, _)| ObjectRef::pod(statement.namespace, name));
+        pod.is_some_and(|id| self.cluster.health(&id) == Health::Gone && self.cluster.events_about(&id).next().is_some())
     }
 
     /// Whether a line is part of a log.
@@ -226,13 +235,20 @@ fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
     let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count);
     // Without the time of the last restart, more than one an hour shows that it is recent.
     let hours = pod.age_secs.as_ref().map_or(0, |age| u64::try_from(age.value / OLD_SECS).unwrap_or_default());
-    restarts >= MIN_REPEATS && ended_ago(cluster, pod).map_or(restarts > hours, |ago| ago <= RECENT_SECS)
+    restarts >= MIN_REPEATS
+        && recovered_secs(cluster, pod).is_none()
+        && ended_ago(cluster, pod).map_or(restarts > hours, |ago| ago <= RECENT_SECS)
 }
 
+/// After a rollout, the successor has another spec, so the errors of the old pod say nothing about it.
 fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
     let (namespace, workload) = gone.workload();
-    let is_successor = |id: &ObjectRef, name: &str| id.kind == gone.kind && id.namespace.as_deref() == namespace && name == workload;
-    cluster.noteworthy_pods().any(|pod| is_successor(&pod.id, workload_name(pod)) && pod.is_well() == Some(false))
+    let old = Pod::new(gone.clone());
+    let is_successor = |pod: &Pod| {
+        let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
+        pod.id.kind == gone.kind && pod.id.namespace.as_deref() == namespace && workload_name(pod) == workload && is_same_revision
+    };
+    cluster.noteworthy_pods().any(|pod| is_successor(pod) && pod.is_well() == Some(false))
 }
 
 /// Marks errors as superseded if a later run of the same command has a different error. `messages` is sorted by position.

@@ -109,6 +109,12 @@ fn culprit(pod: &Pod) -> Option<&Container> {
     pod.containers.iter().find(waits).or_else(|| pod.containers.iter().find(|it| it.exit_code.is_some() && !it.init))
 }
 
+/// The memory limit of a container that was killed, although it has no probe that could make the kubelet kill it.
+fn only_killer(container: &Container, exit_code: i64) -> Option<&Seen<String>> {
+    let has_probe = ["Liveness", "Startup"].iter().any(|probe| container.probes.contains_key(probe));
+    container.fields.get("resources.limits.memory").filter(|_| exit_code == 137 && !has_probe && !out_of_memory(container))
+}
+
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let count = group.pods().filter_map(|pod| pod.restarts.as_ref()).map(|it| it.value.count).max();
@@ -140,6 +146,11 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         if !out_of_memory(container) {
             let meaning = exit_code_meaning(code.value);
             (why, fix) = (why.then(&meaning.why.wording()), meaning.fix.wording());
+        }
+        if let Some(limit) = only_killer(container, code.value) {
+            evidence = evidence.and(limit.span, say!(note_memory_limit));
+            why = say!(why_last_run, name, code = code.value).then(&say!(why_memory_limit, limit = limit.value));
+            fix = say!(fix_memory_limit, limit = limit.value);
         }
         is_explained = true;
     }

@@ -36,6 +36,9 @@ en:
   restart: ', 1 restart'
   restarts: ', {count} restarts'
   up_restarts: ', up to {count} restarts'
+  note_memory_limit: the memory limit
+  why_memory_limit: 'The container was killed (SIGKILL), and has no liveness or startup probe. It probably exceeded its memory limit of {limit}: the runtime does not always report that as OOMKilled.'
+  fix_memory_limit: Check the kernel log of the node for `Memory cgroup out of memory`. If it is there, raise the memory limit above {limit} or reduce the memory use.
 zh:
   summary: 容器反复退出，或出错退出。
   new_pods_keep: 它的新 Pod 反复崩溃
@@ -74,3 +77,6 @@ zh:
   restart: ，已重启 1 次
   restarts: ，已重启 {count} 次
   up_restarts: ，最多已重启 {count} 次
+  note_memory_limit: 内存限制
+  why_memory_limit: 容器被 SIGKILL 终止，而它没有存活探针或启动探针。很可能是超出了 {limit} 的内存限制：运行时并不总是把这种情况报告为 OOMKilled。
+  fix_memory_limit: 在节点的内核日志中查找 `Memory cgroup out of memory`。如果存在，把内存限制调到 {limit} 以上，或减少内存用量。

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::recency::{ended_ago, recovered_secs};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_restarts_recent as texts;
 use crate::model::pod::Container;
@@ -116,6 +116,13 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
     let name = group.first.id.name.as_str();
     let (count, ago) = group.pods().filter_map(|pod| restarts(cluster, pod)).max_by_key(|(count, ago)| (*count, -ago))?;
     let minutes = ago / 60;
+    if let Some(secs) = group.pods().map(|pod| recovered_secs(cluster, pod)).min().flatten() {
+        let title = group.one_or_several(say!(title_recovered, name, count, minutes = secs / 60), |n, workload| {
+            say!(title_pods_recovered, n, workload, count, minutes = secs / 60)
+        });
+        let draft = Candidate::info(title).likely().about(&group.first.id).also(group.also()).why(say!(why_recovered));
+        return Some(draft.fix(say!(fix_recovered)).proof(group.quote(say!(note_restart_count))));
+    }
     if !group.pods().any(|pod| goes_on(cluster, pod)) {
         let title = say!(title_restarted_times, name, count, minutes);
         return Some(Candidate { severity: Severity::Info, ..restart_finding(group, title) });

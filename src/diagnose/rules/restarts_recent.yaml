@@ -13,6 +13,10 @@ en:
   fix: Check the container's Last State. OOMKilled points to the memory limit, exit code 143 or 137 with `Killing` events to a probe, and anything else to the application.
   shows_last_state: 'Last State: reason and exit code'
   note_restart_count: restart count and last restart
+  title_recovered: '{name} recovered {minutes} ‹minute|minutes› ago, after {count} ‹restart|restarts›'
+  title_pods_recovered: '{n} pods of {workload} recovered {minutes} ‹minute|minutes› ago, after up to {count} ‹restart|restarts›'
+  why_recovered: The container is ready, and has been running for much longer than its last failed run.
+  fix_recovered: No action is needed.
 zh:
   summary: Pod 反复重启，最近一次在一小时内。
   title_keeps_restarting: '{name} 反复重启：{days} 天内 {count} 次'
@@ -28,3 +32,7 @@ zh:
   fix: 查看容器的 Last State：OOMKilled 指向内存上限；退出码 143 或 137 且有 `Killing` 事件指向探针；其余指向程序自身。
   shows_last_state: Last State：原因与退出码
   note_restart_count: 重启的次数与时间
+  title_recovered: '{name} 重启 {count} 次后，已于 {minutes} 分钟前恢复'
+  title_pods_recovered: '{workload} 的 {n} 个 Pod 最多重启 {count} 次后，已于 {minutes} 分钟前恢复'
+  why_recovered: 容器已就绪，且本次运行的时间已远超上一次失败的那次运行。
+  fix_recovered: 无需处理。

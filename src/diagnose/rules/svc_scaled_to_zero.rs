@@ -49,12 +49,17 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
     let proof = zero.at("summary.replicas").or(zero.at("spec.replicas"))?.span;
     let of = namespace_flag(&service.id);
     let resource = zero.id.kind.name().to_ascii_lowercase();
+    let is_dns = service.id == ObjectRef::namespaced(Kind::Service, "kube-system", "kube-dns");
+    let draft = if is_dns {
+        Candidate::critical(say!(title_dns, workload)).why(say!(why_dns))
+    } else {
+        Candidate::warning(say!(title, name, workload)).why(say!(why, workload))
+    };
     Some(
-        Candidate::warning(say!(title, name, workload))
+        draft
             .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
             .about(&service.id)
             .also(vec![zero.id.clone()])
-            .why(say!(why, workload))
             // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
             .fix(say!(fix, resource, of, workload))
             .run(command!("kubectl describe {resource}{of} {workload}", resource, of, workload).suggest(say!(shows_when_scaled)))

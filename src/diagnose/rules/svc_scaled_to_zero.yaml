@@ -7,6 +7,8 @@ en:
   shows_who_set: who set `replicas`
   note_scaled_replicas: scaled to 0 replicas
   note_service_selects: what the Service selects
+  title_dns: 'Cluster DNS is down: {workload} is scaled to 0'
+  why_dns: Pods resolve names through the Service kube-dns, which now has no pods. Connections by name fail, inside and outside the cluster.
 zh:
   summary: Service 指向的工作负载被缩容到了 0。
   title: Service {name} 没有可用的 Pod：{workload} 已缩容到 0
@@ -16,3 +18,5 @@ zh:
   shows_who_set: 是谁设置了 `replicas`
   note_scaled_replicas: 期望副本数为 0
   note_service_selects: Service 的选择算符
+  title_dns: 集群 DNS 不可用：{workload} 已缩容到 0
+  why_dns: Pod 通过 Service kube-dns 解析域名，而它现在没有任何 Pod。凡是按名称发起的连接，无论目标在集群内外，都会失败。

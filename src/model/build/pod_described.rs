@@ -7,7 +7,7 @@ use crate::base::time::Stamp;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Condition, Container, GATES_MET, Mount, Pod};
+use crate::model::pod::{Condition, Container, GATES_MET, LAST_STARTED, Mount, Pod};
 use crate::parse::cell::is_name;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
@@ -161,6 +161,9 @@ fn container(field: &Field, init: bool, part: &mut Part) -> Container {
         if let Some(value) = seen(key) {
             fields.insert(path.to_owned(), value);
         }
+    }
+    if let Some(last_started) = below("Last State", "Started") {
+        fields.insert(LAST_STARTED.to_owned(), last_started);
     }
     let mut probes = Map::new();
     for name in ["Liveness", "Readiness", "Startup"] {

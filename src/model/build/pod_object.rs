@@ -12,7 +12,7 @@ use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::details::{Fields, Kept};
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Condition, Container, Mount, Pod};
+use crate::model::pod::{Condition, Container, LAST_STARTED, Mount, Pod};
 use crate::parse::record::{Object, Places};
 
 /// Fields of the specification that have a field of their own in the model.
@@ -163,6 +163,10 @@ fn container(
         let text = |key: &str| mount.get(key).and_then(Value::str).map(str::to_owned);
         Some(Seen::new(Mount { path: text("mountPath")?, volume: text("name")? }, it.span(mount)))
     });
+    let mut fields = Fields::read_or_defer(spec, it.places, kept, |spec, places| flatten_at(spec, places, OWN));
+    if let Some(last_started) = of_last("startedAt").and_then(seen) {
+        fields.insert(LAST_STARTED.to_owned(), last_started);
+    }
     Container {
         name: spec.get("name").and_then(Value::str).unwrap_or_default().to_owned(),
         init,
@@ -184,7 +188,7 @@ fn container(
         restarts: number(of_status("restartCount")).and_then(|it| Some(Seen::new(u64::try_from(it.value).ok()?, it.span))),
         mounts: mounts.collect(),
         probes: Fields::read_or_defer(spec, it.places, kept, probes),
-        fields: Fields::read_or_defer(spec, it.places, kept, |spec, places| flatten_at(spec, places, OWN)),
+        fields,
     }
 }
 
