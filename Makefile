@@ -19,9 +19,10 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	words_from_the_input_are_quoted_in_commands
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
+PROGRAMS := $(abspath $(or $(CARGO_TARGET_DIR),target))/debug
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains live core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -88,11 +89,14 @@ drains: ## records real runs of kubectl drain in tests/simulation/drains/, in ab
 	@scripts/tools.sh drains
 	@PATH="$(CURDIR)/.tools/kubernetes:$$PATH" node scripts/drains/make.mjs $(CASES)
 
-live: ## collects from a real API server with the plugin, bash and PowerShell, in about 8 minutes (STORIES="bakery zoo" for others)
-	@scripts/tools.sh live
+lab: ## as root: breaks real clusters, diagnoses and repairs them (OPTIONS="target-port quota" for some, OPTIONS=--record to store the results)
+	@scripts/tools.sh lab
 	@cargo build --locked --quiet --bins
-	@PATH="$(abspath $(or $(CARGO_TARGET_DIR),target))/debug:$(CURDIR)/.tools/kubernetes:$(CURDIR)/.tools/powershell:$$PATH" STORIES="$(STORIES)" \
-		node --test --test-reporter=$(REPORTER) tests/live/*.test.mjs
+	@PATH="$(PROGRAMS):$(CURDIR)/.tools/powershell:$$PATH" node lab/run.mjs $(OPTIONS)
+
+lab-score: ## grades the diagnosis on the lab's recordings; needs no cluster
+	@cargo build --locked --quiet --bins
+	@node lab/score.mjs "$(PROGRAMS)/porthole" $(OPTIONS)
 
 fmt: lint-tools ## formats the code
 	@scripts/rustfmt.sh
@@ -105,6 +109,7 @@ lint: ## clippy for the host and for the page
 .PHONY: native-checks
 native-checks: override SLOW_TESTS :=
 native-checks: check
+	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAMS)/porthole"
 	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
 	@# With the same options as the other tests, only the examples are compiled.
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh build|lint|test|bench|drains|live|archive TARGET
+# usage: scripts/tools.sh build|lint|test|bench|drains|lab|archive TARGET
 set -euo pipefail
 cd "$(dirname "$0")/.."
 PATH=$PWD/.tools:$PATH
@@ -145,7 +145,7 @@ case ${1:-} in
   test) npm_packages; test_tools ;;
   bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
-  live) install_kubernetes; install_powershell ;;
+  lab) install_powershell ;;
   archive) static_target "${2:?the Rust target is missing}" ;;
-  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|live|archive TARGET" >&2; exit 2 ;;
+  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|lab|archive TARGET" >&2; exit 2 ;;
 esac

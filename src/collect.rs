@@ -4,7 +4,9 @@
 //! `last-applied-configuration`, which holds the values of a Secret that was created with `kubectl apply`.
 
 pub mod follow_up;
+pub(crate) mod logs;
 pub mod query;
 pub mod resources;
 pub mod script;
+pub(crate) mod table;
 pub mod transcript;

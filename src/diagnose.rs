@@ -88,7 +88,9 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
     let causes = link::link(&input, &candidates);
     let replicas = Replicas::new(cluster);
-    let incidents = rank::rank(cluster, &replicas, &candidates, causes.cascades(&candidates));
+    let cascades = causes.cascades(&candidates);
+    rank::raise_outages(cluster, &mut candidates, &cascades);
+    let incidents = rank::rank(cluster, &replicas, &candidates, cascades);
     let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
     let judgement = judge::judge(&ranked);
     advise::advise(&input, &mut candidates, &causes, &judgement);

@@ -3,6 +3,8 @@
 //!
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
 
+pub use crate::collect::logs::{MAX_SAMPLED_WORKLOADS, is_absent, unread_logs};
+pub use crate::collect::table::table_of;
 pub use crate::export::json_text::json_text;
 pub use crate::export::svg::svg_file;
 pub use crate::layout::scene::face::{Face, Symbol};

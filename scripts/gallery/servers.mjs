@@ -15,8 +15,6 @@ import { setTimeout as wait } from 'node:timers/promises';
 const PORT = Number(process.env.GALLERY_PORT ?? 23790);
 const [ETCD, PEER, API, MANAGER, SCHEDULER] = [0, 1, 2, 3, 4].map((it) => PORT + it);
 const TOKEN = 'made-for-this-run-only';
-/** Users without permissions, by the ClusterRole that live.mjs grants them. Each has the token `token-of-NAME`. */
-export const USERS = { 'cluster-admin': 'ada', view: 'vera' };
 /** The content type of a patch that merges lists by key. */
 export const MERGE = 'application/strategic-merge-patch+json';
 
@@ -56,13 +54,10 @@ export function path(kind, namespace, name) {
   return `/${group}${namespaced && namespace ? `/namespaces/${namespace}` : ''}/${plural}${name ? `/${name}` : ''}`;
 }
 
-/** @typedef {Record<string, string | number>} Flags */
-
 /**
  * Starts etcd and the API server in a folder of their own.
- * @param {Flags} [flags] more flags for the API server
  */
-export async function start(flags = {}) {
+export async function start() {
   const folder = mkdtempSync(`${tmpdir()}/gallery-`);
   const programs = /** @type {Map<string, import('node:child_process').ChildProcess>} */ (new Map());
   /**
@@ -83,10 +78,7 @@ export async function start(flags = {}) {
   const at = (/** @type {number} */ port) => `http://127.0.0.1:${port}`;
   const key = `${folder}/accounts.key`;
   execFileSync('openssl', ['genrsa', '-out', key, '2048'], { stdio: 'ignore' });
-  writeFileSync(
-    `${folder}/tokens.csv`,
-    [`${TOKEN},admin,admin,system:masters`, ...Object.values(USERS).map((it) => `token-of-${it},${it},${it}`), ''].join('\n'),
-  );
+  writeFileSync(`${folder}/tokens.csv`, `${TOKEN},admin,admin,system:masters\n`);
   mkdirSync(`${folder}/certs`);
   run('etcd', {
     'data-dir': `${folder}/etcd`,
@@ -110,7 +102,6 @@ export async function start(flags = {}) {
     'service-account-signing-key-file': key,
     'service-cluster-ip-range': '10.96.0.0/16',
     'endpoint-reconciler-type': 'none', // there is no address that others could reach
-    ...flags,
   });
   const config = `${folder}/kubeconfig`;
   let manager = /** @type {Record<string, string | number>} */ ({});

@@ -5,7 +5,6 @@ import { kubelets } from './kubelet.mjs';
 import { later, waits } from './later.mjs';
 import { MERGE, path, start } from './servers.mjs';
 
-/** @typedef {import('./servers.mjs').Flags} Flags */
 /** @typedef {import('./servers.mjs').Thing} Thing */
 
 /**
@@ -27,10 +26,9 @@ import { MERGE, path, start } from './servers.mjs';
 /**
  * Plays a story to its end. The controllers are then stopped, and the API server keeps running until `servers.stop` is called.
  * @param {Story} story
- * @param {Flags} [flags] more flags for the API server
  */
-export async function perform(story, flags = {}) {
-  const stage = await open(story, flags);
+export async function perform(story) {
+  const stage = await open(story);
   try {
     for (const machine of story.platform.machines) await stage.join(machine);
     stage.servers.controllers(story.grace);
@@ -51,11 +49,10 @@ export async function perform(story, flags = {}) {
 
 /**
  * @param {Story} story
- * @param {Flags} flags
  */
-async function open(story, flags) {
+async function open(story) {
   const time = clock(story.now, story.age);
-  const servers = await start(flags);
+  const servers = await start();
   const machines = kubelets(servers, time, story.platform);
   const apply = async (/** @type {(Thing | Thing[])[]} */ ...things) => {
     for (const it of things.flat()) {

@@ -154,6 +154,8 @@ pub(crate) enum Needs {
 pub(crate) enum Tag {
     /// The target was not reached at all.
     Unreachable,
+    /// The target of a call answered with an error, or a proxy could not get an answer from it. The reason is at the target.
+    CalleeFailed,
     /// A program exited, and its own last error is the reason.
     Exit,
     /// No pod on the node can get a sandbox.

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::collect::query::{Containers, Detail, Namespaces, Query, Subject, Target};
+use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
 use crate::collect::resources::{Resource, is_name, without_group};
 use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
@@ -26,7 +26,8 @@ pub fn follow_ups(diagnosis: &Diagnosis, resources: &[Resource], namespaces: &Na
 /// Just after a crash, the error is in the current log, and the kubelet may have removed the previous container.
 fn with_current_log(detail: Detail) -> impl Iterator<Item = Detail> {
     let mut current = detail.clone();
-    let was_previous = if let Subject::Log { is_previous, .. } = &mut current.subject { std::mem::take(is_previous) } else { false };
+    let was_previous =
+        if let Subject::Log { run, .. } = &mut current.subject { std::mem::replace(run, Run::Current) == Run::Previous } else { false };
     std::iter::once(detail).chain(was_previous.then_some(current))
 }
 
@@ -38,21 +39,21 @@ fn details(step: &Step, resources: &[Resource]) -> Vec<Detail> {
 }
 
 fn detail(request: &Request<'_>, resources: &[Resource]) -> Option<Detail> {
-    let (mut namespace, mut selector, mut containers, mut is_previous) = (None, None, Containers::Default, false);
+    let (mut namespace, mut selector, mut containers, mut run) = (None, None, Containers::Default, Run::Current);
     for (option, value) in &request.options {
         match *option {
             "-n" => namespace = Some(name(value)?),
             "-l" => selector = Some(label_selector(value)?),
             "-c" => containers = Containers::Named(name(value)?),
             "--all-containers" => containers = Containers::All,
-            "--previous" => is_previous = true,
+            "--previous" => run = Run::Previous,
             _ => return None,
         }
     }
     let words: Vec<&str> = request.arguments.iter().map(String::as_str).collect();
     let subject = match (words.as_slice(), selector) {
-        (["kubectl", "logs"], Some(selector)) => Subject::Log { of: Target::Selected(selector), containers, is_previous },
-        (["kubectl", "logs", of], None) => Subject::Log { of: Target::Named(log_source(of)?), containers, is_previous },
+        (["kubectl", "logs"], Some(selector)) => Subject::Log { of: Target::Selected(selector), containers, run },
+        (["kubectl", "logs", of], None) => Subject::Log { of: Target::Named(log_source(of)?), containers, run },
         (["kubectl", "describe", kind], Some(selector)) => Subject::Description(described(kind, resources)?, Target::Selected(selector)),
         (["kubectl", "describe", kind, of], None) => Subject::Description(described(kind, resources)?, Target::Named(name(of)?)),
         _ => return None,
@@ -104,7 +105,7 @@ mod tests {
         let step = Command::parse(suggested).step(Phrase::default());
         let details = details(&step, &resources).into_iter().filter(|it| is_within(it, &Namespaces::One("shop".to_owned())));
         let lines: Vec<String> = details.map(|it| Query::Detail(it).arguments().join(" ")).collect();
-        lines.join("; ").replace(" --tail=200 --limit-bytes=1000000", "")
+        lines.join("; ").replace(" --tail=200 --timestamps --limit-bytes=1000000", "")
     }
 
     #[test]
@@ -125,7 +126,7 @@ mod tests {
     fn the_current_log_is_fetched_with_the_previous_one() {
         for (suggested, expected) in [("kubectl logs -n a b --previous", &[true, false][..]), ("kubectl logs -n a b", &[false])] {
             let all = details(&Command::parse(suggested).step(Phrase::default()), &[]).into_iter().flat_map(with_current_log);
-            assert_eq!(all.map(|it| matches!(it.subject, Subject::Log { is_previous: true, .. })).collect::<Vec<_>>(), expected);
+            assert_eq!(all.map(|it| matches!(it.subject, Subject::Log { run: Run::Previous, .. })).collect::<Vec<_>>(), expected);
         }
     }
 

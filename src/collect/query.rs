@@ -1,11 +1,12 @@
 //! The kubectl commands that a collection can run. All of them only read.
 
 use crate::collect::resources::Resource;
+use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 
 /// Lines that are fetched from the end of a log.
 pub(super) const LOG_LINES: usize = 200;
-/// The most that is fetched of one container's log, because a single line can have any length.
-const LOG_BYTES: usize = 1_000_000;
+/// The options for the log of a ready container: enough for three stack traces, and nothing that is over.
+pub(super) const RECENT: [&str; 2] = ["--since=10m", "--tail=100"];
 /// The API server's own health checks, which include etcd. Every account may read them.
 pub(super) const READYZ: &str = "--raw=/readyz?verbose";
 
@@ -31,7 +32,7 @@ pub enum Query {
     Detail(Detail),
 }
 
-/// A log or a description. Only [`follow_ups`](crate::collect::follow_up::follow_ups) builds one, from validated words.
+/// A log, a description or a table. Only this module builds one, from validated words.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Detail {
     pub(super) namespace: Option<String>,
@@ -41,7 +42,17 @@ pub struct Detail {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Subject {
     Description(Resource, Target),
-    Log { of: Target, containers: Containers, is_previous: bool },
+    Log { of: Target, containers: Containers, run: Run },
+    Table(Resource, Namespaces),
+}
+
+/// Which part of a container's log is fetched.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Run {
+    Previous,
+    Current,
+    /// The last minutes of the current run.
+    Recent,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,15 +78,7 @@ impl Query {
             Self::ClusterInfo => words(&["cluster-info"]),
             Self::Readiness => words(&["get", READYZ]),
             Self::ApiResources => words(&["api-resources", "--verbs=list", "-o", "name"]),
-            Self::List(resource, namespaces) => {
-                let scope: &[&str] = match namespaces {
-                    _ if !resource.is_namespaced() => &[],
-                    Namespaces::All => &["-A"],
-                    Namespaces::One(name) => &["-n", name],
-                    Namespaces::Default => &[],
-                };
-                words(&[&["get", resource.name()], scope, &["-o", "yaml"]].concat())
-            }
+            Self::List(resource, namespaces) => list(resource, namespaces, "json"),
             Self::Detail(detail) => detail.arguments(),
         }
     }
@@ -91,13 +94,14 @@ impl Detail {
         let (mut all, target) = match &self.subject {
             Subject::Description(resource, target) => (words(&["describe", resource.name()]), target),
             Subject::Log { of, .. } => (words(&["logs"]), of),
+            Subject::Table(resource, namespaces) => return list(resource, namespaces, "wide"),
         };
         all.extend(self.namespace.iter().flat_map(|name| words(&["-n", name])));
         all.extend(match target {
             Target::Named(name) => words(&[name]),
             Target::Selected(selector) => words(&["-l", selector]),
         });
-        if let Subject::Log { containers, is_previous, .. } = &self.subject {
+        if let Subject::Log { containers, run, .. } = &self.subject {
             all.extend(match containers {
                 Containers::Default => Vec::new(),
                 Containers::Named(name) => words(&["-c", name]),
@@ -106,11 +110,22 @@ impl Detail {
             if *containers == Containers::All || matches!(target, Target::Selected(_)) {
                 all.extend(words(&["--prefix", "--ignore-errors"]));
             }
-            all.extend(is_previous.then(|| "--previous".to_owned()));
-            all.extend([format!("--tail={LOG_LINES}"), format!("--limit-bytes={LOG_BYTES}")]);
+            all.extend((*run == Run::Previous).then(|| "--previous".to_owned()));
+            all.extend(if *run == Run::Recent { words(&RECENT) } else { vec![format!("--tail={LOG_LINES}")] });
+            all.extend(COLLECTOR_LOG_OPTIONS.split(' ').map(str::to_owned));
         }
         all
     }
+}
+
+fn list(resource: &Resource, namespaces: &Namespaces, format: &str) -> Vec<String> {
+    let scope: &[&str] = match namespaces {
+        _ if !resource.is_namespaced() => &[],
+        Namespaces::All => &["-A"],
+        Namespaces::One(name) => &["-n", name],
+        Namespaces::Default => &[],
+    };
+    words(&[&["get", resource.name()], scope, &["-o", format]].concat())
 }
 
 fn words(all: &[&str]) -> Vec<String> {

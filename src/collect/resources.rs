@@ -9,10 +9,12 @@ pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj sv
     hpa pdb quota limits rc leases ingressclasses volumeattachments csidrivers roles rolebindings clusterroles clusterrolebindings \
     apiservices validatingwebhookconfigurations mutatingwebhookconfigurations csr priorityclasses runtimeclasses";
 
-/// The custom resources that are listed if the cluster has them, in any API group. Others are left out, because they can be huge or hold
-/// credentials. An OpenShift Route, for example, can contain a private key.
+/// The custom resources that are listed if the cluster has them, in any API group or in one that starts as given. Others are left out,
+/// because they can be huge or hold credentials. An OpenShift Route, for example, can contain a private key.
 pub(super) const CUSTOM: &str = "gatewayclasses gateways httproutes grpcroutes tcproutes tlsroutes udproutes referencegrants \
-    virtualservices destinationrules ingressroutes ipaddresspools certificates issuers clusterissuers externalsecrets scaledobjects \
+    virtualservices destinationrules authorizationpolicies peerauthentications ingressroutes ipaddresspools l2advertisements \
+    bgpadvertisements networkpolicies.crd globalnetworkpolicies.crd ciliumnetworkpolicies ciliumclusterwidenetworkpolicies \
+    certificates issuers clusterissuers externalsecrets scaledobjects \
     servicemonitors podmonitors volumesnapshots applications rollouts kustomizations helmreleases gitrepositories nodeclaims clusteroperators";
 
 /// A resource that may be listed or described. It can only be built from the two lists above, so it is never `secrets`.
@@ -33,7 +35,7 @@ impl Resource {
         let served: Vec<(Kind, &str)> = api_resources.lines().map(str::trim).map(|name| (Kind::parse(name), name)).collect();
         let is_served = |kind: &Kind| served.iter().any(|(it, _)| it == kind);
         let built_in = BUILT_IN.split(' ').map(Kind::parse).filter(|kind| is_served(kind) || !is_served(&Kind::Pod));
-        let is_custom = |name: &str| name.split_once('.').is_some_and(|(plural, _)| CUSTOM.split(' ').any(|it| it == plural));
+        let is_custom = |name: &str| CUSTOM.split(' ').any(|it| name.strip_prefix(it).is_some_and(|rest| rest.starts_with('.')));
         let custom = served.iter().filter(|(_, name)| is_custom(name) && is_name(name));
         built_in.map(Self::of_kind).chain(custom.map(|(_, name)| Self { name: (*name).to_owned(), kind: without_group(name) })).collect()
     }
@@ -75,8 +77,9 @@ mod tests {
 
     #[test]
     fn only_wanted_resources_that_are_served_are_listed() {
-        let printed = "secrets\npods\r\njobs.batch\nnodes.longhorn.io\ncertificates.cert-manager.io\r\nsealedsecrets.bitnami.com\ngateways.x,secrets\ngateways\n";
+        let printed = "secrets\npods\r\njobs.batch\nnodes.longhorn.io\ncertificates.cert-manager.io\r\nsealedsecrets.bitnami.com\ngateways.x,secrets\ngateways\n\
+            networkpolicies.networking.k8s.io\nnetworkpolicies.crd.projectcalico.org\n";
         let names: Vec<String> = Resource::wanted(printed).into_iter().map(|it| it.name).collect();
-        assert_eq!(names, ["pods", "jobs", "certificates.cert-manager.io"]);
+        assert_eq!(names, ["pods", "jobs", "networkpolicies", "certificates.cert-manager.io", "networkpolicies.crd.projectcalico.org"]);
     }
 }

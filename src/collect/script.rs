@@ -1,18 +1,22 @@
 //! The collection as one line for a shell, for users who have only kubectl.
 //!
 //! Both scripts list each resource in all namespaces, or in the context's namespace if that fails. They cannot diagnose, so they fetch the
-//! logs of pods that are not ready. They leave no function or variable behind, and avoid names such as `k`, which are common aliases.
+//! logs of pods that are not ready, and the recent log of one ready pod of each workload. They leave no function or variable behind, and
+//! avoid names such as `k`, which are common aliases.
 
-use crate::collect::query::{LOG_LINES, READYZ};
+use crate::collect::logs::MAX_SAMPLED_WORKLOADS;
+use crate::collect::query::{LOG_LINES, READYZ, RECENT};
 use crate::collect::resources::{BUILT_IN, CUSTOM};
+use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 
 /// The file that the scripts write.
 pub const FILE: &str = "porthole.txt";
-/// The most pods whose logs are fetched.
+/// The most unready pods whose logs are fetched.
 const MAX_PODS: usize = 50;
-/// Prints `NAMESPACE POD true,false 0,3`: whether each container is ready, and the restarts of all containers.
+/// Prints `NAMESPACE POD true,false 0,3 web-5d8f-`: whether each container is ready, the restarts of all containers, and the name that
+/// the pods of one revision share.
 const PODS: &str = "'--field-selector=status.phase!=Succeeded' --no-headers '-o=custom-columns=:metadata.namespace,:metadata.name,\
-    :status.containerStatuses[*].ready,:status..restartCount'";
+    :status.containerStatuses[*].ready,:status..restartCount,:metadata.generateName'";
 
 /// A shell that a script is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,33 +39,48 @@ impl Shell {
     /// The line that writes [`FILE`].
     pub fn script(self) -> String {
         let custom = format!("^({})[.]", CUSTOM.replace(' ', "|"));
-        let logs = format!("--all-containers --prefix --ignore-errors --tail={LOG_LINES}");
+        let logs = format!("--all-containers --prefix --ignore-errors {COLLECTOR_LOG_OPTIONS}");
+        let (whole, recent) = (format!("--tail={LOG_LINES}"), RECENT.join(" "));
         let statements: &[&str] = match self {
             Self::Bash => &[
-                r#"(ph() { echo "kubectl $*" >&2; echo "\$ kubectl $*"; kubectl "$@" 2>&1; }"#,
-                "ph_list() { ph get $1 -A -o yaml || ph get $1 -o yaml; }",
+                // A sign-in prompt must reach the terminal, not the file.
+                "(kubectl version >&2",
+                r#"ph() { echo "kubectl $*" >&2; echo "\$ kubectl $*"; kubectl "$@" 2>&1; }"#,
+                "ph_list() { ph get $1 -A -o json || ph get $1 -o json; }",
                 &format!("ph_pods() {{ kubectl get pods $1 {PODS} 2>/dev/null; }}"),
-                &format!("ph_logs() {{ ph logs -n $n $p {logs} $1; }}"),
-                &format!("ph version || exit; ph cluster-info; ph get '{READYZ}'"),
+                &format!("ph_logs() {{ ph logs -n $n $p {logs} \"$@\"; }}"),
+                &format!("ph version || exit; ph get '{READYZ}'; ph cluster-info"),
                 &format!("for r in {BUILT_IN}; do ph_list $r; done; c='{custom}'"),
-                "for r in $(kubectl api-resources --verbs=list -o name); do [[ $r =~ $c ]] && ph_list $r; done; i=0",
-                &format!("{{ ph_pods -A || ph_pods; }} | while read -r n p r c; do [[ $r = *false* ]] && ((i++ < {MAX_PODS})) || continue"),
-                &format!("ph_logs; [[ $c = *[1-9]* ]] && ph_logs --previous; done; true) > {FILE}"),
+                "for r in $(kubectl api-resources --verbs=list -o name); do [[ $r =~ $c ]] && ph_list $r; done; i=0; j=0; l=",
+                &format!(
+                    "{{ ph_pods -A || ph_pods; }} | while read -r n p r c g; do if [[ $r = *false* ]]; then ((i++ < {MAX_PODS})) || continue"
+                ),
+                &format!("ph_logs {whole}; [[ $c = *[1-9]* ]] && ph_logs {whole} --previous"),
+                &format!(
+                    "elif [[ $r = true* && $n/$g != \"$l\" ]] && ((j++ < {MAX_SAMPLED_WORKLOADS})); then l=$n/$g; ph_logs {recent}; fi"
+                ),
+                &format!("done; true) > {FILE}"),
             ],
             Self::PowerShell => &[
                 "& { $ErrorActionPreference = 'Continue'; [Console]::OutputEncoding = [Text.UTF8Encoding]::new()",
+                "kubectl version | Out-Host",
                 r#"function ph { Write-Host "kubectl $args"; "`$ kubectl $args""#,
-                // PowerShell can deliver an error in the middle of the output, which would break the YAML.
+                // PowerShell can deliver an error in the middle of the output, which would break the JSON.
                 r#"$out, $err = @(kubectl @args 2>&1).Where({ $_ -is [string] }, 'Split'); $out; $err | ForEach-Object { "$_" } }"#,
-                "function ph_list($r) { ph get $r -A -o yaml; if ($LASTEXITCODE) { ph get $r -o yaml } }",
+                "function ph_list($r) { ph get $r -A -o json; if ($LASTEXITCODE) { ph get $r -o json } }",
                 &format!("function ph_pods {{ kubectl get pods @args {PODS} 2>$null }}"),
                 &format!("function ph_logs {{ ph logs -n $n $p {logs} @args }}"),
-                &format!("ph version; if ($LASTEXITCODE) {{ return }}; ph cluster-info; ph get '{READYZ}'"),
+                &format!("ph version; if ($LASTEXITCODE) {{ return }}; ph get '{READYZ}'; ph cluster-info"),
                 &format!("foreach ($r in -split '{BUILT_IN}') {{ ph_list $r }}"),
                 &format!("foreach ($r in @(kubectl api-resources --verbs=list -o name) -match '{custom}') {{ ph_list $r }}"),
                 "$pods = @(ph_pods -A); if ($LASTEXITCODE) { $pods = @(ph_pods) }",
-                &format!("$pods -match '[ ,]false[ ,]' | Select-Object -First {MAX_PODS} | ForEach-Object {{ $n, $p, $r, $c = -split $_"),
-                &format!("ph_logs; if ($c -match '[1-9]') {{ ph_logs --previous }} }} }} | Set-Content -Encoding UTF8 {FILE}"),
+                &format!(
+                    "$pods -match '[ ,]false[ ,]' | Select-Object -First {MAX_PODS} | ForEach-Object {{ $n, $p, $r, $c, $g = -split $_"
+                ),
+                &format!("ph_logs {whole}; if ($c -match '[1-9]') {{ ph_logs {whole} --previous }} }}"),
+                "$ready = $pods -match ' true[ ,]' -notmatch '[ ,]false[ ,]' | Sort-Object -Unique { (-split $_)[0, 4] -join '/' }",
+                &format!("$ready | Select-Object -First {MAX_SAMPLED_WORKLOADS} | ForEach-Object {{ $n, $p, $r = -split $_"),
+                &format!("ph_logs {recent} }} }} | Set-Content -Encoding UTF8 {FILE}"),
             ],
         };
         statements.join("; ")

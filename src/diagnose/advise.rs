@@ -2,11 +2,14 @@
 
 mod entry;
 mod mentioned;
+mod remedy;
+mod rollback;
 mod safety;
 mod steps;
 
 pub(super) use self::steps::ask_speaker;
 use crate::base::strings::truncate;
+use crate::diagnose::command::Call;
 use crate::diagnose::judge::Judgement;
 use crate::diagnose::link::Causes;
 use crate::diagnose::link::node_groups::{NodeGroup, Shared};
@@ -30,6 +33,9 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
         }
     }
     defer_to_causes(candidates, causes);
+    for (_, root) in candidates.iter_mut().enumerate().filter(|(at, it)| it.is_alarm() && !causes.of.contains_key(at)) {
+        remedy::add(input, root);
+    }
 }
 
 /// The part that does not depend on other candidates.
@@ -44,6 +50,14 @@ pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
     }
     safety::settle(input, candidate);
     replace_unnamed(candidate);
+    if lacks_metrics(input) {
+        candidate.next.retain(|it| it.command.first().and_then(Call::verb) != Some("top"));
+    }
+}
+
+/// Whether the list of API services shows that `kubectl top` cannot work.
+fn lacks_metrics(cluster: &Cluster) -> bool {
+    cluster.scope.covers_all(&Kind::APIService) && cluster.others_of(&Kind::APIService).all(|it| !it.id.name.ends_with(".metrics.k8s.io"))
 }
 
 /// A command about an object without a name cannot be run, so the list that shows the name takes its place.

@@ -7,7 +7,7 @@ use crate::base::kind::Kind;
 use crate::base::strings::without_generated;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::schema::Tag;
-use crate::diagnose::command::Suggestion;
+use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::definition::Rule;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Proof, Severity};
@@ -34,6 +34,8 @@ pub(crate) struct Candidate {
     /// Commands that confirm or fix it, in order.
     pub next: Vec<Suggestion>,
     pub evidence: Proof<Wording>,
+    /// The change that fixes it, if the text gives all its values.
+    pub remedy: Option<Remedy>,
     /// What the fix still needs proof for.
     pub hazards: Vec<Hazard>,
     pub depth: Depth,
@@ -43,6 +45,13 @@ pub(crate) struct Candidate {
     pub reading: Option<Reading>,
     /// The indices of the messages that it quotes.
     pub messages: Vec<usize>,
+}
+
+/// Commands that remove a fault, in order, and the object that they change.
+#[derive(Clone)]
+pub(crate) struct Remedy {
+    pub object: ObjectRef,
+    pub commands: Vec<Command>,
 }
 
 /// The catalogue's match for a message.

@@ -1,5 +1,6 @@
 //! A fix as a change to one of the user's own lines.
 
+pub(crate) mod patch;
 mod rewrite;
 mod scalars;
 

@@ -1,6 +1,8 @@
 //! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
 
 mod answers;
+mod callers;
+mod empty_services;
 mod implicit;
 pub(super) mod node_groups;
 mod related;
@@ -14,6 +16,7 @@ use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::texts::link as texts;
+use crate::model::health::Health;
 
 /// A cause and its effect, by their indices among the candidates.
 pub(super) struct Edge {
@@ -51,6 +54,8 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     let cluster = input.cluster;
     let index = Index::new(cluster, candidates);
     let mut edges = declared(input, &index, candidates);
+    let declared: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
+    edges.extend(callers::edges(input, candidates).into_iter().filter(|edge| !declared.contains(&(edge.effect, edge.cause))));
     let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
     // Only a deeper cause can reverse a link that a rule declares: a failed probe does not explain what it probes.
     let is_allowed = |edge: &Edge| {
@@ -58,7 +63,10 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
         !known.contains(&(edge.effect, edge.cause)) || depth(edge.cause) > depth(edge.effect).max(Some(Depth::Failure))
     };
     edges.extend(implicit::edges(input, &index, candidates).into_iter().filter(is_allowed));
-    edges.extend(answers::edges(input, candidates));
+    edges.extend(answers::edges(input, candidates).into_iter().chain(empty_services::edges(input, candidates)));
+    // A probe that failed while a pod was starting is no effect of a present fault.
+    let is_over = |it: &Candidate| !it.is_alarm() && it.objects().all(|id| id.kind == Kind::Pod && cluster.health(id) == Health::Healthy);
+    edges.retain(|edge| !candidates.get(edge.effect).is_some_and(is_over));
     let strength = |at: usize| candidates.get(at).map(|it| (it.confidence, it.severity, it.depth));
     edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
     let mut causes = Causes::default();

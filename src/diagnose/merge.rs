@@ -4,6 +4,8 @@ mod bare_status;
 mod duplicates;
 mod http_answers;
 pub(super) mod index;
+mod shared_target;
+mod traces;
 
 use std::cmp::Reverse;
 
@@ -29,12 +31,16 @@ pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut T
         let is_passing = it.depth == Depth::Failure && is_passing(input, it);
         is_passing.then(|| trace.note(it, Decision::Passing)).is_none()
     });
+    let meanings = traces::yield_to_causes(input, meanings, trace);
     let meanings = yield_to_checks(input, &mut checks, meanings, trace);
     let meanings = http_answers::yield_to_bodies(input, meanings, trace);
     let meanings = yield_to_meanings(input.cluster, duplicates::join_same_meaning(input, meanings), trace);
     let meanings = bare_status::yield_to_causes(input, &checks, meanings, trace);
     let mut all = explain_failures(input, checks, meanings, trace);
     weigh_lone_messages(input, &mut all, trace);
+    for candidate in &mut all {
+        shared_target::name_shared_target(input, candidate);
+    }
     all.sort_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)
 }

@@ -7,6 +7,7 @@ use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::model::component::Role;
+use crate::model::graph::Relation;
 use crate::model::health::Health;
 use crate::model::node::Node;
 use crate::model::query::replicas::Replicas;
@@ -45,6 +46,24 @@ pub(crate) struct Rank {
     pub confidence: Confidence,
 }
 
+/// Severity follows the loss: an incident is critical if it leaves a Service without a ready pod that something calls or routes to.
+pub(super) fn raise_outages(cluster: &Cluster, candidates: &mut [Candidate], cascades: &[Cascade]) {
+    let graph = &cluster.graph;
+    let is_used = |service: &ObjectRef| {
+        let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
+        graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
+    };
+    for cascade in cascades {
+        let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
+        let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
+        let is_outage = services.iter().any(|it| graph.is_down(cluster, it) && is_used(it));
+        if let Some(root) = candidates.get_mut(cascade.root).filter(|it| is_outage && it.is_alarm() && it.confidence > Confidence::Possible)
+        {
+            root.severity = Severity::Critical;
+        }
+    }
+}
+
 /// The cascades with their ranks, the first incident first. Ties keep the order of the findings.
 pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascades: Vec<Cascade>) -> Vec<(Cascade, Rank)> {
     let ranked = cascades.into_iter().filter_map(|cascade| {
@@ -69,8 +88,12 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     // does a risk that follows from versions or flags.
     let has_errors = root.rule.is_some() && !root.messages.is_empty();
     let shows_loss = |it: &&&Candidate| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || has_errors;
-    let of_platform =
-        members.iter().filter(shows_loss).map(|it| platform_loss(cluster, &it.subject, is_spare)).max().unwrap_or(Loss::Unknown);
+    let of_platform = members
+        .iter()
+        .filter(shows_loss)
+        .map(|it| platform_loss(cluster, &it.subject, is_spare, it.severity))
+        .max()
+        .unwrap_or(Loss::Unknown);
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
     let of_workloads = if is_outage {
         Loss::Workload
@@ -127,12 +150,13 @@ fn has_no_ready_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
 }
 
 /// The cluster-wide impact of a fault of this object.
-fn platform_loss(cluster: &Cluster, object: &ObjectRef, is_spare_node: bool) -> Loss {
+fn platform_loss(cluster: &Cluster, object: &ObjectRef, is_spare_node: bool, severity: Severity) -> Loss {
     match &object.kind {
         Kind::Cluster => Loss::ControlPlane,
         Kind::Node if cluster.nodes.get(&object.name).is_some_and(Node::is_control_plane) => Loss::ControlPlane,
         Kind::Node if is_spare_node => Loss::Capacity,
         Kind::Node => Loss::Platform,
+        Kind::Pod if cluster.health(object) == Health::Healthy && severity != Severity::Critical => Loss::Unknown,
         Kind::Pod => match cluster.pods.get(object).and_then(|pod| pod.component.as_ref()).map(|it| it.role) {
             Some(Role::ApiServer | Role::Etcd | Role::ControllerManager | Role::Scheduler) => Loss::ControlPlane,
             Some(Role::Dns | Role::Cni) if !is_spare_node => Loss::Platform,

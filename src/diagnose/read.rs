@@ -13,7 +13,7 @@ use crate::base::span::Span;
 use crate::catalogue::Circumstances;
 use crate::catalogue::chain::{self, Chain};
 use crate::catalogue::level::Level;
-use crate::catalogue::schema::Speaker;
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::standing::{Standing, Timeline};
 use crate::model::cluster::Cluster;
@@ -36,6 +36,8 @@ pub(crate) struct Message<'a> {
     /// `None` if no entry of the catalogue matches.
     pub chain: Option<Chain>,
     pub standing: Standing,
+    /// Whether its pod is ready, but calls from or to that pod keep failing with it.
+    pub fails_calls: bool,
 }
 
 /// The part of the model that a statement was made from.
@@ -71,11 +73,12 @@ impl<'a> Input<'a> {
             }
             let chain = chain_of(cluster, &statement, record, speaker);
             let standing = timeline.standing(&statement, record, chain.as_ref());
-            Message { statement, record, origin, speaker, chain, standing }
+            Message { statement, record, origin, speaker, chain, standing, fails_calls: false }
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
         all.sort_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);
+        standing::calls::mark_failing_calls(cluster, &mut all);
         Self { cluster, messages: all }
     }
 
@@ -126,6 +129,12 @@ impl Message<'_> {
     /// Whether the message was collected in bulk, as in a support bundle, rather than selected by the user.
     pub(crate) fn is_collected(&self) -> bool {
         self.origin.is_some_and(|it| it.collected)
+    }
+
+    /// Whether a pod reports that it could not reach a target, or that the target failed.
+    pub(crate) fn is_failed_call(&self) -> bool {
+        self.speaker == Some(Speaker::Pod)
+            && self.chain.as_ref().is_some_and(|it| it.has_tag(Tag::Unreachable) || it.has_tag(Tag::CalleeFailed))
     }
 
     /// For how many seconds it has been repeated, if the text shows that and it has not stopped.

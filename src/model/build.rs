@@ -388,12 +388,8 @@ impl Sink for Builder {
             }
             Record::LogPeer(of, peer, span) => self.logs.add_peer(of, peer, span, self.parts.len()),
             Record::LogAgain(times) => self.logs.repeat_last(times),
-            Record::LogRead(log) => {
-                if let Some(part) = self.parts.last_mut() {
-                    part.has_labelled_log |= log.of.namespace.is_some() && log.of.program.is_some();
-                }
-                self.logs.read(log, u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX));
-            }
+            Record::LogListener(of, ip, port, span) => self.logs.add_listener(of, ip, port, span, self.parts.len()),
+            Record::LogRead(log) => self.logs.read(log, &mut self.parts),
             Record::Program(name, span) => self.see(Observation::Program(Box::new(Seen::new(name.to_owned(), span)))),
         }
     }

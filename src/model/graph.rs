@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
-pub(crate) use self::logged::LoggedCall;
+pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
 use crate::base::kind::Kind;
@@ -45,12 +45,13 @@ pub struct Graph {
     links: Vec<Link>,
     /// The indices of the links that lead to each spec.
     incoming: BTreeMap<ObjectRef, Vec<usize>>,
+    listeners: BTreeMap<ObjectRef, Vec<Listener>>,
     pub(crate) notes: ManifestNotes,
     pub(super) lookups: Lookups,
 }
 
 impl Graph {
-    pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes, logged: &[&LoggedCall]) -> Self {
+    pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes, logged: &[&LoggedAddress]) -> Self {
         specs.sort_by(|a, b| (a.kind(), a.name(), a.namespace()).cmp(&(b.kind(), b.name(), b.namespace())));
         let mut graph = Self { specs, notes, ..Self::default() };
         graph.find_workloads(cluster);
@@ -69,7 +70,7 @@ impl Graph {
                 incoming.entry(target.clone()).or_default().push(at);
             }
         }
-        Self { links, incoming, ..graph }
+        Self { links, incoming, listeners: logged::listeners(cluster, logged), ..graph }
     }
 
     /// A controller's template represents its pods. Without a template, the first pod represents its siblings.
@@ -127,7 +128,8 @@ impl Graph {
             let mut owners = ordinal.into_iter().chain(generated).filter(|(_, name)| *name != id.name);
             owners.find_map(|(kind, name)| of(&ObjectRef { kind, namespace: id.namespace.clone(), name: name.to_owned() }))
         };
-        of(id).or_else(|| controller(cluster.pods.get(id)?).map_or_else(by_name, |owner| of(&owner)))
+        let of_pod = || cluster.pods.get(id).and_then(controller).map_or_else(by_name, |owner| of(&owner));
+        of(id).or_else(|| (id.kind == Kind::Pod || cluster.pods.contains_key(id)).then(of_pod).flatten())
     }
 
     /// The pods in the text that belong to a workload.
@@ -135,6 +137,11 @@ impl Graph {
         let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
         let pods = cluster.pods_starting(workload.id.namespace.as_deref(), &stem);
         pods.filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
+    }
+
+    /// Where the programs of a pod listen, according to its logs.
+    pub(crate) fn listeners(&self, pod: &ObjectRef) -> &[Listener] {
+        self.listeners.get(pod).map_or(&[], Vec::as_slice)
     }
 
     pub(crate) fn links(&self) -> &[Link] {

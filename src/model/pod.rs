@@ -136,8 +136,17 @@ pub const BACK_OFF_CAP_SECS: i64 = 300;
 
 /// The field of a container with the start of its previous run.
 pub(crate) const LAST_STARTED: &str = "lastState.startedAt";
+/// The field of a restarted pod whose phase is final. Its STATUS looks the same between two restarts.
+pub(crate) const ENDED: &str = "phaseIsFinal";
 /// The field with the number of readiness gates that are met, as tables print it: `0/1`.
 pub(crate) const GATES_MET: &str = "readinessGatesMet";
+
+impl Container {
+    /// How many seconds its previous run lasted.
+    pub(crate) fn last_run_secs(&self) -> Option<i64> {
+        Some(self.last_finished.as_ref()?.value.0 - Stamp::parse(&self.fields.get(LAST_STARTED)?.value)?.0)
+    }
+}
 
 impl Pod {
     /// Whether all containers are ready; `None` if unknown.
@@ -161,7 +170,7 @@ impl Pod {
             | "NodePorts"
             | "Preempting" => true,
             // A container that is about to be restarted shows this in between.
-            "Completed" | "Error" => !again,
+            "Completed" | "Error" => !again || self.fields.contains_key(ENDED),
             _ => status.starts_with("OutOf"),
         }
     }

@@ -58,6 +58,17 @@ pub(crate) struct Series {
     pub values: Option<Vec<(&'static str, String)>>,
 }
 
+/// The options with which Porthole's collectors fetch every log. The limit is needed because a single line can have any length, and
+/// the times because many programs print none.
+pub(crate) const COLLECTOR_LOG_OPTIONS: &str = "--timestamps --limit-bytes=1000000";
+
+impl Origin {
+    /// Whether it is a log that Porthole fetched itself, after it had listed the objects.
+    pub(crate) fn is_fetched_log(&self) -> bool {
+        self.command.contains(COLLECTOR_LOG_OPTIONS)
+    }
+}
+
 impl Provenance {
     /// The origin of a line.
     pub(crate) fn origin(&self, line: Span) -> Option<&Origin> {

@@ -5,6 +5,7 @@ pub mod clock;
 pub mod event;
 pub mod level;
 pub mod line;
+mod listener;
 pub mod of_path;
 pub mod owner;
 mod peer;

@@ -43,6 +43,8 @@ pub enum Record<'a> {
     Program(&'a str, Span),
     /// A log line names a URL, `host:port` or host that its program connects to or fails on.
     LogPeer(LogOf<'a>, &'a str, Span),
+    /// A log line says that its program listens on a port, of one address if it names that.
+    LogListener(LogOf<'a>, Option<core::net::IpAddr>, u16, Span),
 }
 
 /// A list as a whole.

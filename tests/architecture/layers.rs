@@ -16,7 +16,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("model", "redact catalogue parse"),
     ("diagnose", "catalogue model"),
     ("report", "parse model diagnose"),
-    ("collect", "parse diagnose"),
+    ("collect", "parse model diagnose"),
     ("session", "redact ingest parse model diagnose report"),
     ("explain", "catalogue model diagnose report"),
     ("compare", "model diagnose report"),

@@ -67,7 +67,9 @@ fn an_applied_diff_removes_its_finding() {
             }
             applied += 1;
             let (_, fixed) = analysed(&(lines.concat().join("\n") + "\n"));
-            let remains = fixed.diagnosis.findings.iter().any(|it| it.rule == finding.rule && it.title == finding.title);
+            let mut same = fixed.diagnosis.findings.iter().filter(|it| it.rule == finding.rule && it.title == finding.title);
+            // A diff does not change the log that proves this fault, so only the diff itself must be gone.
+            let remains = same.any(|it| it.rule != "listens-on-loopback" || !it.edits().is_empty());
             if remains || !fixed.understood() {
                 wrong.push(format!("{}: {} remains", path.display(), finding.rule));
             }

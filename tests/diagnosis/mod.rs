@@ -12,6 +12,7 @@ mod impact;
 mod incidents;
 mod later_pastes;
 mod laws;
+mod live_faults;
 mod next_steps;
 mod rules;
 mod suggested_commands;

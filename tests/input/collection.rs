@@ -96,7 +96,7 @@ fn a_risk_ranks_below_a_fault_that_users_notice() {
     assert_eq!(roots, ["ingress-backend-missing", "skew-kubelet-newer"]);
 }
 
-/// `tests/live/` runs the lines of the manual, and `tests/browser/collect.test.mjs` compares them with those of the page.
+/// `lab/collectors.mjs` runs the lines of the manual, and `tests/browser/collect.test.mjs` compares them with those of the page.
 #[test]
 fn the_manual_has_the_current_scripts() {
     let manual = std::fs::read_to_string("docs/collect.md").unwrap();

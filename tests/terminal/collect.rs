@@ -1,4 +1,4 @@
-//! `porthole collect` with a stand-in for kubectl. `make live` runs it against a real API server.
+//! `porthole collect` with a stand-in for kubectl. `make lab` runs it against real clusters.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -67,7 +67,7 @@ impl Cluster {
 #[test]
 fn the_second_round_finds_the_cause_in_the_log() {
     let cluster = Cluster::new("collect-rounds", "");
-    let output = cluster.collect(&["--context", "a b; $(touch run)", "--kubeconfig=-x", "--fail-on", "critical"]);
+    let output = cluster.collect(&["--kubeconfig=-x", "--context", "a b; $(touch run)", "--fail-on", "critical"]);
     assert_eq!(output.status.code(), Some(3), "{}", err(&output));
     assert!(out(&output).contains("db-table-missing") && !out(&output).contains("logs -n shop web-1"), "{}", out(&output));
     let calls = cluster.read("calls");
@@ -94,7 +94,7 @@ fn the_namespace_comes_from_the_options_then_the_context() {
         let cluster = Cluster::new("collect-namespace", &format!("*' config view '*) echo '{context} prod' ;;"));
         cluster.collect(&arguments.split_whitespace().collect::<Vec<_>>());
         let calls = cluster.read("calls");
-        assert!(calls.contains(&format!("get services {expected} -o yaml\n")) && calls.contains("get nodes -o yaml\n"), "{calls}");
+        assert!(calls.contains(&format!("get services {expected} -o json\n")) && calls.contains("get nodes -o json\n"), "{calls}");
         assert_eq!(calls.contains("logs -n shop"), expected != "-n billing", "{calls}");
     }
 }
@@ -109,8 +109,8 @@ fn each_failure_has_a_message_and_a_report_of_the_rest() {
         ("*' get pods '*) forbidden pods ;;", 1, "choose a namespace that you may read", "anna is forbidden to list pods"),
         (refused, 3, "so no objects were collected", "apiserver-down"),
         ("*' version '*) exec sleep 600 ;;", 1, "the API server is not responding", "a fault cannot be ruled out"),
-        ("*' get nodes '*) exec sleep 600 ;;", 1, "get nodes -o yaml … timed out", "lacks 1 output (timed out after 5 s)"),
-        ("*' get nodes '*) echo 'apiVersion: v1'; kill -9 $$ ;;", 1, "get nodes -o yaml … failed", "a fault cannot be ruled out"),
+        ("*' get nodes -o json '*) exec sleep 600 ;;", 1, "get nodes -o json … timed out", "lacks 1 output (timed out after 5 s)"),
+        ("*' get nodes '*) echo 'apiVersion: v1'; kill -9 $$ ;;", 1, "get nodes -o json … failed", "a fault cannot be ruled out"),
         ("*' get nodes '*|*' get services '*) exec sleep 600 ;;", 1, "diagnosing what was collected", "1 pod"),
     ] {
         let output = Cluster::new("collect-failure", &format!("{cases}\n{HEALTHY}")).collect(&["--timeout", "5", "--fail-on", "warning"]);
@@ -123,6 +123,41 @@ fn each_failure_has_a_message_and_a_report_of_the_rest() {
 fn a_log_that_times_out_makes_the_collection_incomplete() {
     let output = Cluster::new("collect-slow-log", "*' logs '*) exec sleep 600 ;;").collect(&["--timeout", "5"]);
     assert!(output.status.code() == Some(1) && out(&output).contains("crashloop"), "{}{}", err(&output), out(&output));
+}
+
+#[test]
+fn a_list_that_times_out_is_fetched_as_a_table() {
+    let cluster = Cluster::new("collect-table", "*' get pods -A -o json '*) exec sleep 600 ;;");
+    let output = cluster.collect(&["--timeout", "5"]);
+    assert!(cluster.read("calls").contains("get pods -A -o wide\n") && out(&output).contains("db-table-missing"), "{}", err(&output));
+}
+
+#[test]
+fn a_failed_request_for_a_log_is_no_finding() {
+    for (answer, is_gap) in [
+        ("echo 'unable to retrieve container logs for containerd://10e566cf'", false),
+        (r#"echo 'Error from server (NotFound): pods "web-1" not found' >&2; exit 1"#, false),
+        ("echo 'Error from server: dial tcp 10.0.0.7:10250: connect: connection refused' >&2; exit 1", true),
+    ] {
+        let cluster = Cluster::new("collect-own-errors", &format!("*' logs '*) {answer} ;;"));
+        let report: serde_json::Value = serde_json::from_slice(&cluster.collect(&["-o", "json", "--save", "a.txt"]).stdout).unwrap();
+        let roots = report["incidents"].as_array().unwrap().iter().map(|it| &it["headline"]).collect::<Vec<_>>();
+        assert!(roots.len() == 1 && roots[0].as_str().unwrap().contains("crash-looping"), "{roots:?}");
+        assert_eq!(cluster.read("a.txt").contains("porthole: not collected: "), is_gap, "{answer}");
+    }
+}
+
+#[test]
+fn the_client_and_its_options_are_chosen_and_credentials_stay_out_of_the_text() {
+    let cluster = Cluster::new("collect-client", "");
+    cluster.script("k3s", "#!/bin/sh\nexec kubectl \"k3s-$@\"\n");
+    let options = ["--kubectl", "k3s kubectl", "--as", "anna", "--token", "plain words", "--insecure-skip-tls-verify", "--save", "a.txt"];
+    let output = cluster.collect(&options);
+    let calls = cluster.read("calls");
+    assert!(calls.lines().count() > 5, "{}", err(&output));
+    assert!(calls.lines().all(|it| it.starts_with("k3s-kubectl --as=anna --token=plain words --insecure-skip-tls-verify ")), "{calls}");
+    let shown = cluster.read("a.txt") + &err(&output);
+    assert!(shown.contains("$ kubectl --as=anna get pods") && !shown.contains("--token"), "{shown}");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Collects from a live cluster: lists its objects, diagnoses them, and fetches the logs and descriptions that the diagnosis suggests.
 
+mod client;
+pub mod flags;
 mod kubectl;
 mod process;
 
@@ -10,6 +12,7 @@ use porthole::collect::follow_up::follow_ups;
 use porthole::collect::query::{Namespaces, Query};
 use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::transcript::Transcript;
+use porthole::internal::{MAX_SAMPLED_WORKLOADS, table_of, unread_logs};
 use porthole::phrase;
 use porthole::session::Session;
 
@@ -18,7 +21,9 @@ use crate::analysis::analyze;
 use crate::options::Options;
 
 /// New logs can point to another workload, whose logs are then fetched too.
-const FOLLOW_UP_ROUNDS: usize = 3;
+const FOLLOW_UP_ROUNDS: usize = 4;
+/// The round that reads the logs that no incident has asked for.
+const SAMPLING_ROUND: usize = 1;
 /// The most logs and descriptions in one round.
 const MAX_FOLLOW_UPS: usize = 30;
 
@@ -67,15 +72,17 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
         return Ok(false);
     }
     // While etcd hangs, this still answers. After the lists have timed out, the kubelet may have restarted the API server.
-    kubectl.run_one(Query::Readiness)?;
-    let mut pods = kubectl.run_one(Query::List(Resource::pods(), namespaces.clone()))?;
+    if matches!(kubectl.run_one(Query::Readiness)?, Outcome::Failed(_)) {
+        kubectl.expect_hangs();
+    }
+    let mut pods = list_pods(kubectl, &namespaces)?;
     if pods == Outcome::Forbidden && namespaces == Namespaces::All {
         kubectl.notice(&phrase!(
             "listing pods in all namespaces is forbidden; trying the context's namespace instead",
             "无权列出所有命名空间的 Pod；改为收集上下文的命名空间"
         ));
         namespaces = own.map_or(Namespaces::Default, Namespaces::One);
-        pods = kubectl.run_one(Query::List(Resource::pods(), namespaces.clone()))?;
+        pods = list_pods(kubectl, &namespaces)?;
     }
     let resources = Resource::wanted(&kubectl.run_one(Query::ApiResources)?.text());
     let others: Vec<&Resource> = resources.iter().filter(|it| **it != Resource::pods()).collect();
@@ -83,7 +90,7 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     // It reads the Services of kube-system.
     queries.extend((namespaces == Namespaces::All).then_some(Query::ClusterInfo));
     kubectl.expect(queries.len());
-    let outcomes = kubectl.run(&queries)?;
+    let outcomes = list(kubectl, &queries)?;
     let lists: Vec<(&Resource, Outcome)> = others.into_iter().zip(outcomes).collect();
 
     follow_up(kubectl, &resources, &namespaces, options)?;
@@ -100,25 +107,56 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     Ok(matches!(pods, Outcome::Succeeded(_)) && lists.iter().all(|(_, it)| is_answered(it)))
 }
 
+fn list_pods(kubectl: &mut Kubectl<'_>, namespaces: &Namespaces) -> Result<Outcome, Phrase> {
+    Ok(list(kubectl, &[Query::List(Resource::pods(), namespaces.clone())])?.pop().unwrap_or(Outcome::Stopped))
+}
+
+/// Runs the queries, and then requests a table for each list that has timed out.
+fn list(kubectl: &mut Kubectl<'_>, queries: &[Query]) -> Result<Vec<Outcome>, Phrase> {
+    let outcomes = kubectl.run(queries)?;
+    if kubectl.stop.is_none() {
+        let stopped = queries.iter().zip(&outcomes).filter(|(_, it)| **it == Outcome::Stopped);
+        kubectl.run(&stopped.filter_map(|(query, _)| table_of(query)).collect::<Vec<_>>())?;
+    }
+    Ok(outcomes)
+}
+
+/// Fetches what the incidents suggest, then the logs of the other workloads, and then what those suggest.
 fn follow_up(kubectl: &mut Kubectl<'_>, resources: &[Resource], namespaces: &Namespaces, options: &Options) -> Result<(), Phrase> {
     let mut fetched = BTreeSet::new();
-    for _ in 0..FOLLOW_UP_ROUNDS {
+    for round in 0..FOLLOW_UP_ROUNDS {
         if kubectl.stop.is_some() {
             break;
         }
         let mut session = Session::default();
         session.dismiss(options.dismissals.clone());
         session.add("collection", kubectl.transcript.bytes().to_vec());
-        let suggested = follow_ups(&analyze(&mut session).diagnosis, resources, namespaces);
-        let queries: Vec<Query> = suggested.into_iter().filter(|it| fetched.insert(it.clone())).take(MAX_FOLLOW_UPS).collect();
-        if queries.is_empty() {
+        let report = analyze(&mut session);
+        let (wanted, limit) = match round {
+            SAMPLING_ROUND => (sample(kubectl, unread_logs(&report.cluster)), usize::MAX),
+            _ => (follow_ups(&report.diagnosis, resources, namespaces), MAX_FOLLOW_UPS),
+        };
+        let queries: Vec<Query> = wanted.into_iter().filter(|it| fetched.insert(it.clone())).take(limit).collect();
+        if queries.is_empty() && round > SAMPLING_ROUND {
             break;
         }
-        kubectl.notice(&phrase!("fetching logs and descriptions for the incidents", "正在获取各故障所需的日志和描述"));
         kubectl.expect(queries.len());
         kubectl.run(&queries)?;
     }
     Ok(())
+}
+
+/// The logs of as many workloads as the limit allows.
+fn sample(kubectl: &Kubectl<'_>, workloads: Vec<Vec<Query>>) -> Vec<Query> {
+    if workloads.len() > MAX_SAMPLED_WORKLOADS {
+        kubectl.notice(&phrase!(
+            "reading the logs of {n} of {total} workloads; choose a namespace with -n to read others",
+            "读取 {total} 个工作负载中 {n} 个的日志；如需读取其他日志，请用 -n 选择命名空间",
+            n = MAX_SAMPLED_WORKLOADS,
+            total = workloads.len()
+        ));
+    }
+    workloads.into_iter().take(MAX_SAMPLED_WORKLOADS).flatten().collect()
 }
 
 fn announcement(context: &str, namespaces: &Namespaces) -> Phrase {

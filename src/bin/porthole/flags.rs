@@ -16,7 +16,7 @@ use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};
 
 /// Stores a value, or returns what was expected instead.
-type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
+pub type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
 
 #[derive(Clone, Copy)]
 pub struct Flag {
@@ -40,11 +40,11 @@ pub enum Value {
 }
 
 impl Flag {
-    const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
+    pub const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
         Self { long, short: None, alias: None, value, help, apply }
     }
 
-    const fn short(self, short: char) -> Self {
+    pub const fn short(self, short: char) -> Self {
         Self { short: Some(short), ..self }
     }
 
@@ -203,18 +203,6 @@ pub const OPEN: Flag = Flag::new(
     |it, _| set(&mut it.open, true),
 );
 
-pub const CONTEXT: Flag = Flag::new(
-    "context",
-    Value::Named(text!("NAME", "名称")),
-    text!("the kubeconfig context to use", "使用的 kubeconfig 上下文"),
-    |it, value| set(&mut it.context, Some(not_empty(value)?.to_owned())),
-);
-
-pub const KUBECONFIG: Flag =
-    Flag::new("kubeconfig", Value::File, text!("the kubeconfig file to use", "使用的 kubeconfig 文件"), |it, value| {
-        set(&mut it.kubeconfig, Some(not_empty(value)?.to_owned()))
-    });
-
 pub const NAMESPACE: Flag = Flag::new(
     "namespace",
     Value::Named(text!("NAME", "名称")),
@@ -274,7 +262,7 @@ pub const IF: Flag = Flag::new(
     },
 );
 
-fn set<T>(field: &mut T, value: T) -> Result<(), Phrase> {
+pub fn set<T>(field: &mut T, value: T) -> Result<(), Phrase> {
     *field = value;
     Ok(())
 }
@@ -289,7 +277,7 @@ fn choice<T: Copy>(choices: &[(&'static str, T)], given: &OsStr) -> Result<T, Ph
 }
 
 /// An empty value usually comes from an unset shell variable.
-fn not_empty(value: &OsStr) -> Result<&OsStr, Phrase> {
+pub fn not_empty(value: &OsStr) -> Result<&OsStr, Phrase> {
     if value.to_string_lossy().trim().is_empty() { Err(phrase!("a non-empty value", "非空的文本")) } else { Ok(value) }
 }
 

@@ -39,8 +39,10 @@ pub struct Options {
     pub saves: Vec<PathBuf>,
     pub open: bool,
 
-    pub context: Option<OsString>,
-    pub kubeconfig: Option<OsString>,
+    /// The options that are passed on to kubectl, by name. A switch has no value.
+    pub kubectl_flags: Vec<(&'static str, Option<OsString>)>,
+    /// The program that stands for kubectl, with its first arguments.
+    pub client: Option<OsString>,
     pub namespace: Option<String>,
     pub all_namespaces: bool,
     pub timeout: Option<Duration>,

@@ -2586,6 +2586,7 @@
   source: kubernetes/kubernetes pkg/kubelet/status/status_manager.go
   severity: warning
   site: [pod]
+  superseded_by: pod-evicted
   role: state
   speakers: any
   patterns:

@@ -484,6 +484,7 @@
   severity: warning
   site: [pod, external]
   role: generic
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'server closed the connection unexpectedly'
@@ -533,6 +534,7 @@
   severity: critical
   site: [pod, external]
   role: outcome
+  tags: [callee-failed]
   speakers: any
   patterns: 'Could not create connection to database server'
   en:
@@ -1249,11 +1251,11 @@
   unless: 'alarm cleared'
   en:
     title: the database rejects requests that exceed a configured memory limit
-    why: The database enforces this limit itself. ClickHouse, Elasticsearch and RabbitMQ derive the default from the available memory or heap size. In ClickHouse, "for query" means the per-query limit max_memory_usage, not the server's.
+    why: The database enforces this limit itself. In Redis, it is the setting `maxmemory`. ClickHouse, Elasticsearch and RabbitMQ derive the default from the available memory or heap size. In ClickHouse, "for query" means the per-query limit max_memory_usage, not the server's.
     fix: Check for keys without expiry, large queries or queues without consumers. Reduce the usage, or raise the limit named in the message and make sure that the container's limit covers it.
   zh:
     title: 请求超出配置的内存上限，被数据库拒绝
-    why: 该上限由数据库自身执行。ClickHouse、Elasticsearch 和 RabbitMQ 根据可用内存或堆大小计算其默认值。在 ClickHouse 中，“for query”指单个查询的上限 max_memory_usage，而非服务器的上限。
+    why: 该上限由数据库自身执行。在 Redis 中，它是配置项 `maxmemory`。ClickHouse、Elasticsearch 和 RabbitMQ 根据可用内存或堆大小计算其默认值。在 ClickHouse 中，“for query”指单个查询的上限 max_memory_usage，而非服务器的上限。
     fix: 检查是否有不过期的键、大查询或没有消费者的队列。降低用量，或提高消息中提到的上限，并确保容器的限制足够。
   next:
     - run: kubectl top pods{all}

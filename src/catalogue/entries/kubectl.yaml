@@ -1021,7 +1021,8 @@
   speakers: any
   patterns:
     - 'serviceaccount/token is missing'
-    - 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
+    - '/var/run/secrets/kubernetes.io/serviceaccount/{file}: no such file or directory'
+    - 'no such file or directory … /var/run/secrets/kubernetes.io/serviceaccount/'
   en:
     title: no service account token is mounted, so the client cannot authenticate to the API server
     why: automountServiceAccountToken is false on the pod or its service account, or the client is running outside a pod.
@@ -1036,6 +1037,7 @@
       zh: 是否挂载了令牌
   samples:
     - 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
+    - "Error: ENOENT: no such file or directory, open '/var/run/secrets/kubernetes.io/serviceaccount/namespace'"
 
 # What the API server answers.
 

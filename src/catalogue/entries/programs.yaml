@@ -387,6 +387,7 @@
   source: grpc/grpc-go codes/codes.go
   severity: warning
   role: generic
+  tags: [callee-failed]
   speakers: any
   superseded_by: service-registry-silent
   patterns:
@@ -511,6 +512,7 @@
   tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
+    - 'server at {address} … failed: timeout expired'
     - 'to tcp://{address} timed out after'
     - 'dial tcp {address}: i/o timeout'
     - '"{address}": net/http: request canceled while waiting for connection'
@@ -662,6 +664,7 @@
 - id: login-refused
   source: openbao/openbao sdk/logical/error.go
   severity: warning
+  site: [pod, external]
   role: generic
   speakers: any
   pull_failure: unauthorized
@@ -2869,6 +2872,7 @@
   source: https://github.com/alibaba/nacos/issues/6326
   severity: critical
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'Server check fail, please check server {server}'
@@ -4558,6 +4562,7 @@
   severity: warning
   site: [entry, service]
   role: cause
+  tags: [callee-failed]
   speakers: any
   superseded_by: log-refused-joined
   patterns:
@@ -4613,6 +4618,7 @@
   severity: warning
   site: [entry, service]
   role: state
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'Server {upstream} is DOWN, reason: Layer7 wrong status'
@@ -4644,6 +4650,7 @@
   severity: warning
   site: [entry, service]
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'upstream connect error or disconnect/reset before headers. reset reason: connection timeout'
@@ -4706,6 +4713,7 @@
   severity: warning
   site: [entry, service]
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'upstream prematurely closed connection while reading response header from upstream … upstream: "{upstream}"'
@@ -5212,9 +5220,11 @@
   source: prometheus/prometheus scrape/scrape.go
   severity: warning
   role: generic
+  tags: [callee-failed]
   speakers: any
   superseded_by: [upstream-refused, upstream-closed, upstream-slow]
   patterns:
+    - 'Server returned HTTP response code: {code}'
     - 'The requested URL returned error: {code}'
     - 'server returned error: HTTP/1.1 {code}'
     - 'ERROR {code}: Not Found'

@@ -350,6 +350,7 @@
   source: unconfirmed
   severity: warning
   role: generic
+  tags: [callee-failed]
   speakers: any
   fallback: true
   patterns:

@@ -361,6 +361,7 @@
   severity: critical
   site: [entry, service]
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'upstream timed out (110: Connection timed out) while connecting to upstream'
@@ -1207,6 +1208,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: critical
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{connection_termination'
@@ -1234,6 +1236,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst; https://support.huaweicloud.com/intl/es-us/usermanual-ucs/en-us_topic_0000001687898517.html
   severity: critical
   role: cause
+  tags: [callee-failed]
   speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{connection_failure'

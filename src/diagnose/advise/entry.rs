@@ -20,7 +20,9 @@ use crate::model::statement::Carrier;
 /// Fills in the candidate from its catalogue match.
 pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Reading, message: &Message<'_>) {
     let (cluster, chain) = (input.cluster, &reading.chain);
-    let subject = &candidate.subject.clone();
+    // The commands of an entry are for the pod that logged it, also if the subject is what that pod calls.
+    let caller = message.statement.object.as_ref().filter(|id| candidate.subject.kind == Kind::Service && candidate.also.contains(id));
+    let subject = &caller.unwrap_or(&candidate.subject).clone();
     // The wrapper's own advice is better than a generic one if it was written for this cause.
     let advisor = if chain.outer.entry.covers(chain.cause().entry) { &chain.outer } else { chain.cause() };
     let wording = |name: &str| {
@@ -91,6 +93,9 @@ fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &
     let program = program.filter(|_| is_for_any_program);
     if candidate.subject.kind == Kind::Cluster || candidate.subject.is_stand_in() {
         return Wording::value(program.unwrap_or_default());
+    }
+    if candidate.subject.kind == Kind::Service && message.statement.object.as_ref().is_some_and(|id| candidate.also.contains(id)) {
+        return say!(shared_service, name = candidate.subject.name);
     }
     // Objects that a rule added are affected, but did not report the message.
     let spoke =

@@ -6,7 +6,9 @@ en:
   note_has_address: has this address
   note_has_name: has this name
   program_node: '{program} on {node}'
+  shared_service: Service {name}
 zh:
+  shared_service: Service {name}
   why_error_starts: 报错的开头是：“{action}”。
   title_overdue: '{title}，已持续 {n} 分钟'
   why_overdue: 该消息短时间内出现属于正常，但它已重复了 {age}，说明某个依赖项卡住了。

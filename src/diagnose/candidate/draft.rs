@@ -1,8 +1,8 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
 use crate::base::span::Span;
-use crate::diagnose::candidate::Candidate;
-use crate::diagnose::command::Suggestion;
+use crate::diagnose::candidate::{Candidate, Remedy};
+use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Proof, Severity};
 use crate::diagnose::hazard::{Hazard, LastResort};
@@ -44,6 +44,7 @@ impl Candidate {
             fix: Wording::default(),
             next: Vec::new(),
             evidence,
+            remedy: None,
             hazards: Vec::new(),
             depth: Depth::Cause,
             rule: None,
@@ -94,6 +95,12 @@ impl Draft {
     /// What to do.
     pub(crate) fn fix(mut self, fix: Wording) -> Self {
         self.0.fix = fix;
+        self
+    }
+
+    /// The command that carries out the fix, and the object that it changes. Without a command, the fix has its own.
+    pub(crate) fn remedy(mut self, object: &ObjectRef, command: impl Into<Option<Command>>) -> Self {
+        self.0.remedy = Some(Remedy { object: object.clone(), commands: command.into().into_iter().collect() });
         self
     }
 

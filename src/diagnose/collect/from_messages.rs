@@ -48,7 +48,9 @@ fn severity(input: &Input<'_>, at: usize, message: &Message<'_>, chain: &Chain) 
     };
     let ceiling = match message.standing {
         // A healthy object has no impact yet, and recurring log warnings are ordinary in a bundle.
-        Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Info,
+        Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log && !message.fails_calls => {
+            Severity::Info
+        }
         Standing::Recurring => Severity::Warning,
         // The line was collected in bulk, and no object state shows an impact.
         Standing::Unknown if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Warning,

@@ -11,6 +11,7 @@ use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::texts::families_causal_links as texts;
 use crate::model::component::Role;
 use crate::model::node::Node;
+use crate::model::query::node_fit::{selected, selector, untolerated};
 use crate::model::query::pods::{on_lost_node, pods_of};
 use crate::model::query::replicas::selects;
 use crate::model::query::workload::workload_of;
@@ -161,6 +162,11 @@ pub fn nobody_controls(input: &Input<'_>, cause: &Candidate, effect: &Candidate)
     (none && left_undone).then(|| say!(no_controller_manager))
 }
 
+/// The lease belongs to the component whose static pod fails or is missing.
+pub fn own_lease(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+    cause.subject.name.starts_with(&effect.subject.name).then(|| say!(renews_lease))
+}
+
 /// The pods wait for a node, and no node is ready.
 pub fn no_ready_node(input: &Input<'_>, cause: &Candidate, _: &Candidate) -> Option<Wording> {
     let none = !input.nodes.is_empty() && input.nodes.values().all(|node| node.is_ready() == Some(false));
@@ -185,7 +191,11 @@ pub fn pressure_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) 
     // `node-disk-pressure` brings `node.kubernetes.io/disk-pressure`.
     let kind = cause.id.strip_prefix("node-")?;
     let named = |it: &str| it.strip_prefix("node.kubernetes.io/") == Some(kind);
-    let shown = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(named);
+    let keeps_off = |pod: &Pod| {
+        let node = input.nodes.get(&cause.subject.name).filter(|node| !selector(pod).is_empty() && selected(pod, node) == Some(true));
+        node.is_some_and(|node| untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(named)))
+    };
+    let shown = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(named) || pods(input, effect).any(keeps_off);
     shown.then(|| say!(node_under_pressure))
 }
 

@@ -27,7 +27,9 @@ en:
   kubeadm_waiting_control: kubeadm is waiting for the control plane, which cannot start because of this
   etcd_member_runs: an etcd member runs on that node
   only_node_kubelet: only that node's kubelet can confirm that the pods have stopped
+  renews_lease: only a running replica renews the lease
 zh:
+  renews_lease: 只有正在运行的副本才会续约
   rollout_waiting_pods: 发布在等待这些 Pod 就绪
   pods_behind_service: 这些 Pod 就是 Service {service} 的后端
   judging_name_namespace: 从名称和命名空间看，这些 Pod 就是 Service {service} 的后端

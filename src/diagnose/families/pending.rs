@@ -307,9 +307,10 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate 
 /// Pods wait because of the taint that Kubernetes puts on nodes that are not ready.
 pub fn node_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let pod = input.pods.get(&effect.subject)?;
-    let refusal = refusal(pod).filter(|it| matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
     let own = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
     let node = input.nodes.get(cause.subject.name.as_str())?;
+    let is_chosen = !selector(pod).is_empty() && selected(pod, node) == Some(true);
+    let refusal = refusal(pod).filter(|it| is_chosen || matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
     let named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(own);
     let shown = refusal.of_kind(RefusalReason::Taint).next().is_some()
         && untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(own));

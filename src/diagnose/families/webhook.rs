@@ -1,6 +1,6 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
@@ -63,12 +63,14 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 pub fn failing_webhooks<'a>(input: &'a Input<'_>, wanted: Failure) -> Vec<Failing<'a>> {
     let kubectl_errors = input.answers().map(|it| (it.text.as_str(), it.span));
 
+    let in_events: BTreeSet<&str> = input.events().filter_map(|it| FailedCall::read(&it.message)).map(|call| call.webhook).collect();
     let events = input.events().map(|it| (it.message.as_str(), it.span));
     let logs = input.logs().map(|it| (it.message.as_str(), it.last_span));
-    // A controller keeps the last refusal in a condition of its object, after the events have expired.
+    // A condition outlasts the events. It keeps the first refusal, so a current event about the same webhook is newer.
     let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];
     let fields = workloads.iter().flat_map(|kind| input.others_of(kind)).flat_map(|it| it.below("status.conditions"));
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
+    let conditions = conditions.filter(|(text, _)| FailedCall::read(text).is_some_and(|call| !in_events.contains(call.webhook)));
     let mut res: BTreeMap<&str, Failing<'_>> = BTreeMap::new();
     for (text, span) in kubectl_errors.chain(events).chain(logs).chain(conditions) {
         let Some(call) = FailedCall::read(text) else { continue };

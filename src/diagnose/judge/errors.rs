@@ -37,8 +37,13 @@ impl ErrorGroup<'_> {
 /// The open errors without a meaning that no finding quotes, the most serious first, each kind once.
 pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let unknown = || unquoted(ranked).filter(|it| it.chain.is_none() && it.is_open() && !it.statement.text.trim().is_empty());
-    // Every healthy program in a bundle logs some error now and then.
-    let is_ordinary = |it: &Message<'_>| it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected();
+    // Every healthy program in a bundle logs some error now and then. A failing call counts, unless a known error of its pod explains it.
+    let known = ranked.input.messages.iter().filter(|it| it.fails_calls && it.chain.is_some());
+    let explained: BTreeSet<_> = known.map(|it| &it.statement.object).collect();
+    let fails_calls = |it: &Message<'_>| it.fails_calls && !explained.contains(&it.statement.object);
+    let is_ordinary = |it: &Message<'_>| {
+        it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected() && !fails_calls(it)
+    };
     let mut groups = by_shape(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it)));
     // Without any other error, use a sentence in which the author reports a problem.
     if groups.is_empty() && !ranked.candidates.iter().any(|it| it.is_alarm()) {

@@ -61,6 +61,12 @@ impl Input<'_> {
         self.cluster.logs_named(name).filter(|it| !self.is_log_over(it))
     }
 
+    /// The current log lines in which a pod could not reach a target, or the target failed.
+    pub(crate) fn failed_calls(&self) -> impl Iterator<Item = &LogFact> {
+        let failed = self.messages.iter().filter(|it| it.is_open() && it.is_failed_call());
+        failed.filter_map(|it| if let Record::Log(fact) = it.record { Some(fact) } else { None })
+    }
+
     /// All log lines. They show what has happened, not what is wrong now.
     pub(crate) fn log_history(&self) -> impl DoubleEndedIterator<Item = &LogFact> + Clone {
         self.cluster.logs.iter()

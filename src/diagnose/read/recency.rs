@@ -4,9 +4,9 @@ use crate::base::time::Stamp;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::is_old;
-use crate::model::cluster::Cluster;
+use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
-use crate::model::pod::{Container, LAST_STARTED, Pod};
+use crate::model::pod::{Container, Pod};
 
 /// Seconds since a container of the pod last exited; `None` if the text does not show it.
 pub(crate) fn ended_ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {
@@ -33,6 +33,16 @@ pub(crate) fn is_eviction_recent(input: &Input<'_>, pod: &Pod) -> bool {
     young || newest || event.is_some_and(|age| age.is_none_or(|age| !is_old(age)))
 }
 
+/// An orderly deletion takes seconds, or as long as the grace periods of pods.
+const DELETION_SECS: i64 = 300;
+
+/// Whether the deletion of an object began too recently to be stuck. Without pods or nodes, nothing shows when the text was taken.
+pub(crate) fn is_deletion_recent(cluster: &Cluster, it: &Other) -> bool {
+    let Some(deleted) = it.at("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value)) else { return false };
+    let by_state = || cluster.now.as_ref().filter(|_| cluster.shows_state()).map(|now| now.value.0 - deleted.0);
+    cluster.since(it, deleted).or_else(by_state).is_some_and(|secs| secs < DELETION_SECS)
+}
+
 /// A run must outlast the failed one this many times, because the time until a crash varies.
 const RECOVERY_FACTOR: i64 = 3;
 /// A shorter run proves nothing, however quickly the last one failed: a probe needs this long to kill a container.
@@ -42,7 +52,7 @@ const MIN_RECOVERY_SECS: i64 = 120;
 pub(crate) fn recovered_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
     let now = cluster.now.as_ref().filter(|_| pod.is_ready() == Some(true))?.value.0;
     let up_secs = |it: &Container| {
-        let failed_run = it.last_finished.as_ref()?.value.0 - Stamp::parse(&it.fields.get(LAST_STARTED)?.value)?.0;
+        let failed_run = it.last_run_secs()?;
         let up = now - it.started.as_ref()?.value.0;
         (up >= failed_run.saturating_mul(RECOVERY_FACTOR).max(MIN_RECOVERY_SECS)).then_some(up)
     };

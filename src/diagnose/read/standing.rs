@@ -1,7 +1,9 @@
 //! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
 
+pub(crate) mod calls;
 mod drains;
 mod events;
+pub(crate) mod evictions;
 mod logs;
 mod rollouts;
 
@@ -17,7 +19,7 @@ use crate::base::time::Stamp;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::{Role, Speaker};
-use crate::diagnose::read::recency::{ended_ago, recovered_secs};
+use crate::diagnose::read::recency::{ended_ago, is_deletion_recent, recovered_secs};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -25,6 +27,7 @@ use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
+use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 
@@ -88,6 +91,7 @@ pub(super) struct Timeline<'a> {
     log_ranges: Vec<(SourceId, u32, u32)>,
     drains: drains::Drains<'a>,
     rollouts: rollouts::Rollouts<'a>,
+    repaired_evictions: BTreeSet<&'a ObjectRef>,
 }
 
 impl<'a> Timeline<'a> {
@@ -104,15 +108,20 @@ impl<'a> Timeline<'a> {
             log_ranges: log_ranges(cluster),
             drains: drains::Drains::new(cluster),
             rollouts: rollouts::Rollouts::new(cluster),
+            repaired_evictions: evictions::repaired(cluster),
         }
     }
 
     /// The standing of any statement.
     pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
         match (record, &statement.object) {
-            _ if self.rollouts.is_wait(statement) || self.is_beside_state(statement.span) && self.rollouts.is_shutdown(statement) => {
+            _ if self.rollouts.is_wait(statement)
+                || self.rollouts.is_of_predecessor(statement)
+                || self.is_beside_state(statement.span) && self.rollouts.is_shutdown(statement) =>
+            {
                 Standing::Resolved(Resolution::Rollout)
             }
+            (_, Some(id)) if self.repaired_evictions.contains(id) => Standing::Resolved(Resolution::Healthy),
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
             (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, self.shows_state),
@@ -125,6 +134,9 @@ impl<'a> Timeline<'a> {
                 _ => Standing::Current,
             },
             (Record::Other, Some(id)) if self.is_beside_state(statement.span) && self.is_side_remark(statement, id) => {
+                Standing::Resolved(Resolution::Isolated)
+            }
+            (Record::Other, Some(id)) if self.cluster.others.get(id).is_some_and(|it| is_deletion_recent(self.cluster, it)) => {
                 Standing::Resolved(Resolution::Isolated)
             }
             (Record::Other, Some(_)) => Standing::Current,
@@ -241,6 +253,7 @@ fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
 }
 
 /// After a rollout, the successor has another spec, so the errors of the old pod say nothing about it.
+/// Nor do they if the old pod started and its successor has not.
 fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
     let (namespace, workload) = gone.workload();
     let old = Pod::new(gone.clone());
@@ -248,7 +261,10 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
         pod.id.kind == gone.kind && pod.id.namespace.as_deref() == namespace && workload_name(pod) == workload && is_same_revision
     };
-    cluster.noteworthy_pods().any(|pod| is_successor(pod) && pod.is_well() == Some(false))
+    let is_earlier_stage = |pod: &Pod| {
+        matches!(pod_reason(pod), "Pending" | "ContainerCreating") && cluster.events_about(gone).any(|it| it.reason == "Started")
+    };
+    cluster.noteworthy_pods().any(|pod| is_successor(pod) && pod.is_well() == Some(false) && !is_earlier_stage(pod))
 }
 
 /// Marks errors as superseded if a later run of the same command has a different error. `messages` is sorted by position.

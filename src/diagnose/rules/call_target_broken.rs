@@ -7,8 +7,9 @@ use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_call_target_broken as texts;
-use crate::model::graph::{Address, Break, Link as Reference, Relation, closest};
+use crate::model::graph::{Address, Break, Link as Reference, Relation, State, closest};
 use crate::model::log_fact::LogFact;
+use crate::model::spec::{Content, Node};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -31,7 +32,13 @@ pub(super) const RULE: Rule = Rule {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let failed: Vec<_> = input.logs_meaning("host-unknown").collect();
     let calls = input.graph.links().iter().filter(|it| it.relation == Relation::Calls);
-    let mut found: Vec<Candidate> = calls.filter_map(|link| of_link(input, link, &failed)).collect();
+    let mut refused: Vec<(Reference, &LogFact)> = input.failed_calls().filter_map(|it| Some((to_closed_port(input, it)?, it))).collect();
+    let mut proved = BTreeSet::new();
+    refused.retain(|(link, _)| proved.insert((link.from.clone(), link.wanted.clone())));
+    let declared = calls.filter(|it| it.broken().is_some() && !proved.contains(&(it.from.clone(), it.wanted.clone())));
+    let with_errors =
+        declared.map(|link| (link, failed_lookup(input, link, &failed))).chain(refused.iter().map(|(link, fact)| (link, Some(*fact))));
+    let mut found: Vec<Candidate> = with_errors.filter_map(|(link, error)| of_link(input, link, error)).collect();
     let mut callers: BTreeSet<ObjectRef> = found.iter().flat_map(Candidate::objects).cloned().collect();
     let of_errors = failed.iter().filter_map(|fact| of_error(input, fact));
     found.extend(of_errors.filter(|it| callers.insert(it.subject.clone())));
@@ -44,10 +51,13 @@ fn hosts(fact: &LogFact) -> impl Iterator<Item = &str> {
     words.filter_map(|word| Address::host(word.trim_end_matches('.'))).map(|it| it.host)
 }
 
-fn of_link(cluster: &Cluster, link: &Reference, failed: &[&LogFact]) -> Option<Candidate> {
+fn failed_lookup<'a>(cluster: &Cluster, link: &Reference, failed: &[&'a LogFact]) -> Option<&'a LogFact> {
+    let is_own = |fact: &&LogFact| cluster.graph.workload_of(cluster, &log_object(cluster, fact)).is_some_and(|it| it.id == link.from);
+    failed.iter().copied().filter(is_own).find(|fact| hosts(fact).any(|host| host.split('.').next() == Some(&link.wanted.name)))
+}
+
+fn of_link(cluster: &Cluster, link: &Reference, error: Option<&LogFact>) -> Option<Candidate> {
     let (why_broken, caller) = (link.broken()?, cluster.graph.spec(&link.from)?);
-    let is_own = |fact: &&&LogFact| cluster.graph.workload_of(cluster, &log_object(cluster, fact)).is_some_and(|it| it.id == caller.id);
-    let error = failed.iter().filter(is_own).find(|fact| hosts(fact).any(|host| host.split('.').next() == Some(&link.wanted.name)));
     // Applications often name optional Services that are not installed.
     if error.is_none() && (matches!(why_broken, Break::Missing(_)) || is_unchosen(cluster, caller)) {
         return None;
@@ -56,6 +66,7 @@ fn of_link(cluster: &Cluster, link: &Reference, failed: &[&LogFact]) -> Option<C
     if let Some(fact) = error {
         finding.also.extend(Some(log_object(cluster, fact)).filter(|id| *id != caller.id));
         finding.evidence = finding.evidence.and(fact.last_span, log_note(fact));
+        finding.severity = Severity::Critical;
     } else {
         // The program may never use the address.
         finding.confidence = Confidence::Likely;
@@ -63,8 +74,39 @@ fn of_link(cluster: &Cluster, link: &Reference, failed: &[&LogFact]) -> Option<C
     Some(finding)
 }
 
+/// A call as a log shows it, if it failed on a port that its Service lacks. Settings that the text hides may have chosen that port.
+fn to_closed_port(cluster: &Cluster, fact: &LogFact) -> Option<Reference> {
+    let graph = &cluster.graph;
+    let service = graph.spec(graph.named_in(cluster, fact.namespace.as_deref(), &fact.message)?)?;
+    let caller = graph.workload_of(cluster, &log_object(cluster, fact))?;
+    let link = graph.links_from(&caller.id).iter().find(|it| it.relation.is_call() && it.targets.contains(&service.id))?;
+    let is_service = |it: &Address<'_>| graph.resolve(cluster, fact.namespace.as_deref(), it) == Some(&service.id);
+    let apart = || fact.message.split_once(", port ")?.1.split(' ').next()?.parse().ok();
+    let port = Address::all_in(&fact.message).filter(is_service).find_map(|it| it.port).or_else(apart)?.to_string();
+    let ports = service.service_ports();
+    if ports.is_empty() || ports.iter().any(|it| it.is(&port)) || service.is_headless() || service.is_external_name() {
+        return None;
+    }
+    let logged = Node::new("", fact.last_span, Content::Plain(port));
+    let field = if link.port.as_ref().and_then(Node::text) == logged.text() { link.field.clone() } else { logged.clone() };
+    Some(Reference { field, port: Some(logged), state: State::Broken(Break::NoPort), ..link.clone() })
+}
+
+/// The only Service beside the caller that has the port of a broken call, unless that is a port of any web server.
+fn by_port<'a>(cluster: &'a Cluster, link: &Reference) -> Option<&'a Spec> {
+    let port = link.port.as_ref()?.text().filter(|it| !matches!(*it, "80" | "443" | "8080" | "8443" | "8000" | "3000"))?;
+    let beside = cluster.graph.of_kind("Service").iter().filter(|it| it.id.namespace == link.wanted.namespace);
+    let mut fitting = beside.filter(|it| it.service_ports().iter().any(|own| own.is(port)));
+    fitting.next().filter(|_| fitting.next().is_none() && matches!(link.broken(), Some(Break::Missing(_))))
+}
+
 fn of_name(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candidate> {
-    let it = misnamed(cluster, caller, link)?;
+    let mut it = misnamed(cluster, caller, link)?;
+    if let Some(service) = by_port(cluster, link) {
+        let (host, name) = (link.wanted.name.as_str(), service.name());
+        it.fix = say!(fix_by_port, host, name, port = link.port.as_ref()?.text()?);
+        it.proof = it.proof.and(service.span, say!(note_actual_service)).with_edit(Edit::replace(caller, &link.field, host, name));
+    }
     let title = say!(title_calls, caller = described(&caller.id), host = link.wanted.name, but = it.but);
     Some(draft(title, &caller.id, &link.wanted).confidence(it.confidence).also(it.also).fix(it.fix).proof(it.proof))
 }
@@ -84,7 +126,14 @@ fn of_port(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candida
     let title = say!(title_calls_port, caller = described(&caller.id), port, name = service.name(), ports = printed_ports(service));
     let written = format!(":{port}");
     let edit = meant.filter(|_| link.field.text().is_some_and(|it| it.contains(&written)));
+    let right = meant.and_then(|it| it.number.text());
+    // The port can have a variable of its own.
+    let variables = caller.containers().into_iter().flat_map(|it| it.select("env.*"));
+    let mut ports = variables.filter(|it| it.text_at("name").is_some_and(|name| name.ends_with("_PORT"))).filter_map(|it| it.get("value"));
+    let apart =
+        ports.find(|it| it.text() == Some(port) && edit.is_none()).zip(right).and_then(|(field, right)| Edit::set(caller, field, right));
     let proof = Proof::new(link.field.span, say!(note_address_being))
+        .with_edit(apart)
         .and(meant.or(service.service_ports().first().copied())?.number.span, say!(note_port_service))
         .with_edit(edit.and_then(|it| Edit::replace(caller, &link.field, &written, &format!(":{}", it.number.text()?))));
     Some(

@@ -12,7 +12,9 @@ en:
   title_cannot_resolve: '{caller} cannot resolve {host}: the Service is named {name}'
   fix_change_caller: Change {host} to {name} in the caller's configuration.
   note_actual_service: the actual Service name
+  fix_by_port: Change {host} to {name}, the only Service in the namespace with port {port}.
 zh:
+  fix_by_port: 把 {host} 改为 {name}，它是该命名空间中唯一有端口 {port} 的 Service。
   summary: 工作负载访问的主机名或端口不属于任何 Service。
   title_calls: '{caller} 访问 {host}，{but}'
   why_hostname_must: 主机名必须与 Service 的名称完全一致。调用方的命名空间中没有名为 {name} 的 Service，因此 DNS 解析失败。

@@ -4,6 +4,7 @@ use crate::base::i18n::thousands;
 use crate::base::span::Seen;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
+use crate::diagnose::families::last_run::probe_in_time;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::families::termination::{exit_code_meaning, fix_for_log, out_of_memory, share_object, shorten_message};
@@ -50,7 +51,7 @@ fn crashing(pod: &Pod) -> bool {
             "Error" => restarts >= MIN_RESTARTS || pod_status(pod) == "Init:Error",
             "Running" => restarts >= MIN_RESTARTS && pod.containers.iter().any(runs_again),
             // Pods of a Deployment should never complete. Those on a node that was shut down remain, but are not started again.
-            "Completed" => {
+            "Completed" if !pod.has_finished() => {
                 replica_set(pod).is_some() && pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some_and(|ago| !is_old(ago)))
             }
             _ => false,
@@ -152,6 +153,11 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
             why = say!(why_last_run, name, code = code.value).then(&say!(why_memory_limit, limit = limit.value));
             fix = say!(fix_memory_limit, limit = limit.value);
         }
+        if let Some(((probe, line), secs)) = probe_in_time(container).zip(container.last_run_secs()) {
+            evidence = evidence.and(line.span, say!(note_probe));
+            why = say!(why_last_run, name, code = code.value).then(&say!(why_probe_in_time, secs, probe = probe_name(probe)));
+            fix = say!(fix_probe_in_time);
+        }
         is_explained = true;
     }
     // Another output shows it between two starts: it exited without an error.
@@ -217,6 +223,10 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         .fix(fix)
         .steps(if never { vec![describe] } else { vec![log, describe] })
         .proof(evidence)
+}
+
+fn probe_name(key: &str) -> Wording {
+    if key == "Startup" { say!(startup_probe) } else { say!(liveness_probe) }
 }
 
 /// How to read the log where the text shows that `kubectl logs` fails, because the API server cannot reach the kubelet.

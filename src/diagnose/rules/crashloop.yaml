@@ -39,7 +39,17 @@ en:
   note_memory_limit: the memory limit
   why_memory_limit: 'The container was killed (SIGKILL), and has no liveness or startup probe. It probably exceeded its memory limit of {limit}: the runtime does not always report that as OOMKilled.'
   fix_memory_limit: Check the kernel log of the node for `Memory cgroup out of memory`. If it is there, raise the memory limit above {limit} or reduce the memory use.
+  note_probe: the probe's delay, period and failure threshold
+  startup_probe: startup probe
+  liveness_probe: liveness probe
+  why_probe_in_time: It ran for {secs} seconds, about as long as its {probe} needs to fail, so the kubelet probably stopped it.
+  fix_probe_in_time: Look for `Unhealthy` events of the pod. Check the probe's path and port, and whether the program needs longer to start.
 zh:
+  note_probe: 探针的延迟、周期和失败阈值
+  startup_probe: 启动探针
+  liveness_probe: 存活探针
+  why_probe_in_time: 它运行了 {secs} 秒，与{probe}判定失败所需的时间相当，因此很可能是被 kubelet 停止的。
+  fix_probe_in_time: 查看该 Pod 是否有 `Unhealthy` 事件。检查探针的路径和端口，以及程序是否需要更长的启动时间。
   summary: 容器反复退出，或出错退出。
   new_pods_keep: 它的新 Pod 反复崩溃
   pods_depend_network: DNS 的 Pod 需要这些代理建立的网络，而代理全部失败

@@ -4,7 +4,6 @@ use crate::diagnose::families::log_findings::{is_about, log_note, log_object};
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_log_refused_joined as texts;
-use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
 use crate::model::query::pods::pod_line;
 use crate::model::query::services::selector;
@@ -14,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
     depth: Depth::State,
+    tags: &[Tag::Unreachable],
     check: |input| input.logs_meaning("connection-refused").filter_map(|fact| finding(input, fact)).collect(),
     explains: &[
         Link::new("crashloop", CALLER),
@@ -25,14 +25,6 @@ pub(super) const RULE: Rule = Rule {
 };
 
 const CALLER: Because = |_, cause, effect| is_about(effect, &cause.subject).then(|| say!(log_shows_service));
-
-/// The Service or pod that a message names by its address or DNS name. The innermost error is last in the message.
-fn called<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a ObjectRef> {
-    let bare = fact.message.split(|c: char| !c.is_ascii_digit() && c != '.').filter_map(Address::host).filter(Address::is_ip);
-    let addresses = Address::all_in(&fact.message).chain(bare);
-    let targets: Vec<&ObjectRef> = addresses.filter_map(|it| cluster.graph.resolve(cluster, fact.namespace.as_deref(), &it)).collect();
-    targets.iter().find(|id| id.kind == Kind::Service).or(targets.iter().rfind(|id| id.kind == Kind::Pod)).copied()
-}
 
 /// A program calls a pod directly, and that pod is not ready.
 fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate> {
@@ -52,7 +44,7 @@ fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate
 }
 
 fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
-    let target = called(cluster, fact)?;
+    let target = cluster.graph.named_in(cluster, fact.namespace.as_deref(), &fact.message)?;
     let Some(service) = cluster.others.get(target) else { return of_pod(cluster, fact, target) };
     let pairs = selector(service).map(|(pairs, _)| pairs);
     // Without a selector, as for the API server, endpoints are not made from pods.

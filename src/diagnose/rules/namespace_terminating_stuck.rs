@@ -1,8 +1,8 @@
 //! The deletion of a namespace does not finish.
 
-use crate::base::time::Stamp;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::recency::is_deletion_recent;
 use crate::diagnose::texts::rules_namespace_terminating_stuck as texts;
 
 pub(super) const RULE: Rule = Rule {
@@ -14,13 +14,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// An orderly deletion takes seconds, or as long as the pods' grace periods.
-const GRACE_SECS: i64 = 300;
-
 fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     let state = it.at("status.phase").filter(|it| it.value == "Terminating")?;
-    let deleted_at = it.at("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
-    if deleted_at.and_then(|deleted_at| cluster.since(it, deleted_at)).is_some_and(|secs| secs < GRACE_SECS) {
+    let deleted_at = it.at("metadata.deletionTimestamp");
+    if is_deletion_recent(cluster, it) {
         return None;
     }
     let name = it.id.name.as_str();

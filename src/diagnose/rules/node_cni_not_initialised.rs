@@ -135,6 +135,10 @@ fn words(cluster: &Cluster, node: &Node, agent: Option<&Pod>, plugin: bool) -> (
         return (say!(why_network_agent), say!(fix_compare_etc));
     }
     let any = cluster.has_role(|role| matches!(role, Role::Cni | Role::CniController));
+    // A plugin that is installed on the nodes themselves has no pods.
+    if !any && cluster.nodes.values().any(|it| it.is_ready() == Some(true)) {
+        return (say!(why_other_nodes), say!(fix_compare_etc));
+    }
     if !any && cluster.cni.is_none() && cluster.scope.covers_all(&Kind::Pod) {
         return (say!(why_full_pod), say!(fix_install_network));
     }

@@ -25,7 +25,9 @@ en:
   why_agent_running: 'The agent {agent} is running, but the runtime has no usable CNI configuration: the file in /etc/cni/net.d is missing or names a missing plugin, or the runtime uses a different directory.'
   why_runtime_found: The runtime found no CNI configuration in /etc/cni/net.d. The network agent that writes it is missing from the node or cannot start.
   fix_check_network: Check the network agent's pod on that node. If the cluster has no network plugin, install one.
+  why_other_nodes: Other nodes are Ready, so the cluster has a network plugin. The runtime on this node found no usable CNI configuration in /etc/cni/net.d.
 zh:
+  why_other_nodes: 其他节点处于 Ready 状态，说明集群已有网络插件。该节点上的运行时在 /etc/cni/net.d 中没有找到可用的 CNI 配置。
   summary: 节点没有 Pod 网络，因此未就绪。
   node_network_agent: 它是该节点的网络代理，节点在等待它
   pod_node_no: 该 Pod 就在这个没有 Pod 网络的节点上

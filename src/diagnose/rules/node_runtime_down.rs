@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Kubelet, Site::Runtime],
     check,
     explains: crate::diagnose::families::causal_links::of_nodes![
+        Link::new("sched-untolerated-taint", crate::diagnose::families::pending::node_taint),
         Link::new("etcd-quorum-at-risk", crate::diagnose::families::causal_links::etcd_member),
         Link::new("etcd-quorum-lost", crate::diagnose::families::causal_links::etcd_member)
     ],

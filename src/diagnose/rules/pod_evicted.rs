@@ -7,6 +7,7 @@ use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{is_eviction_recent, newest_event};
+use crate::diagnose::read::standing::evictions::{repaired, was_evicted};
 use crate::diagnose::texts::rules_pod_evicted as texts;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
@@ -22,20 +23,17 @@ pub(super) const RULE: Rule = Rule {
 
 /// Why the kubelet evicted it: the newest event, else the message of the pod.
 fn eviction_message(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
-    let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Evicted")).map(|it| Seen::new(it.message.clone(), it.span));
+    let event =
+        newest_event(input.history_of(&pod.id).filter(|it| it.reason == "Evicted")).map(|it| Seen::new(it.message.clone(), it.span));
     event.or_else(|| pod.fields.get("message").filter(|_| pod_reason(pod) == "Evicted").cloned())
 }
 
-fn evicted(input: &Input<'_>, pod: &&Pod) -> bool {
-    pod_reason(pod) == "Evicted"
-        || matches!(pod_reason(pod), "ContainerStatusUnknown" | "Error" | "Failed") && input.events_of(pod).any(|it| it.reason == "Evicted")
-}
-
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let in_waves = evicted_workloads(input);
+    let (in_waves, repaired) = (evicted_workloads(input), repaired(input));
     let pods =
-        input.noteworthy_pods().filter(|pod| evicted(input, pod) && !in_waves.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
-    let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| is_eviction_recent(input, pod) && !input.is_replaced(pod));
+        input.noteworthy_pods().filter(|pod| was_evicted(pod) && !in_waves.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
+    let (new, old): (Vec<_>, Vec<_>) =
+        pods.partition(|pod| is_eviction_recent(input, pod) && !input.is_replaced(pod) && !repaired.contains(&pod.id));
     let groups = [(new, true), (old, false)].map(|(pods, recent)| (groups_by(pods, any_status), recent));
     groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(input, group, *recent))).collect()
 }

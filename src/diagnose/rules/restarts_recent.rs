@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::time::HOUR_SECS;
+use crate::diagnose::families::last_run::back_off_secs;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, recovered_secs};
@@ -123,6 +124,9 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
         let draft = Candidate::info(title).likely().about(&group.first.id).also(group.also()).why(say!(why_recovered));
         return Some(draft.fix(say!(fix_recovered)).proof(group.quote(say!(note_restart_count))));
     }
+    if let Some(found) = between_crashes(cluster, group, count) {
+        return Some(found);
+    }
     if !group.pods().any(|pod| goes_on(cluster, pod)) {
         let title = say!(title_restarted_times, name, count, minutes);
         return Some(Candidate { severity: Severity::Info, ..restart_finding(group, title) });
@@ -130,6 +134,21 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
     let title = group
         .one_or_several(say!(title_ready_but, name, count, minutes), |n, workload| say!(title_pods_ready, n, workload, count, minutes));
     Some(restart_finding(group, title))
+}
+
+/// Without a readiness probe, a container in a crash loop is ready for as long as each run lasts.
+fn between_crashes(cluster: &Cluster, group: &Group<'_>, count: u64) -> Option<Candidate> {
+    let now = cluster.now.as_ref()?.value;
+    let mut containers = group.first.containers.iter().filter(|it| !out_of_memory(it));
+    let (code, secs, wait) = containers.find_map(|it| Some((it.exit_code.as_ref()?, it.last_run_secs()?, back_off_secs(it, now)?)))?;
+    let meaning = exit_code_meaning(code.value);
+    let title = say!(title_between_crashes, name = group.first.id.name, count);
+    Some(Candidate {
+        severity: Severity::Critical,
+        why: say!(why_between_crashes, code = code.value, secs, wait).then(&meaning.why.wording()),
+        fix: meaning.fix.wording(),
+        ..restart_finding(group, title)
+    })
 }
 
 fn restart_finding(group: &Group<'_>, title: Wording) -> Candidate {

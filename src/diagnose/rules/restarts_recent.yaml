@@ -17,7 +17,11 @@ en:
   title_pods_recovered: '{n} pods of {workload} recovered {minutes} ‹minute|minutes› ago, after up to {count} ‹restart|restarts›'
   why_recovered: The container is ready, and has been running for much longer than its last failed run.
   fix_recovered: No action is needed.
+  title_between_crashes: '{name} is crash-looping, {count} restarts; it is ready only until its next crash'
+  why_between_crashes: Its last run exited with code {code} after {secs} ‹second|seconds›. The kubelet then waited {wait} seconds, as it does after repeated crashes.
 zh:
+  title_between_crashes: '{name} 反复崩溃，已重启 {count} 次；当前的就绪状态只会维持到下一次崩溃'
+  why_between_crashes: 上一次运行了 {secs} 秒，以退出码 {code} 退出。随后 kubelet 等待了 {wait} 秒，这是连续崩溃后的退避。
   summary: Pod 反复重启，最近一次在一小时内。
   title_keeps_restarting: '{name} 反复重启：{days} 天内 {count} 次'
   title_pods_keep: '{workload} 的 {n} 个 Pod 反复重启：{days} 天内最多 {count} 次'

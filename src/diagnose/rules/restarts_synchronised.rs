@@ -24,15 +24,20 @@ const MIN_WORKLOADS: usize = 4;
 /// The kubelet starts, and reports the reboot, some time before or after its pods.
 const REBOOT_SECS: i64 = 600;
 
-/// Seconds since the last restart of a running pod.
-fn ago(pod: &Pod) -> Option<i64> {
-    pod.restarts.as_ref()?.value.last_ago_secs.filter(|_| pod_status(pod) == "Running")
+/// Seconds since the last restart of a running pod. Tables count from the end of the last run, but a machine may have been off for days.
+fn ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {
+    let ended = pod.restarts.as_ref()?.value.last_ago_secs.filter(|_| pod_status(pod) == "Running")?;
+    let started = pod.containers.iter().filter_map(|it| it.started.as_ref()).map(|it| it.value.0).max();
+    Some(started.zip(cluster.now.as_ref()).map_or(ended, |(started, now)| (now.value.0 - started).clamp(0, ended.max(0))))
 }
 
 fn finding(input: &Input<'_>, node: &str) -> Option<Candidate> {
     let here: Vec<&Pod> = input.pods_on(node).collect();
-    let latest = here.iter().filter_map(|pod| ago(pod)).min()?;
-    let together: Vec<&Pod> = here.iter().copied().filter(|pod| ago(pod).is_some_and(|it| it - latest <= WINDOW_SECS)).collect();
+    let latest = here.iter().filter_map(|pod| ago(input, pod)).min()?;
+    // New pods often crash a few times while their dependencies start.
+    let is_new = |pod: &Pod| pod.age_secs.as_ref().is_some_and(|it| it.value <= latest + WINDOW_SECS);
+    let together: Vec<&Pod> =
+        here.iter().copied().filter(|pod| !is_new(pod) && ago(input, pod).is_some_and(|it| it - latest <= WINDOW_SECS)).collect();
     // Pods created later cannot have restarted with them.
     let older = here
         .iter()

@@ -62,6 +62,11 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     if let Some(node) = cluster.nodes.values().find(wanted) {
         let taint = untolerated(pod, node).into_iter().next().unwrap_or_default();
         let name = node.id.name.as_str();
+        // A toleration would put the pod on a broken node.
+        if let Some((_, why, fix)) = OWN.iter().find(|(own, _, _)| taint.split([':', '=']).next() == Some(own)) {
+            let next = vec![command!("kubectl describe node {name}", name).suggest(say!(shows_conditions_taints))];
+            return Words { tail: say!(title_right_label, name, taint), why: why.wording(), fix: fix.wording(), next };
+        }
         let selector_keys = name_list(selector(pod).iter().map(|(key, _)| *key));
         return Words {
             tail: say!(title_right_label, name, taint),

@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Scheduler],
     check,
     explains: &[
+        Link::new("leader-lease-stale", crate::diagnose::families::causal_links::own_lease),
         Link::new("readiness-failing", crate::diagnose::families::causal_links::same_pods),
         Link::new("scheduler-down-symptoms", crate::diagnose::families::causal_links::nobody_schedules),
         Link::new("sched-no-event", crate::diagnose::families::causal_links::nobody_schedules),

@@ -14,6 +14,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Kubelet],
     check: |input| input.topology.control_plane.iter().filter_map(|member| finding(input, member)).collect(),
     explains: &[
+        Link::new("leader-lease-stale", crate::diagnose::families::causal_links::own_lease),
         Link::new("scheduler-down-symptoms", NO_SCHEDULER),
         Link::new("sched-no-event", NO_SCHEDULER),
         Link::new("workload-unavailable", NO_CONTROLLERS),

@@ -118,6 +118,17 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
     }
     let name = service.id.name.as_str();
     let mut evidence = Proof::new(span, say!(note_no_endpoints));
+    if let Some(workload) = cluster.graph.selected_workloads(cluster, &service.id).first().map(|it| &it.id)
+        && listed
+        && cluster.graph.selected_pods(cluster, &service.id).all(Pod::is_over)
+    {
+        let (kind, name, of) = (workload.kind.name(), workload.name.as_str(), namespace_flag(workload));
+        return Some(Candidate {
+            fix: say!(fix_missing_pods, kind, name),
+            next: vec![command!("kubectl get events{of} --field-selector type=Warning", of).suggest(say!(shows_why_missing))],
+            ..no_endpoints_finding(service.id.clone(), Confidence::Certain, say!(why_no_pods, kind, name), evidence)
+        });
+    }
     let named: Vec<&Pod> = cluster.pods_starting(namespace, name).filter(|pod| !pod.has_finished()).collect();
     for pod in named.iter().take(2) {
         evidence = evidence.and(pod_line(pod), say!(note_similar_name));

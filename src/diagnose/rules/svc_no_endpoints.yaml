@@ -12,7 +12,13 @@ en:
   fix: Compare the Service's selector with the pod labels, and any named targetPort with the container port names.
   shows_selector_target: its selector and target port
   shows_pod_labels: the pod labels
+  why_no_pods: The Service selects {kind} {name}, which has no running pod.
+  fix_missing_pods: The selector is correct. Find out why {kind} {name} has no pods.
+  shows_why_missing: why pods were not created or were removed
 zh:
+  why_no_pods: 该 Service 选择的 {kind} {name} 没有正在运行的 Pod。
+  fix_missing_pods: 选择算符没有问题。请查明 {kind} {name} 为什么没有 Pod。
+  shows_why_missing: Pod 为什么没有创建或被移除
   summary: Service 没有端点。
   note_no_endpoints: 没有端点
   why_service_other: 它的其他端口有端点，说明选择算符是匹配的。该端口按名称引用容器端口，而没有就绪的 Pod 具有这个名称的端口。

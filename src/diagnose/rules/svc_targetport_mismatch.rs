@@ -25,7 +25,47 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let by_hand = |service: &Spec| other_name(input, input.others.get(&service.id)?);
-    input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service).or_else(|| by_hand(service))).collect()
+    input
+        .graph
+        .of_kind("Service")
+        .iter()
+        .filter_map(|service| by_log(input, service).or_else(|| finding(input, service)).or_else(|| by_hand(service)))
+        .collect()
+}
+
+/// The log of a ready pod shows another port than the target, and no setting mentions the target.
+fn by_log(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
+    let [port] = service.service_ports()[..] else { return None };
+    let (target, [workload]) = (port.target.filter(|it| it.int().is_some())?, &cluster.graph.selected_workloads(cluster, &service.id)[..])
+    else {
+        return None;
+    };
+    let (name, wanted) = (service.name(), target.text()?);
+    let pod = cluster.graph.selected_pods(cluster, &service.id).find(|pod| !cluster.graph.listeners(&pod.id).is_empty())?;
+    let listeners = cluster.graph.listeners(&pod.id);
+    let declared = own_ports(workload);
+    // A program may log only one of its ports, so the log must agree with the declared ones.
+    let listener = listeners.iter().find(|it| declared.iter().any(|own| own.is(&it.port.to_string())))?;
+    let is_mentioned = workload.pod_spec()?.select("containers|initContainers").iter().any(|it| mentions_port(it, wanted));
+    if is_mentioned
+        || service.is_headless()
+        || workload.running_containers().len() > 1
+        || listeners.iter().any(|it| it.port.to_string() == wanted)
+    {
+        return None;
+    }
+    let proof = Proof::new(target.span, say!(note_target_port)).and(listener.span, say!(note_listens));
+    let is_used = cluster.graph.links_to(&service.id).next().is_some();
+    let title = say!(title_listens, name, wanted, workload = described(&workload.id), port = listener.port);
+    Some(
+        Candidate::with_severity(if is_used { Severity::Critical } else { Severity::Warning }, title)
+            .about(&service.id)
+            .also(vec![workload.id.clone()])
+            .why(say!(why_listens, wanted))
+            .fix(say!(fix_listens, port = listener.port))
+            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).suggest(say!(shows_addresses_ports)))
+            .proof(proof.with_edit(edit(service, port, target, &declared))),
+    )
 }
 
 /// Hand-written endpoints whose port name differs from the Service's: kube-proxy matches them by name. Source: pkg/proxy,

@@ -16,7 +16,15 @@ en:
   fix_set_targetport: Set `targetPort` to the port that the application listens on, or to that port's name in the pod template.
   shows_addresses_ports: the addresses and ports of its endpoints
   shows_port_application: which port the application listens on, if it logs that
+  title_listens: Service {name} targets port {wanted}, but {workload} listens on {port}
+  why_listens: The Service forwards connections to port {wanted} of its pods. Clients get "connection refused" even though the pods are ready.
+  fix_listens: Set `targetPort` to {port}.
+  note_listens: the port that the application listens on
 zh:
+  title_listens: Service {name} 指向端口 {wanted}，但 {workload} 监听的是 {port}
+  why_listens: Service 把连接转发到 Pod 的端口 {wanted}。即使 Pod 已就绪，客户端也会收到“connection refused”。
+  fix_listens: 把 `targetPort` 改为 {port}。
+  note_listens: 应用监听的端口
   summary: Service 的目标端口在 Pod 中不存在。
   pod_becomes_endpoint: 没有该名称端口的 Pod 不会成为端点
   title_service_no: Service {name} 没有可用的后端：它的端口名为 {port}，而 Endpoints 中的端口名为 {other}

@@ -1,6 +1,7 @@
 //! A claim or volume is being deleted, but stays because something still uses it.
 
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::recency::is_deletion_recent;
 use crate::diagnose::texts::rules_volume_terminating_stuck as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::storage::{claims_of, state_line, volume_status};
@@ -20,7 +21,9 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let leaves = |it: &&Other| volume_status(it).starts_with("Terminating") || it.at("metadata.deletionTimestamp").is_some();
+    let leaves = |it: &&Other| {
+        (volume_status(it).starts_with("Terminating") || it.at("metadata.deletionTimestamp").is_some()) && !is_deletion_recent(input, it)
+    };
     let claims = input.others_of(&Kind::PersistentVolumeClaim).filter(leaves).map(|it| claim(input, it));
     let volumes: Vec<&Other> = input.others_of(&Kind::PersistentVolume).filter(leaves).collect();
     claims.chain(volume(&volumes)).collect()

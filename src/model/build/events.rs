@@ -142,6 +142,7 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
         object(kind.name(), text("namespace"), name)
     });
     let last = stamp(&["series.lastObservedTime", "lastTimestamp", "deprecatedLastTimestamp", "eventTime", "metadata.creationTimestamp"]);
+    let first = stamp(&["firstTimestamp", "deprecatedFirstTimestamp", "eventTime"]);
     let span = it.span(it.value.get("message").or_else(|| it.value.get("note")).unwrap_or(it.value));
     part.observed(last, span);
     Event {
@@ -151,7 +152,7 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
         message: own(&["message", "note"]).unwrap_or_default(),
         last,
         age_secs: None,
-        first_age_secs: None,
+        first_age_secs: secs_before(first, last),
         count: number(&["series.count", "count", "deprecatedCount"]),
         source: own(&["source.component", "reportingComponent", "reportingController"]),
         span,
@@ -165,6 +166,7 @@ pub(super) fn described_alone(it: &Described, part: &mut Part) -> Event {
     let about = field(&["Involved Object", "Regarding"]);
     let text = |key: &str| about.and_then(|about| about.child(key)?.known());
     let last = Stamp::parse(&own(&["Last Timestamp", "Deprecated Last Timestamp", "Event Time"]));
+    let first = Stamp::parse(&own(&["First Timestamp", "Deprecated First Timestamp", "Event Time"]));
     let message = field(&["Message", "Note"]);
     let span = message.or(it.fields.first()).map(|field| field.span).unwrap_or_default();
     part.observed(last, span);
@@ -175,11 +177,16 @@ pub(super) fn described_alone(it: &Described, part: &mut Part) -> Event {
         message: message.map(|field| field.values().map(|(line, _)| line).collect::<Vec<_>>().join(" ")).unwrap_or_default(),
         last,
         age_secs: None,
-        first_age_secs: None,
+        first_age_secs: secs_before(first, last),
         count: own(&["Count", "Deprecated Count"]).parse().ok(),
         source: field(&["Source"]).and_then(|source| source.child("Component")?.known()).map(str::to_owned),
         span,
     }
+}
+
+/// The first age of a dated event counts from its last time, until the whole text has been read and shows what time it is.
+fn secs_before(first: Option<Stamp>, last: Option<Stamp>) -> Option<i64> {
+    Some((last?.0 - first?.0).max(0))
 }
 
 /// `42s (x5 over 50s)`: the age and the count.

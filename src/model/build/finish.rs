@@ -203,7 +203,9 @@ fn complete(cluster: &mut Cluster) {
     }
     for event in &mut cluster.events {
         let ago = event.last.zip(cluster.now.as_ref()).map(|(last, now)| (now.value.0 - last.0).max(0));
-        event.age_secs = event.age_secs.or(ago);
+        if let Some(ago) = ago.filter(|_| event.age_secs.is_none()) {
+            (event.age_secs, event.first_age_secs) = (Some(ago), event.first_age_secs.map(|secs| secs + ago));
+        }
     }
     let mut by_pod: Map<ObjectRef, Vec<usize>> = Map::default();
     let mut about: Vec<(ObjectRef, usize)> = cluster

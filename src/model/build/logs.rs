@@ -1,11 +1,14 @@
 //! Groups log lines: lines with the same meaning in one log become one fact.
 
+use core::net::IpAddr;
+
 use crate::base::span::Span;
 use crate::base::strings::{contains_word, same_but_for_digits};
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
-use crate::model::graph::LoggedCall;
+use crate::model::build::part::Part;
+use crate::model::graph::LoggedAddress;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::masking;
 use crate::model::object_ref::ObjectRef;
@@ -26,8 +29,8 @@ pub(super) struct Logs {
     last: usize,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
-    /// The calls that logs show, each with its part.
-    pub calls: Vec<(u32, LoggedCall)>,
+    /// The addresses that logs call or listen on, each with its part.
+    pub calls: Vec<(u32, LoggedAddress)>,
     /// The time of the next line, and whether it is from a journal.
     pub next_line: (Option<Clock>, bool),
     /// The values of the next line, if its reader has recognised it.
@@ -132,13 +135,28 @@ impl Logs {
     pub fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
         let part = u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX);
         if self.calls.len() < MAX_FACTS {
-            self.calls.extend(of.name.and_then(|pod| LoggedCall::new(ObjectRef::pod(of.namespace, pod), peer, span)).map(|it| (part, it)));
+            self.calls
+                .extend(of.name.and_then(|pod| LoggedAddress::peer(ObjectRef::pod(of.namespace, pod), peer, span)).map(|it| (part, it)));
         }
     }
 
-    /// Ends a log.
-    pub fn read(&mut self, log: LogRead<'_>, part: u32) {
+    /// The same for the address on which the program listens.
+    pub fn add_listener(&mut self, of: LogOf<'_>, ip: Option<IpAddr>, port: u16, span: Span, parts: usize) {
+        let part = u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX);
+        let pod = of.name.filter(|_| self.calls.len() < MAX_FACTS).map(|pod| ObjectRef::pod(of.namespace, pod));
+        self.calls.extend(pod.map(|pod| (part, LoggedAddress::listener(pod, ip, port, span))));
+    }
+
+    /// Ends the log of the last part.
+    pub fn read(&mut self, log: LogRead<'_>, parts: &mut [Part]) {
         let (end, _) = std::mem::take(&mut self.next_line);
+        let part = u32::try_from(parts.len().saturating_sub(1)).unwrap_or(u32::MAX);
+        if let Some(own) = parts.last_mut() {
+            own.has_labelled_log |= log.of.namespace.is_some() && log.of.program.is_some();
+            if let Some(Clock::Exact(at)) = end {
+                own.observed(Some(at), log.span);
+            }
+        }
         for group in self.facts.iter_mut().rev().take_while(|group| group.part == part) {
             group.series.lines_after = log.span.last.saturating_sub(group.last_line);
             group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::build::part::{Part, Parts};
-use crate::model::provenance::Origin;
+use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
 use crate::redact;
 
 /// Nobody picks more files than this by hand.
@@ -63,7 +63,7 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
         command_line: context.typed.line,
         host: context.typed.host.clone(),
         previous_run: has_flag && context.asked.verb == "logs" || file.contains("previous") || file.contains("-prev."),
-        collected: part.is_of_dump() || is_collected,
+        collected: part.is_of_dump() || is_collected || context.typed.text.contains(COLLECTOR_LOG_OPTIONS),
     }
 }
 

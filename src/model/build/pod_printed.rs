@@ -3,7 +3,7 @@
 
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
-use crate::model::pod::{Condition, Container, Pod, Ratio, Restarts};
+use crate::model::pod::{Condition, Container, ENDED, Pod, Ratio, Restarts};
 
 fn state(it: &Container) -> &str {
     it.state.as_ref().map_or("", |it| it.value.as_str())
@@ -126,6 +126,9 @@ pub(super) fn derive_columns(pod: &mut Pod, ended: bool, now: Option<Stamp>) {
     let at = counted.iter().filter(|it| !it.init).find_map(|it| it.ready.as_ref()).map_or(whole, |it| it.span);
     pod.ready = Some(Seen::new(Ratio { ready: count(ready), total: count(counted.len()) }, at));
     let at = pod.containers.iter().filter_map(|it| it.restarts.as_ref()).max_by_key(|it| it.value).map_or(whole, |it| it.span);
+    if ended && tally.0 > 0 {
+        pod.fields.insert(ENDED.to_owned(), Seen::new("true".to_owned(), whole));
+    }
     let last_ago_secs = now.zip(tally.1).filter(|_| tally.0 > 0).map(|(now, last)| (now.0 - last.0).max(0));
     pod.restarts = Some(Seen::new(Restarts { count: tally.0, last_ago_secs }, at));
 }

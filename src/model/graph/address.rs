@@ -44,6 +44,12 @@ impl<'a> Address<'a> {
         words(text).filter_map(Self::parse)
     }
 
+    /// The same with the IP addresses that have no port.
+    pub(crate) fn all_in_message(text: &'a str) -> impl Iterator<Item = Self> {
+        let bare = text.split(|c: char| !c.is_ascii_digit() && c != '.').filter_map(Self::host).filter(Self::is_ip);
+        Self::all_in(text).chain(bare)
+    }
+
     /// The hosts that well-known clients are given in a command: `pg_isready -h db -p 5432`, `nc -z db 5432`. Each comes with the index of
     /// its word.
     pub(super) fn of_clients(words: &[&'a str]) -> Vec<(usize, Self)> {

@@ -38,6 +38,12 @@ impl Graph {
         service.map(|it| &it.id).or_else(|| cluster.nodes.get(address.host).map(|it| &it.id))
     }
 
+    /// The Service or pod that a message names by its address or DNS name. The innermost error is last in the message.
+    pub(crate) fn named_in<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, message: &str) -> Option<&'a ObjectRef> {
+        let targets: Vec<&ObjectRef> = Address::all_in_message(message).filter_map(|it| self.resolve(cluster, namespace, &it)).collect();
+        targets.iter().find(|id| id.kind == Kind::Service).or(targets.iter().rfind(|id| id.kind == Kind::Pod)).copied()
+    }
+
     /// The names outside the cluster that environment variables and ConfigMaps hold, or that logs connect to.
     pub(crate) fn external_hosts(&self) -> Vec<&str> {
         let called = self.links().iter().filter(|it| it.relation == Relation::CallsOutside);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use crate::base::kind::Kind;
+use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::link::{Link, Relation};
 use crate::model::object_ref::ObjectRef;
@@ -37,6 +38,21 @@ impl Graph {
     /// The Services that select one of [`Self::workloads`].
     pub(crate) fn services_of(&self, workload: &ObjectRef) -> impl Iterator<Item = &ObjectRef> + use<'_> {
         self.links_to(workload).filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from)
+    }
+
+    /// The Services that an object is, or that select its pods.
+    pub(crate) fn services_behind<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a ObjectRef> {
+        match id.kind {
+            Kind::Service => self.spec(id).map(|it| &it.id).into_iter().collect(),
+            _ => self.workload_of(cluster, id).into_iter().flat_map(|it| self.services_of(&it.id)).collect(),
+        }
+    }
+
+    /// Whether the text shows that a Service has no ready pod.
+    pub(crate) fn is_down(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
+        let mut pods = self.selected_pods(cluster, service).peekable();
+        let none_is_ready = pods.peek().is_some() && pods.all(|pod| pod.is_ready() == Some(false));
+        none_is_ready || cluster.others.get(service).is_some_and(|it| cluster.no_endpoints(it).is_some())
     }
 
     /// The hosts for which a route sends requests along this link.

@@ -1,6 +1,7 @@
-//! The calls that only logs show.
+//! The calls that only logs show, and the addresses on which programs listen.
 
-use std::collections::BTreeSet;
+use core::net::IpAddr;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
@@ -11,7 +12,14 @@ use crate::model::graph::link::{LOG, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node};
 
-/// A log line in which a pod connects to a host or fails on it. It keeps nothing else of a URL, which may hold a password.
+/// An address in a pod's log. It keeps nothing else of a URL, which may hold a password.
+#[derive(Clone, Debug)]
+pub(crate) enum LoggedAddress {
+    Call(LoggedCall),
+    Listener(ObjectRef, Listener),
+}
+
+/// A log line in which a pod connects to a host or fails on it.
 #[derive(Clone, Debug)]
 pub(crate) struct LoggedCall {
     pod: ObjectRef,
@@ -20,19 +28,45 @@ pub(crate) struct LoggedCall {
     span: Span,
 }
 
-impl LoggedCall {
+/// A log line in which a program says where it listens.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Listener {
+    pub ip: Option<IpAddr>,
+    pub port: u16,
+    pub span: Span,
+}
+
+impl LoggedAddress {
     /// `peer` is a URL, `host:port` or a host.
-    pub(crate) fn new(pod: ObjectRef, peer: &str, span: Span) -> Option<Self> {
+    pub(crate) fn peer(pod: ObjectRef, peer: &str, span: Span) -> Option<Self> {
         let address = Address::parse(peer).or_else(|| Address::host(peer))?;
-        Some(Self { pod, host: address.host.to_owned(), port: address.port, span })
+        Some(Self::Call(LoggedCall { pod, host: address.host.to_owned(), port: address.port, span }))
+    }
+
+    pub(crate) const fn listener(pod: ObjectRef, ip: Option<IpAddr>, port: u16, span: Span) -> Self {
+        Self::Listener(pod, Listener { ip, port, span })
     }
 }
 
+/// Where the programs of each listed pod listen.
+pub(super) fn listeners(cluster: &Cluster, logged: &[&LoggedAddress]) -> BTreeMap<ObjectRef, Vec<Listener>> {
+    let mut all: BTreeMap<ObjectRef, Vec<Listener>> = BTreeMap::new();
+    for address in logged {
+        if let LoggedAddress::Listener(id, listener) = address
+            && let Some(pod) = cluster.pod_named(id.namespace.as_deref(), &id.name)
+        {
+            all.entry(pod.id.clone()).or_default().push(*listener);
+        }
+    }
+    all
+}
+
 /// One link for each workload and target that none of the `known` links joins.
-pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[&LoggedCall], known: &[Link]) -> Vec<Link> {
+pub(super) fn links(cluster: &Cluster, graph: &Graph, logged: &[&LoggedAddress], known: &[Link]) -> Vec<Link> {
     let declared = known.iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::CallsOutside));
     let mut seen: BTreeSet<(ObjectRef, ObjectRef)> = declared.map(|it| (it.from.clone(), it.wanted.clone())).collect();
-    let mut links: Vec<Link> = calls.iter().filter_map(|call| link(cluster, graph, call)).collect();
+    let calls = logged.iter().filter_map(|it| if let LoggedAddress::Call(call) = it { Some(call) } else { None });
+    let mut links: Vec<Link> = calls.filter_map(|call| link(cluster, graph, call)).collect();
     links.retain(|it| seen.insert((it.from.clone(), it.wanted.clone())));
     links
 }

@@ -8,6 +8,7 @@ use crate::parse::log::line::Body;
 use crate::parse::log::of_path::of_path;
 use crate::parse::log::section::{headed, section_start, unit};
 use crate::parse::log::shapes::{klog, line};
+use crate::parse::message::NOT_COLLECTED;
 use crate::parse::message::{classify, is_notice};
 use crate::parse::record::{Level, MessageClass};
 
@@ -125,6 +126,7 @@ fn is_from_kubectl(text: &str) -> bool {
 pub fn is_answer(text: &str) -> bool {
     let text = text.trim();
     let own = [
+        NOT_COLLECTED,
         "Error from server",
         "The connection to the server",
         "Unable to connect to the server",

@@ -13,6 +13,7 @@ use crate::parse::log::begin::{LogEvidence, is_prose};
 use crate::parse::log::event::warning;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
+use crate::parse::log::listener::listener;
 use crate::parse::log::owner::Owner;
 use crate::parse::log::peer::peer;
 use crate::parse::log::said::{message_of_line, time_of_line};
@@ -212,7 +213,7 @@ impl LogReading {
             sink.record(Record::Event(EventLine { kind: "Warning", reason, age: "", from, message, span }));
             return;
         }
-        if line.level == Level::Debug {
+        if line.level == Level::Debug || describes_option(line.rest) {
             return;
         }
         let level = if line.level == Level::Unknown && reports_failure(line.rest) { Level::Error } else { line.level };
@@ -222,6 +223,11 @@ impl LogReading {
         if may_name_peer && let Some(peer) = peer(line.rest).filter(|it| self.peers.iter().all(|known| known != it)) {
             self.peers.push(peer.to_owned());
             sink.record(Record::LogPeer(of, peer, span));
+        }
+        if let Some((ip, port)) =
+            (of.name.is_some() && self.rows <= MAX_STARTUP_LINES && level < Level::Error).then(|| listener(line.rest)).flatten()
+        {
+            sink.record(Record::LogListener(of, ip, port, span));
         }
         let signature = signature(text, level, &of);
         if signature.is_none() && level < Level::Warning {
@@ -240,7 +246,9 @@ impl LogReading {
         self.last = Last::Emitted;
         self.has_emitted = true;
         let at = time_of_line(line);
-        sink.log_time(clock_of(text, line), !line.host.is_empty());
+        // A stack trace has the time of the line that introduces it.
+        let in_trace = || clock_of_text(&self.last_line).filter(|_| line.time.is_empty() && self.how != LogEvidence::Shape);
+        sink.log_time(clock_of(text, line).or_else(in_trace), !line.host.is_empty());
         let message = message_of_line(line, &mut self.buffer);
         sink.record(Record::Log(LogLine { of, signature: signature.unwrap_or_default(), level, at, message, span }));
     }
@@ -351,6 +359,13 @@ fn signature(text: &str, level: Level, of: &LogOf<'_>) -> Option<&'static str> {
     // Known noise at level info is not kept.
     let meaning = known.meaning.map(|it| it.entry).filter(|it| it.harm != Harm::None || level >= Level::Warning);
     Some(known.sign).filter(|it| !it.is_empty()).or_else(|| Some(meaning?.id))
+}
+
+/// Whether a line is from the help that a program prints after a wrong option: `--port int    The port to…`.
+fn describes_option(text: &str) -> bool {
+    let option =
+        text.split_once("   ").map(|(option, _)| option).filter(|it| it.starts_with("--") || it.starts_with('-') && it.contains(", --"));
+    option.is_some_and(|it| it.split(' ').count() <= 3 && !it.contains([':', '=']))
 }
 
 /// How often the previous line was repeated, as syslog writes it.

@@ -2,9 +2,8 @@
 //!
 //! The time limit is enforced here and not with `--request-timeout`, which makes kubectl ignore the credentials of the pod that it runs in.
 
-use std::ffi::OsString;
 use std::io::{self, IsTerminal};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{ExitStatus, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
@@ -12,17 +11,21 @@ use std::time::Duration;
 
 use porthole::base::i18n::Phrase;
 use porthole::collect::query::Query;
-use porthole::collect::transcript::{Transcript, command_line};
+use porthole::collect::transcript::Transcript;
 use porthole::export::clean::printable;
+use porthole::internal::is_absent;
 use porthole::{phrase, redact};
 use signal_hook::consts::{SIGINT, SIGTERM};
 
+use super::client::Client;
 use super::process::Process;
 use crate::options::Options;
 use crate::output::log;
 use crate::progress::{self, now};
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_mins(1);
+/// The default once the API server has reported that it is not ready.
+const UNREADY_TIMEOUT: Duration = Duration::from_secs(10);
 /// More would add to the load of an API server that may already be in trouble.
 const MAX_PARALLEL: usize = 4;
 /// After this many timeouts in a row, the remaining commands would most likely hang too.
@@ -62,8 +65,7 @@ impl Outcome {
 
 pub struct Kubectl<'a> {
     options: &'a Options,
-    /// The arguments that select the cluster.
-    cluster: Vec<OsString>,
+    client: Client,
     timeout: Duration,
     interrupt: Arc<AtomicBool>,
     finished: usize,
@@ -88,14 +90,10 @@ impl<'a> Kubectl<'a> {
                 .and_then(|_| signal_hook::flag::register(signal, Arc::clone(&interrupt)))
                 .map_err(|error| Phrase::untranslated(error.to_string()))?;
         }
-        // After `=`, a value cannot be taken for another option.
-        let given = [("--kubeconfig=", &options.kubeconfig), ("--context=", &options.context)];
-        let cluster =
-            given.into_iter().filter_map(|(flag, value)| Some([flag.as_ref(), value.as_deref()?].into_iter().collect())).collect();
         let (timeout, transcript) = (options.timeout.unwrap_or(DEFAULT_TIMEOUT), Transcript::default());
         Ok(Self {
             options,
-            cluster,
+            client: Client::new(options),
             timeout,
             interrupt,
             finished: 0,
@@ -110,6 +108,11 @@ impl<'a> Kubectl<'a> {
     /// Sets how many more commands the progress counts up to.
     pub fn expect(&mut self, count: usize) {
         self.expected = self.finished + count;
+    }
+
+    /// Shortens the time limit, unless the user has chosen one.
+    pub fn expect_hangs(&mut self) {
+        self.timeout = self.options.timeout.unwrap_or(UNREADY_TIMEOUT);
     }
 
     pub fn run_one(&mut self, query: Query) -> Result<Outcome, Phrase> {
@@ -159,15 +162,14 @@ impl<'a> Kubectl<'a> {
     fn start(&self, query: &Query) -> Result<Process, Phrase> {
         // The first request to the cluster may have to log in.
         let stdin = if *query == Query::Version && io::stdin().is_terminal() { Stdio::inherit() } else { Stdio::null() };
-        Process::start(Command::new("kubectl").args(&self.cluster).args(query.arguments()).stdin(stdin)).map_err(|error| {
-            match error.kind() {
-                io::ErrorKind::NotFound => phrase!(
-                    "kubectl was not found on PATH. Install it, or save its output on another machine and run: {program} FILE",
-                    "PATH 中找不到 kubectl。请安装它，或在另一台机器上保存它的输出，再执行：{program} 文件",
-                    program = self.options.program()
-                ),
-                _ => phrase!("cannot start kubectl: {why}", "无法启动 kubectl：{why}", why = error),
-            }
+        Process::start(self.client.command(query).stdin(stdin)).map_err(|error| match error.kind() {
+            io::ErrorKind::NotFound => phrase!(
+                "{client} was not found on PATH. Install it, or save its output on another machine and run: {program} FILE",
+                "PATH 中找不到 {client}。请安装它，或在另一台机器上保存它的输出，再执行：{program} 文件",
+                client = self.masked(&self.client.program.to_string_lossy()),
+                program = self.options.program()
+            ),
+            _ => phrase!("cannot start kubectl: {why}", "无法启动 kubectl：{why}", why = error),
         })
     }
 
@@ -180,12 +182,17 @@ impl<'a> Kubectl<'a> {
                 *count = pipe.bytes.len();
             }
         } else if progress::is_due() {
-            let command = self.masked(&command_line(query.arguments().iter().map(String::as_str)));
-            progress::draw(&phrase!("Running for {n} s: {command}", "已运行 {n} 秒：{command}", n = elapsed.as_secs(), command = command));
+            let command = self.masked(&self.client.line(query));
+            let (count, n) = (self.count(), elapsed.as_secs());
+            progress::draw(&phrase!("{count} {n} s: {command}", "{count} {n} 秒：{command}", count = count, n = n, command = command));
         }
     }
 
-    /// Counts a command that has ended, and shows it.
+    fn count(&self) -> String {
+        format!("[{:>2}/{}]", self.finished, self.expected.max(self.finished))
+    }
+
+    /// Counts a command that has ended, and logs it. A terminal has the line of progress instead, and gets only the failures.
     fn finish(&mut self, query: &Query, result: &Ended) {
         self.finished += 1;
         self.timeouts_in_a_row = if matches!(result, Err(Stop::TimedOut)) { self.timeouts_in_a_row + 1 } else { 0 };
@@ -193,21 +200,23 @@ impl<'a> Kubectl<'a> {
             self.stop = self.stop.or(Some(Stop::TimedOut));
         }
         let status = match result {
+            Ok((status, process))
+                if io::stderr().is_terminal() && (status.success() || is_forbidden(process) || has_nothing(query, process)) =>
+            {
+                return;
+            }
+            Ok((_, process)) if has_nothing(query, process) => phrase!("not available", "不存在"),
             Ok((status, _)) if status.success() => phrase!("ok", "完成"),
             Ok((_, process)) if is_forbidden(process) => phrase!("forbidden", "无权限"),
-            Ok((_, process)) => {
-                let errors = String::from_utf8_lossy(&process.stderr.bytes);
-                phrase!("failed: {why}", "失败：{why}", why = errors.lines().rfind(|it| !it.trim().is_empty()).unwrap_or_default())
-            }
+            Ok((_, process)) => phrase!("failed: {why}", "失败：{why}", why = last_error(process)),
             Err(stop) => self.reason(*stop),
         };
-        let (count, total) = (self.finished, self.expected.max(self.finished));
-        log(&self.masked(&format!("[{count:>2}/{total}] {} … {}", self.command_line(query), status.get(self.options.lang))));
+        log(&self.masked(&format!("{} {} … {}", self.count(), self.client.line(query), status.get(self.options.lang))));
     }
 
     /// Records a result; `None` if the collection stopped before the command ended.
     fn record(&mut self, query: &Query, result: Option<Ended>) -> Outcome {
-        let command = self.command_line(query);
+        let command = self.client.line(query);
         let was_skipped = result.is_none();
         // Killed from outside, for example for lack of memory: the output is cut off without an error message.
         let (status, process) = match result.unwrap_or(Err(self.stop.unwrap_or(Stop::Interrupted))) {
@@ -223,7 +232,12 @@ impl<'a> Kubectl<'a> {
             }
         };
         let mut text = String::new();
-        if query.is_recorded() {
+        if has_nothing(query, &process) {
+            return Outcome::Failed(text);
+        } else if matches!(query, Query::Detail(_)) && !status.success() {
+            // The user did not run this command, so its error is not what they are asking about.
+            self.transcript.add_gap(&command, &if is_forbidden(&process) { "forbidden".to_owned() } else { last_error(&process) });
+        } else if query.is_recorded() {
             self.transcript.add(&command, &process.stdout.bytes, &process.stderr.bytes);
         } else {
             text = String::from_utf8_lossy(&process.stdout.bytes).into_owned();
@@ -266,15 +280,19 @@ impl<'a> Kubectl<'a> {
     fn masked(&self, line: &str) -> String {
         printable(&self.options.masks.apply(&redact::value("", line)), MAX_LINE_CHARS)
     }
-
-    fn command_line(&self, query: &Query) -> String {
-        let words: Vec<String> = self.cluster.iter().map(|it| it.to_string_lossy().into_owned()).chain(query.arguments()).collect();
-        command_line(words.iter().map(String::as_str))
-    }
 }
 
 fn size(process: &Process) -> usize {
     process.stdout.bytes.len() + process.stderr.bytes.len()
+}
+
+fn has_nothing(query: &Query, process: &Process) -> bool {
+    let answer = if process.stdout.bytes.is_empty() { &process.stderr } else { &process.stdout };
+    matches!(query, Query::Detail(_)) && is_absent(&answer.bytes)
+}
+
+fn last_error(process: &Process) -> String {
+    String::from_utf8_lossy(&process.stderr.bytes).lines().rfind(|it| !it.trim().is_empty()).unwrap_or_default().to_owned()
 }
 
 fn is_forbidden(process: &Process) -> bool {

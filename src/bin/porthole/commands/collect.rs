@@ -6,8 +6,11 @@ use porthole::session::Session;
 use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
+use crate::collector::flags::{
+    AS, AS_GROUP, AUTHORITY, CERTIFICATE, CERTIFICATE_KEY, CLIENT, CLUSTER, CONTEXT, INSECURE, KUBECONFIG, SERVER, TOKEN, USER,
+};
 use crate::collector::{Ending, collect};
-use crate::flags::{ALL_NAMESPACES, COLOR, CONTEXT, DISMISS, FAIL_ON, FORMAT, KUBECONFIG, MASK, NAMESPACE, OPEN, SAVE, TIMEOUT, VERBOSE};
+use crate::flags::{ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FORMAT, MASK, NAMESPACE, OPEN, SAVE, TIMEOUT, VERBOSE};
 use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
 use crate::save::{self, Content};
@@ -23,8 +26,8 @@ pub const COLLECT: Command = Command {
     paragraphs: &[
         text!(
             "Lists the objects of a live cluster with your kubectl and diagnoses them. It then fetches the logs and descriptions that the \
-            incidents need, and diagnoses again. `kubectl porthole` does the same; `kubectl porthole help` lists the other commands.",
-            "用你的 kubectl 列出运行中集群的对象并诊断，再获取各故障所需的日志和描述，然后重新诊断。`kubectl porthole` 的作用相同；\
+            incidents need and the recent log of each workload, and diagnoses again. `kubectl porthole` does the same; `kubectl porthole help` lists the other commands.",
+            "用你的 kubectl 列出运行中集群的对象并诊断，再获取各故障所需的日志和描述，以及各工作负载最近的日志，然后重新诊断。`kubectl porthole` 的作用相同；\
             `kubectl porthole help` 会列出其他命令。"
         ),
         text!(
@@ -52,6 +55,17 @@ pub const COLLECT: Command = Command {
         DISMISS,
         MASK,
         COLOR,
+        CLIENT,
+        CLUSTER,
+        USER,
+        AS,
+        AS_GROUP,
+        SERVER,
+        TOKEN,
+        AUTHORITY,
+        CERTIFICATE,
+        CERTIFICATE_KEY,
+        INSECURE,
     ],
     tables: &[Table {
         title: EXIT_CODES,

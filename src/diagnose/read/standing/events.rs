@@ -29,6 +29,9 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
 /// A controller repeats its current error. An event that is this much older than a newer warning has been superseded.
 const REPLACED_SECS: i64 = 1_800;
 
+/// Three default periods of a probe.
+const PROBE_SILENCE_SECS: i64 = 30;
+
 /// Maximum number of comparisons among the events of one object. Beyond 2,000 events, each is compared only with the last ones.
 const MAX_COMPARISONS: usize = 4_000_000;
 
@@ -85,10 +88,18 @@ impl Timeline<'_> {
 
     fn by_later_events(&self, event: &Event, later: &[&Event], state: State) -> Option<Resolution> {
         let object = event.object.as_ref();
+        if event.reason == "FailedCreate" && later.iter().any(|other| has_replaced(other, event)) {
+            return Some(Resolution::Superseded);
+        }
         if event.reason == "FailedCreate"
             && let Some(lacks_pods) = object.and_then(|id| self.cluster.others.get(id)).and_then(lacks_pods)
         {
             return (!lacks_pods).then_some(Resolution::Healthy);
+        }
+        if event.reason == "CIDRAssignmentFailed"
+            && object.and_then(|id| self.cluster.nodes.get(&id.name)).is_some_and(|it| it.fields.contains_key("spec.podCIDR"))
+        {
+            return Some(Resolution::Succeeded);
         }
         let succeeded = success_reasons(event).is_some_and(|reasons| later.iter().any(|other| reasons.contains(&other.reason.as_str())));
         if succeeded && !still_waits(self.cluster, event) {
@@ -97,6 +108,9 @@ impl Timeline<'_> {
         // The scheduler checks all nodes again each time. Without ages, the order in the text counts.
         let is_newer = |other: &Event| event.age_secs.is_none() || other.age_secs != event.age_secs;
         if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && is_newer(other)) {
+            return Some(Resolution::Superseded);
+        }
+        if event.reason == "Unhealthy" && later.iter().any(|other| is_new_probe_result(other, event)) {
             return Some(Resolution::Superseded);
         }
         // The events of a pod are about several containers and steps, so one does not replace another.
@@ -162,6 +176,19 @@ fn lacks_pods(workload: &Other) -> Option<bool> {
 
 fn still_mounts(event: &Event, later: &[&Event]) -> bool {
     matches!(event.reason.as_str(), "FailedAttachVolume" | "FailedMount") && later.iter().any(|other| other.reason == "FailedMount")
+}
+
+/// Whether the retries that gave one error have given another ever since.
+fn has_replaced(new: &Event, old: &Event) -> bool {
+    let began_after = new.first_age_secs.zip(old.age_secs).is_some_and(|(began, ended)| began <= ended);
+    new.reason == old.reason && new.count >= Some(MIN_REPEATS) && began_after && new.age_secs < old.age_secs
+}
+
+/// Whether a probe has gone on to fail differently, as it does once a program that was starting has opened its port.
+fn is_new_probe_result(new: &Event, old: &Event) -> bool {
+    let probe = |it: &Event| it.message.split_once(':').filter(|_| it.reason == "Unhealthy").map(|(probe, _)| probe.to_owned());
+    let has_stopped = old.age_secs.zip(new.age_secs).is_some_and(|(old, new)| old - new > PROBE_SILENCE_SECS);
+    has_stopped && old.count < Some(MIN_REPEATS) && new.count >= Some(MIN_REPEATS) && probe(new).is_some() && probe(new) == probe(old)
 }
 
 /// A probe that failed once or twice, minutes ago, as is usual while a program starts or is busy.

@@ -2,7 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::base::time::Clock;
+use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
@@ -26,6 +26,9 @@ const MAX_TRACE_LINES: u32 = 300;
 const MIN_LINES_AFTER: u32 = 3;
 /// Repetitions within less than this are one burst.
 const MIN_LASTED_SECS: i64 = 10;
+/// An error has stopped when it has failed to appear this many times in a row, and for at least this long.
+const MISSED_REPEATS: i64 = 3;
+const MIN_SILENT_SECS: i64 = 30;
 /// In a bundle, a message from a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
@@ -61,6 +64,7 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
         // It names another pod, but the pod that wrote it has been restarted and is healthy.
         State::Unknown if origin.is_some_and(|it| it.previous_run) && writer_is_healthy() => Standing::Resolved(Resolution::Healthy),
         State::Unknown => Standing::Unknown,
+        State::Restarting if is_collected && goes_on(cluster, fact) == Some(false) => Standing::Resolved(Resolution::Healthy),
         State::Restarting => Standing::Recurring,
         State::Healthy => {
             let stops_program = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|it| it.fatal);
@@ -81,6 +85,24 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
             }
         }
     }
+}
+
+/// Whether a line of a running container is repeated up to the present; `None` if the log has no times, or is of an earlier run.
+/// It has stopped once it is overdue by its own rhythm.
+pub(super) fn goes_on(cluster: &Cluster, fact: &LogFact) -> Option<bool> {
+    let origin = cluster.provenance.origin(fact.last_span);
+    let series = cluster.provenance.series(fact.span).filter(|_| !origin.is_some_and(|it| it.previous_run))?;
+    // A dump reads the logs after the objects, so they can be newer than "now".
+    let age = Clock::Exact(Stamp(cluster.now.as_ref()?.value.0.saturating_add(RECENT_SECS))).since(series.last?)? - RECENT_SECS;
+    // Other collectors take minutes, so only the end of the log itself shows when they read it.
+    let silent = if origin.is_some_and(Origin::is_fetched_log) { age } else { series.silent_secs.unwrap_or_default() };
+    let interval = series.lasted_secs?.checked_div(i64::try_from(series.repeats.saturating_sub(1)).ok()?).unwrap_or_default();
+    Some(age <= RECENT_SECS && silent <= interval.saturating_mul(MISSED_REPEATS).max(MIN_SILENT_SECS))
+}
+
+/// Whether a line is repeated often and long enough to be no accident.
+pub(super) fn is_steady(cluster: &Cluster, fact: &LogFact) -> bool {
+    cluster.provenance.series(fact.span).is_some_and(|series| keeps_failing(fact, series))
 }
 
 /// Whether a line is repeated, other than in the burst of warnings with which many programs start.
@@ -161,7 +183,9 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
     let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
-    let mut runs = cluster.log_texts_in(own.span.source).filter(is_same);
+    // Between two crashes, the new run has not logged its error yet.
+    let is_between_crashes = cluster.provenance.is_collected(own.span) && is_harmed();
+    let mut runs = cluster.log_texts_in(own.span.source).filter(|it| is_same(it) && !is_between_crashes);
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
 }
 
@@ -185,7 +209,12 @@ fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool 
 /// Whether a pod has failed permanently, and another pod of its workload is healthy or has completed.
 fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
-    pods_of_workload(cluster, id.namespace.as_deref(), workload_name(pod)).any(|other| other.is_well() == Some(true))
+    // The runs of a CronJob differ in their last part, the time of their schedule.
+    let name = workload_name(pod);
+    let schedule = name.rsplit_once('-').filter(|(_, minute)| minute.len() >= 8 && minute.bytes().all(|it| it.is_ascii_digit()));
+    let later_runs = schedule.into_iter().flat_map(|(cron, _)| cluster.pods_starting(id.namespace.as_deref(), cron));
+    let later_runs = later_runs.filter(|other| workload_name(other).len() == name.len() && workload_name(other) > name);
+    pods_of_workload(cluster, id.namespace.as_deref(), name).chain(later_runs).any(|other| other.is_well() == Some(true))
 }
 
 /// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.

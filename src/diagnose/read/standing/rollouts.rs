@@ -8,12 +8,14 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
-use crate::model::query::workload::workload_name;
+use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::statement::Statement;
 
 /// The pods that take part in a replacement.
 pub(super) struct Rollouts<'a> {
     terminating: BTreeSet<&'a ObjectRef>,
+    /// The terminating pods whose workload has a pod that stays.
+    replaced: BTreeSet<&'a ObjectRef>,
     /// New pods that wait for the node of a terminating pod of their workload.
     waiting: BTreeSet<&'a ObjectRef>,
 }
@@ -39,13 +41,20 @@ impl<'a> Rollouts<'a> {
             }
             terminating.extend(old.into_iter().map(|pod| &pod.id));
         }
-        Self { terminating, waiting }
+        let has_successor = |pod: &Pod| pods_of_workload(cluster, pod.id.namespace.as_deref(), workload_name(pod)).any(|it| !it.is_over());
+        let replaced = cluster.noteworthy_pods().filter(|pod| pod.is_over() && !pod.has_finished() && has_successor(pod));
+        Self { replaced: replaced.map(|pod| &pod.id).collect(), terminating, waiting }
     }
 
     /// Whether the scheduler refuses a new pod only until an old one has terminated.
     pub(super) fn is_wait(&self, statement: &Statement<'_>) -> bool {
         matches!(statement.reason, Some("FailedScheduling" | "Unschedulable"))
             && statement.object.as_ref().is_some_and(|id| self.waiting.contains(id))
+    }
+
+    /// Whether it is about the probes or restarts of a pod that is being replaced. Its successor shows whether they still fail.
+    pub(super) fn is_of_predecessor(&self, statement: &Statement<'_>) -> bool {
+        matches!(statement.reason, Some("Unhealthy" | "BackOff")) && statement.object.as_ref().is_some_and(|id| self.replaced.contains(id))
     }
 
     /// Whether a terminating pod fails its readiness probe, which is how a program stops its traffic before it exits.

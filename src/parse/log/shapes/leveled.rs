@@ -66,7 +66,9 @@ pub fn leading_level(text: &str) -> Option<(Level, &str)> {
             return level_of_letter(*one).map(|level| (level, message(after)));
         }
         let bare = first.trim_end_matches([':', ',']);
-        let allows_lower_case = tab && after.starts_with('\t') || at == 0 && first.ends_with(':');
+        // In `error reading the file`, the word belongs to the message. A capital shows that the message begins after it.
+        let starts_message = first.ends_with(':') || after.trim_start().starts_with(|it: char| it.is_ascii_uppercase());
+        let allows_lower_case = tab && after.starts_with('\t') || at == 0 && starts_message;
         if let Some(level) = capitals(bare).or_else(|| level_of_word(bare).filter(|_| allows_lower_case)) {
             return Some((level, message(after)));
         }

@@ -1,0 +1,56 @@
+// One of the lab's clusters, through cluster.sh and steps.sh.
+import { execFile } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+/** `kubectl porthole` exits with this code after an incomplete collection, and still prints its report. */
+const INCOMPLETE = 1;
+
+export class Cluster {
+  /** @param {number} number */
+  constructor(number) {
+    this.env = { ...process.env, CLUSTER: String(number) };
+  }
+
+  /**
+   * @param {string} script in this folder
+   * @param {string[]} words
+   */
+  async #start(script, words) {
+    return (await promisify(execFile)(fileURLToPath(new URL(script, import.meta.url)), words, { env: this.env, maxBuffer: 1 << 28 })).stdout;
+  }
+
+  /** @param {string[]} words the arguments of cluster.sh */
+  control(...words) {
+    return this.#start('cluster.sh', words);
+  }
+
+  /**
+   * @param {import('./scenarios.mjs').Scenario} scenario
+   * @param {string} namespace
+   * @param {string} step
+   */
+  step(scenario, namespace, step) {
+    return this.#start('steps.sh', [scenario.name, scenario.app, namespace, step]);
+  }
+
+  /**
+   * Runs the plugin, and returns its report and the saved collection.
+   * @param {string[]} options
+   * @returns {Promise<{ report: import('./scenarios.mjs').Report, text: string }>}
+   */
+  async collect(options) {
+    const folder = mkdtempSync(`${tmpdir()}/porthole-lab-`);
+    const file = `${folder}/collection.txt`;
+    try {
+      const printed = await this.control('kubectl', 'porthole', ...options, '--lang', 'en', '-o', 'json', '--save', file).catch((error) =>
+        error.code === INCOMPLETE && error.stdout ? error.stdout : Promise.reject(error),
+      );
+      return { report: JSON.parse(printed), text: readFileSync(file, 'utf8') };
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  }
+}

@@ -1,0 +1,5 @@
+# Logs the requests of kubectl, for collectors.mjs.
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+rules: [{level: Metadata, users: [kubernetes-admin]}]

@@ -1,0 +1,101 @@
+// Plays one scenario: break the application, diagnose it, run the printed fix, and check that Porthole is quiet.
+import { createHash } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
+import { checkCollectors } from './collectors.mjs';
+import { record, recording } from './recording.mjs';
+import { alarm, complaint, fixCommands } from './scenarios.mjs';
+
+const POLL_SECONDS = 10;
+const START_SECONDS = 400;
+/** Longer than the back-off of a container that has crashed a few times. */
+const HEAL_SECONDS = 240;
+const QUIET_SECONDS = 180;
+/** The clients call every ten seconds, and an error counts as over once it has failed to appear three times. */
+const FIRST_CHECK_SECONDS = 50;
+
+/**
+ * @typedef {object} Result
+ * @property {string} [wrong] what is wrong with the diagnosis
+ * @property {string[]} commands the printed fix
+ * @property {boolean} [healed] whether the printed fix was enough
+ * @property {string} [noise] what was still reported when the time was up
+ * @property {number} [quietAfter] seconds from the first working request to the start of the first quiet collection
+ */
+
+/**
+ * @param {import('./cluster.mjs').Cluster} cluster
+ * @param {import('./scenarios.mjs').Scenario} scenario
+ * @param {boolean} shouldRecord
+ * @returns {Promise<Result>}
+ */
+export async function play(cluster, scenario, shouldRecord) {
+  // A namespace with the scenario's name would put the expected words into the report.
+  const namespace = `${scenario.app}-${createHash('sha256').update(scenario.name).digest('hex').slice(0, 4)}`;
+  const step = (/** @type {string} */ name) => cluster.step(scenario, namespace, name);
+  const works = () => succeeds(step('works'));
+  const mustWork = async (/** @type {number} */ seconds, /** @type {string} */ when) => {
+    if (!(await within(seconds, POLL_SECONDS, works))) throw new Error(`the application in ${namespace} does not work ${when}`);
+  };
+  const diagnose = async (/** @type {'fault' | 'repaired'} */ moment) => {
+    const { report, text } = await cluster.collect(scenario.alone ? ['-A'] : ['-n', namespace]);
+    if (shouldRecord) record(recording(scenario.name, moment), text);
+    return report;
+  };
+
+  try {
+    await step('deploy');
+    await step('prepare');
+    await mustWork(START_SECONDS, 'before the fault');
+    await step('fault');
+    if (scenario.expect.length === 0) {
+      await mustWork(START_SECONDS, 'without a fault');
+      return { wrong: complaint(scenario, await diagnose('fault')), commands: [] };
+    }
+    await setTimeout(scenario.wait * 1000);
+    if (await works()) throw new Error('the application works despite the fault');
+    const report = await diagnose('fault');
+    if (scenario.collectors) await checkCollectors(cluster, scenario, namespace);
+
+    const commands = fixCommands(scenario, report);
+    const runFix = () => succeeds(cluster.control('run', 'bash', '-ec', commands.join('\n')));
+    const healed = commands.length > 0 ? (await runFix()) && (await within(HEAL_SECONDS, POLL_SECONDS, works)) : undefined;
+    if (!healed) {
+      await step('repair');
+      await mustWork(START_SECONDS, 'after the repair');
+    }
+
+    const repairedAt = Date.now();
+    /** @type {Result} */
+    const result = { wrong: complaint(scenario, report), commands, healed };
+    await setTimeout(FIRST_CHECK_SECONDS * 1000);
+    await within(QUIET_SECONDS - FIRST_CHECK_SECONDS, 55, async () => {
+      result.quietAfter = Math.round((Date.now() - repairedAt) / 1000);
+      result.noise = alarm(await diagnose('repaired'));
+      return !result.noise;
+    });
+    return result;
+  } catch (error) {
+    // The next scenario needs a healthy cluster.
+    await succeeds(step('repair'));
+    throw error;
+  } finally {
+    await succeeds(step('remove'));
+  }
+}
+
+const succeeds = (/** @type {Promise<unknown>} */ work) => work.then(() => true).catch(() => false);
+
+/**
+ * Whether `check` passes in time. Its last attempt starts when the time is up.
+ * @param {number} seconds
+ * @param {number} pause seconds between attempts
+ * @param {() => Promise<boolean>} check
+ */
+async function within(seconds, pause, check) {
+  const end = Date.now() + seconds * 1000;
+  while (!(await check())) {
+    if (Date.now() >= end) return false;
+    await setTimeout(Math.min(pause * 1000, end - Date.now()));
+  }
+  return true;
+}

@@ -1,0 +1,30 @@
+// Stores collections as test inputs, without the objects and fields that every cluster has.
+import { writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+
+/** No scenario changes these, and they are most of a collection. */
+const UNCHANGED = /^\$ kubectl get (clusterroles|clusterrolebindings|apiservices|certificatesigningrequests|priorityclasses) /;
+const UNUSED_FIELDS = new Set(['resourceVersion', 'containerID', 'imageID', 'images', 'kubectl.kubernetes.io/last-applied-configuration']);
+
+/**
+ * @param {string} name of the scenario
+ * @param {'fault' | 'repaired'} moment
+ */
+export const recording = (name, moment) => fileURLToPath(new URL(`recordings/${name}.${moment}.txt.gz`, import.meta.url));
+
+/**
+ * @param {string} path
+ * @param {string} collection
+ */
+export function record(path, collection) {
+  const outputs = collection.split(/^(?=\$ kubectl )/m).filter((it) => !UNCHANGED.test(it));
+  writeFileSync(path, gzipSync(outputs.map(trim).join(''), { level: 9 }));
+}
+
+/** @param {string} output a command with its output */
+function trim(output) {
+  return output.replace(/(?<=^\$ kubectl get .* -o json\n)\{\n[\s\S]*\n\}$/m, (list) =>
+    JSON.stringify(JSON.parse(list), (key, value) => (UNUSED_FIELDS.has(key) ? undefined : value), 1),
+  );
+}

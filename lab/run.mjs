@@ -1,0 +1,77 @@
+// Starts the clusters, plays the scenarios, and removes the clusters. kubectl-porthole must be on PATH.
+// usage: node lab/run.mjs [--record] [--keep] [--clusters N] [--parallel N] [SCENARIO | SET]...
+import { setTimeout } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { Cluster } from './cluster.mjs';
+import { play } from './play.mjs';
+import { scenarios } from './scenarios.mjs';
+
+/** Applications that start at the same moment would fail their probes for lack of CPU. */
+const STAGGER_MS = 10_000;
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    record: { type: 'boolean', default: false },
+    keep: { type: 'boolean', default: false },
+    clusters: { type: 'string', default: '2' },
+    parallel: { type: 'string', default: '10' },
+  },
+});
+const chosen = scenarios(positionals);
+const [alone, together] = [chosen.filter((it) => it.alone), chosen.filter((it) => !it.alone)];
+const clusters = Array.from({ length: Math.min(Number(options.clusters), alone.length + Math.sign(together.length)) }, (_, at) => new Cluster(at + 1));
+/** @type {(import('./play.mjs').Result & { isFault: boolean })[]} */
+const results = [];
+
+/**
+ * Plays scenarios from the queue until it is empty.
+ * @param {Cluster} cluster
+ * @param {import('./scenarios.mjs').Scenario[]} queue
+ */
+async function work(cluster, queue) {
+  for (let scenario = queue.shift(); scenario; scenario = queue.shift()) {
+    try {
+      const result = await play(cluster, scenario, options.record);
+      results.push({ ...result, isFault: scenario.expect.length > 0 });
+      console.log(`${scenario.name}: ${describe(result)}`);
+      if (result.healed === false || ((result.wrong || result.noise) && !scenario.missed)) process.exitCode = 1;
+    } catch (error) {
+      console.log(`${scenario.name}: could not be played: ${error}`);
+      process.exitCode = 1;
+    }
+  }
+}
+
+/** @param {import('./play.mjs').Result} result */
+function describe({ wrong, commands, healed, noise, quietAfter }) {
+  const fix = healed === undefined ? undefined : healed ? 'healed by its fix' : `NOT HEALED by ${commands.join('; ')}`;
+  const quiet = noise ? `NOT QUIET, ${noise}` : quietAfter && `quiet after ${quietAfter} s`;
+  return [wrong ? `WRONG, ${wrong}` : 'right', fix, quiet].filter(Boolean).join('; ');
+}
+
+async function removeClusters() {
+  if (!options.keep) await Promise.all(clusters.map((it) => it.control('down')));
+}
+
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => removeClusters().finally(() => process.exit(130)));
+try {
+  console.log(`Starting ${clusters.length} cluster(s) for ${chosen.length} scenario(s)`);
+  const runs = [];
+  for (const cluster of clusters) {
+    // A cluster that --keep has left running is used again.
+    await cluster.control('kubectl', 'version').catch(() => cluster.control('down').then(() => cluster.control('up')));
+    const lanes = cluster === clusters[0] ? Math.min(Number(options.parallel), together.length) : 0;
+    const sideBySide = Array.from({ length: lanes }, (_, lane) => setTimeout(lane * STAGGER_MS).then(() => work(cluster, together)));
+    runs.push(Promise.all(sideBySide).then(() => work(cluster, alone)));
+  }
+  await Promise.all(runs);
+} finally {
+  await removeClusters();
+}
+
+const faults = results.filter((it) => it.isFault);
+const count = (/** @type {(result: import('./play.mjs').Result) => unknown} */ test) => faults.filter(test).length;
+console.log(`${faults.length} faults: ${count((it) => !it.wrong)} right first, ${count((it) => !it.noise)} quiet within three minutes of the repair`);
+console.log(`${count((it) => it.commands.length)} printed fixes: ${count((it) => it.healed)} healed`);
+console.log(`${results.length - faults.length} healthy clusters: ${results.filter((it) => !it.isFault && !it.wrong).length} quiet`);

@@ -1,0 +1,102 @@
+// Reads the scenarios, and grades a report against a scenario's true cause.
+import { readdirSync, readFileSync } from 'node:fs';
+
+/**
+ * The header of a file in scenarios/. docs/lab.md explains each field.
+ * @typedef {object} Scenario
+ * @property {string} name
+ * @property {string} app
+ * @property {RegExp[]} expect one for each fault; none for a healthy cluster
+ * @property {RegExp | undefined} never
+ * @property {string | undefined} severity
+ * @property {string | undefined} missed
+ * @property {string} set
+ * @property {boolean} alone
+ * @property {boolean} collectors
+ * @property {number} wait
+ */
+
+/**
+ * The part of the JSON report that is graded.
+ * @typedef {{ id: string, rule: string, title: string, why: string, fix: string }} Finding
+ * @typedef {{ verdict: string, headline: string, findings: Finding[], incidents: { root: string, severity: string }[] }} Report
+ */
+
+const FOLDER = new URL('scenarios/', import.meta.url);
+const DEFAULT_WAIT_SECONDS = 45;
+
+/**
+ * The scenarios with these names or of these sets; all of them for an empty list.
+ * @param {string[]} wanted
+ */
+export function scenarios(wanted) {
+  const all = readdirSync(FOLDER).map((file) => read(file.replace(/\.sh$/, '')));
+  const named = (/** @type {string} */ word) => all.filter((it) => it.name === word || it.set === word);
+  const unknown = wanted.find((word) => named(word).length === 0);
+  if (unknown) throw new Error(`there is no scenario or set named ${unknown}`);
+  return wanted.length === 0 ? all : [...new Set(wanted.flatMap(named))];
+}
+
+/**
+ * @param {string} name
+ * @returns {Scenario}
+ */
+function read(name) {
+  const text = readFileSync(new URL(`${name}.sh`, FOLDER), 'utf8');
+  const values = (/** @type {string} */ key) => [...text.matchAll(new RegExp(`^# ${key}: (.*)`, 'gm'))].map((it) => it[1]);
+  const patterns = (/** @type {string} */ key) => values(key).map((it) => new RegExp(it, 'i'));
+  return {
+    name,
+    app: values('app')[0],
+    expect: patterns('expect'),
+    never: patterns('never')[0],
+    severity: values('severity')[0],
+    missed: values('missed')[0],
+    set: values('set')[0] ?? 'first',
+    alone: values('alone')[0] === 'yes',
+    collectors: values('collectors')[0] === 'all',
+    wait: Number(values('wait')[0] ?? DEFAULT_WAIT_SECONDS),
+  };
+}
+
+/**
+ * The root finding of each incident, with the incident's severity.
+ * @param {Report} report
+ */
+export function causes(report) {
+  const alarms = report.incidents.filter((it) => it.severity !== 'info');
+  return alarms.flatMap(({ root, severity }) => report.findings.filter((it) => it.id === root).map((it) => ({ ...it, severity })));
+}
+
+/**
+ * What is wrong with the report, if anything. With two faults, both must be among the first two incidents.
+ * @param {Scenario} scenario
+ * @param {Report} report
+ */
+export function complaint(scenario, report) {
+  if (scenario.expect.length === 0) return alarm(report);
+  const all = causes(report);
+  const first = all.slice(0, scenario.expect.length);
+  if (!scenario.expect.every((pattern) => first.some((it) => pattern.test(`${it.title} ${it.why}`)))) return `first is: ${report.headline}`;
+  const untrue = all.find((it) => scenario.never?.test(`${it.title} ${it.why} ${it.fix}`));
+  if (untrue) return `also says: ${untrue.title}`;
+  return scenario.severity && scenario.severity !== first[0].severity ? `the severity is ${first[0].severity}` : undefined;
+}
+
+/** @param {Report} report */
+export function alarm(report) {
+  const [first] = causes(report);
+  return first && `reports: ${first.title}`;
+}
+
+/**
+ * The kubectl commands in the fixes of the first incidents that are marked as changes and need no value from the user.
+ * @param {Scenario} scenario
+ * @param {Report} report
+ */
+export function fixCommands(scenario, report) {
+  const commands = (/** @type {Finding} */ it) => [...it.fix.matchAll(/`(kubectl [^`]+)` \(makes changes\)/g)].map((match) => match[1]);
+  const needsUser = /^kubectl (edit|exec|debug|run) | [A-Z][A-Z_]+( |$)|[=/][A-Z][A-Z_]+( |$)|…/;
+  const fixes = causes(report).slice(0, scenario.expect.length).map(commands);
+  return fixes.every((it) => it.length > 0 && !it.some((command) => needsUser.test(command))) ? fixes.flat() : [];
+}

@@ -1,0 +1,4 @@
+# cause: None. The application has just started.
+# app: tickets
+# alone: yes
+fault() { :; }

@@ -1,0 +1,28 @@
+// Grades Porthole on the recordings. It needs no cluster, and fails if a result differs from what the scenario declares.
+// usage: node lab/score.mjs PROGRAM [SCENARIO | SET]...
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { recording } from './recording.mjs';
+import { alarm, complaint, fixCommands, scenarios } from './scenarios.mjs';
+
+const [program, ...wanted] = process.argv.slice(2);
+const diagnose = (/** @type {string} */ path) =>
+  JSON.parse(execFileSync(program, ['diagnose', '--format', 'json', '--lang', 'en', path], { encoding: 'utf8', maxBuffer: 1 << 26 }));
+
+const results = scenarios(wanted).map((scenario) => {
+  const isFault = scenario.expect.length > 0;
+  const report = diagnose(recording(scenario.name, 'fault'));
+  const wrong = complaint(scenario, report);
+  const repaired = recording(scenario.name, 'repaired');
+  const noise = isFault ? (existsSync(repaired) ? alarm(diagnose(repaired)) : 'there is no recording') : undefined;
+  const problem = wrong ?? (noise && `after the repair, ${noise}`);
+  if (problem || scenario.missed) console.log(`${scenario.name}: ${problem ?? 'passes; remove its "missed" line'}`);
+  if (Boolean(problem) !== Boolean(scenario.missed)) process.exitCode = 1;
+  return { isFault, isRight: !wrong, isQuiet: !noise, hasCommand: fixCommands(scenario, report).length > 0 };
+});
+
+const faults = results.filter((it) => it.isFault);
+const count = (/** @type {'isRight' | 'isQuiet' | 'hasCommand'} */ key) => faults.filter((it) => it[key]).length;
+const healthy = results.filter((it) => !it.isFault);
+console.log(`${faults.length} faults: ${count('isRight')} right first, ${count('hasCommand')} with a fix command, ${count('isQuiet')} quiet after the repair`);
+console.log(`${healthy.length} healthy clusters: ${healthy.filter((it) => it.isRight).length} quiet`);

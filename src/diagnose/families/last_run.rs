@@ -1,0 +1,39 @@
+//! What the times of a container's last run show.
+
+use crate::base::span::Seen;
+use crate::base::time::Stamp;
+use crate::diagnose::families::termination::out_of_memory;
+use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
+
+/// The default `terminationGracePeriodSeconds`.
+const GRACE_SECS: i64 = 30;
+/// Times are rounded to seconds, and the kubelet needs a moment to act.
+const SLACK_SECS: i64 = 10;
+/// The back-off doubles from 10 seconds, so a wait this long follows the third crash in a row.
+const THIRD_BACK_OFF_SECS: i64 = 40;
+
+/// The probe that can kill the container, if the last run ended with a signal's code or with 0 just when that probe can first have failed.
+pub(crate) fn probe_in_time(it: &Container) -> Option<(&'static str, &Seen<String>)> {
+    let (name, probe) = ["Startup", "Liveness"].into_iter().find_map(|name| Some((name, it.probes.get(name)?)))?;
+    let setting = |key: &str| {
+        probe.value.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<i32>().ok().map(i64::from))
+    };
+    let (delay, period, timeout, failures) = (setting("delay=")?, setting("period=")?, setting("timeout=")?, setting("#failure=")?);
+    let grace = match it.exit_code.as_ref()?.value {
+        0 | 143 => 0,
+        137 if !out_of_memory(it) => GRACE_SECS,
+        _ => return None,
+    };
+    let earliest = delay + period * (failures - 1) + grace;
+    let latest = earliest + period + timeout.max(period) + SLACK_SECS;
+    (earliest.max(SLACK_SECS)..=latest).contains(&it.last_run_secs()?).then_some((name, probe))
+}
+
+/// The kubelet's wait before the current run, if it is a back-off after repeated crashes and this run has not yet outlasted the last one.
+/// The kubelet resets the back-off after a run of twice its longest wait.
+pub(crate) fn back_off_secs(it: &Container, now: Stamp) -> Option<i64> {
+    let (started, run) = (it.started.as_ref()?.value.0, it.last_run_secs()?);
+    let wait = started - it.last_finished.as_ref()?.value.0;
+    let is_back_off = (THIRD_BACK_OFF_SECS..=BACK_OFF_CAP_SECS + GRACE_SECS).contains(&wait) && run < 2 * BACK_OFF_CAP_SECS;
+    (is_back_off && now.0 - started <= run + SLACK_SECS).then_some(wait)
+}

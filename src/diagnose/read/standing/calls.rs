@@ -1,0 +1,96 @@
+//! Ready does not mean working: finds the errors of ready pods that fail calls within the cluster.
+//!
+//! Healthy clusters are full of recurring errors, so in collected logs they are at most notes. These are the exceptions: a call to
+//! something in the cluster that keeps failing, and any error that keeps recurring in the target of such a call or behind it.
+
+use std::collections::BTreeSet;
+
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::{Site, Speaker, Tag};
+use crate::diagnose::read::standing::logs::{goes_on, is_steady};
+use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::read::{Message, Record};
+use crate::model::cluster::Cluster;
+use crate::model::graph::{Address, Link, Relation};
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::Node;
+
+/// A shorter name begins the name of a package by chance.
+const MIN_PRODUCT_LEN: usize = 5;
+
+pub(in crate::diagnose::read) fn mark_failing_calls(cluster: &Cluster, messages: &mut [Message<'_>]) {
+    let may_be_open = |it: &Message<'_>| matches!(it.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy));
+    let recurs = |it: &Message<'_>| matches!(it.record, Record::Log(fact) if it.speaker == Some(Speaker::Pod) && is_steady(cluster, fact) && goes_on(cluster, fact) == Some(true));
+    let mut recurring: Vec<&mut Message<'_>> =
+        messages.iter_mut().filter(|it| it.is_collected() && may_be_open(it) && recurs(it)).collect();
+    let mut failing: BTreeSet<&ObjectRef> = BTreeSet::new();
+    for message in &mut recurring {
+        let targets = if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() };
+        message.fails_calls = !targets.is_empty() || calls(message, Site::ApiServer);
+        failing.extend(targets);
+    }
+    // A proxy passes an error on without logging one.
+    let mut open: Vec<&ObjectRef> = failing.iter().copied().collect();
+    while let Some(service) = open.pop() {
+        let called = cluster.graph.selected_workloads(cluster, service).into_iter().flat_map(|it| calls_of(cluster, &it.id));
+        open.extend(called.flat_map(|it| &it.targets).filter(|it| failing.insert(it)));
+    }
+    for message in recurring {
+        let services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
+        message.fails_calls |= message.statement.level >= Level::Error && services.into_iter().any(|it| failing.contains(it));
+        if message.fails_calls {
+            message.standing = Standing::Recurring;
+        }
+    }
+}
+
+fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Item = &'a Link> + use<'a> {
+    cluster.graph.links_from(workload).iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects))
+}
+
+/// An unknown error counts as a failed call if it has the address of something in the cluster.
+fn is_call(cluster: &Cluster, message: &Message<'_>) -> bool {
+    let statement = &message.statement;
+    let names_target = || statement.level >= Level::Error && cluster.graph.named_in(cluster, statement.namespace, statement.text).is_some();
+    message.chain.as_ref().map_or_else(names_target, |it| it.has_tag(Tag::Unreachable) || it.has_tag(Tag::CalleeFailed))
+        || [Site::Service, Site::External, Site::Dns].into_iter().any(|site| calls(message, site))
+}
+
+/// Whether the message is about a part that its program cannot reach or use.
+pub(crate) fn calls(message: &Message<'_>, part: Site) -> bool {
+    message.chain.iter().flat_map(|it| [&it.outer, it.cause()]).any(|it| it.entry.site().get(1) == Some(&part))
+}
+
+/// The Services or pods in the cluster that a pod's failed call may have gone to: the one that it names, else all that its workload calls.
+pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'a ObjectRef> {
+    let (graph, statement) = (&cluster.graph, &message.statement);
+    let Some(caller) = &statement.object else { return Vec::new() };
+    if let Some(named) = graph.named_in(cluster, caller.namespace.as_deref(), statement.text) {
+        return vec![named];
+    }
+    let links = graph.workload_of(cluster, caller).into_iter().flat_map(|it| calls_of(cluster, &it.id));
+    let host = message.chain.as_ref().and_then(|it| it.cause().slot("host"));
+    match host.and_then(|it| graph.service_name(caller.namespace.as_deref(), &it)) {
+        Some(wanted) => links.filter(|it| it.wanted == wanted).map(|it| &it.wanted).collect(),
+        // An address that is not in the cluster.
+        None if Address::all_in(statement.text).next().is_some() || calls(message, Site::Dns) => Vec::new(),
+        None => {
+            let by_product = services_of_product(cluster, caller, statement.text);
+            if by_product.is_empty() { links.flat_map(|it| &it.targets).collect() } else { by_product }
+        }
+    }
+}
+
+/// The Services beside a pod whose image an error names, as the class `redis.exceptions.AuthenticationError` does.
+fn services_of_product<'a>(cluster: &'a Cluster, caller: &ObjectRef, error: &str) -> Vec<&'a ObjectRef> {
+    let class = error.split(':').find(|it| it.contains('.') && (it.ends_with("Error") || it.ends_with("Exception")));
+    let Some(class) = class.map(str::trim) else { return Vec::new() };
+    let is_named = |image: &Node| {
+        let product = image.text().and_then(|it| it.rsplit('/').next()?.split([':', '@']).next()).filter(|it| it.len() >= MIN_PRODUCT_LEN);
+        product.is_some_and(|product| class.split('.').any(|package| package.starts_with(product)))
+    };
+    let beside = cluster.graph.workloads().filter(|it| it.id.namespace == caller.namespace);
+    let own = cluster.graph.workload_of(cluster, caller).map(|it| &it.id);
+    let servers = beside.filter(|it| Some(&it.id) != own && it.containers().iter().filter_map(|it| it.get("image")).any(is_named));
+    servers.flat_map(|it| cluster.graph.services_of(&it.id)).collect()
+}
