@@ -8,6 +8,7 @@ pub(crate) mod chain;
 pub mod complaint;
 pub(crate) mod connection;
 pub(crate) mod container_start;
+mod damage;
 pub mod entries;
 pub mod entry;
 pub(crate) mod eviction;
@@ -85,6 +86,11 @@ pub fn look_up(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
 /// The meaning and the signal of a message that an application wrote.
 pub(crate) fn look_up_for_application(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
     finder().find_among(text, circumstances, |entry| !entry.is_about_cluster())
+}
+
+/// The entry whose message differs from a text by one word.
+pub(crate) fn resembling(text: &str, circumstances: Circumstances<'_>) -> Option<&'static Entry> {
+    finder().resembling(text, circumstances)
 }
 
 /// The byte ranges of a text that match the literal parts of entries.

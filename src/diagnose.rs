@@ -32,6 +32,7 @@ pub(crate) mod definition;
 pub(crate) mod depth;
 pub mod diagnosis;
 pub mod dismissal;
+mod duration;
 pub mod edit;
 #[doc(hidden)]
 pub mod effect;

@@ -10,3 +10,8 @@ pub use crate::export::svg::svg_file;
 pub use crate::layout::scene::face::{Face, Symbol};
 pub use crate::model::calls::{calls, references};
 pub use crate::ui::diagram::simulated::simulated;
+
+/// Adds a file that the user has named, so that it is read whatever its type.
+pub fn add_named(session: &mut crate::session::Session, name: &str, origin: Box<dyn crate::ingest::origin::Origin>) {
+    session.add_named(name, origin);
+}

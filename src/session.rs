@@ -4,6 +4,7 @@ mod masked;
 mod progress;
 mod quote;
 mod reading;
+mod selection;
 mod stop;
 mod text;
 mod walk;
@@ -15,7 +16,7 @@ use std::io::Read;
 use std::ops::ControlFlow;
 
 use crate::base::i18n::Phrase;
-use crate::base::span::SourceId;
+use crate::base::span::{SourceId, Span};
 use crate::diagnose;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissal;
@@ -27,6 +28,7 @@ use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::model::cluster::Cluster;
+use crate::model::provenance::Unrendered;
 use crate::parse::correction::Correction;
 use crate::parse::issue::damage::unused_failure;
 use crate::parse::reader::Read as Block;
@@ -38,7 +40,8 @@ use crate::redact::{self, masked};
 use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices};
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
-use crate::session::text::Settings;
+use crate::session::selection::{Selection, renderer};
+use crate::session::text::{Settings, UNRENDERED};
 
 /// A set of inputs, with the user's corrections and dismissals.
 #[derive(Default)]
@@ -62,6 +65,8 @@ pub struct Session {
 struct Input {
     name: String,
     origin: Box<dyn Origin>,
+    /// Whether the user named this very file. Otherwise, a name with a `/` is that of a file in a folder.
+    is_named: bool,
 }
 
 impl Session {
@@ -98,7 +103,12 @@ impl Session {
 
     /// Adds an input that is read on demand instead of being held in memory.
     pub fn add_origin(&mut self, name: &str, origin: Box<dyn Origin>) {
-        self.inputs.push(Input { name: name.to_owned(), origin });
+        self.inputs.push(Input { name: name.to_owned(), origin, is_named: false });
+    }
+
+    /// Like [`Self::add_origin`], for a file that is read whatever its type.
+    pub(crate) fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
+        self.inputs.push(Input { name: name.to_owned(), origin, is_named: true });
     }
 
     /// Replaces the user's corrections of how blocks are parsed.
@@ -150,8 +160,10 @@ impl Session {
         // Indexed by source id. Ids below `first` belong to another session.
         let digests: Vec<u64> = (0..self.first).map(|_| 0).chain(self.sources.iter().map(|it| it.digest)).collect();
         let unread_lines = unread_lines(&sources);
+        let unrendered = unrendered(&sources, self.first);
         let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
             cluster.provenance.unread_lines = unread_lines;
+            cluster.provenance.unrendered.clone_from(&unrendered);
             let diagnosis = self.diagnose(&cluster, &sources);
             (cluster, diagnosis)
         });
@@ -173,12 +185,23 @@ impl Session {
         self.sources.clear();
         let settings = Settings { corrections: &self.corrections, gb18030: self.gb18030 };
         let progress = Progress::new(self.on_progress.as_mut(), self.inputs.iter().map(|it| it.origin.size()).sum());
-        let mut reading = Reading::new(settings, Builder::new(self.successive), self.first, limits);
-        let mut run = |scheduler: &mut dyn Scheduler| reading.run(&self.inputs, &progress, scheduler);
-        match threads {
-            #[cfg(not(target_arch = "wasm32"))]
-            2.. => workers::with_workers(threads, settings, limits, run),
-            _ => run(&mut Sequential),
+        let read = |selection: Selection| {
+            let mut reading = Reading::new(settings, Builder::new(self.successive), self.first, limits, selection);
+            let mut run = |scheduler: &mut dyn Scheduler| reading.run(&self.inputs, &progress, scheduler);
+            match threads {
+                #[cfg(not(target_arch = "wasm32"))]
+                2.. => workers::with_workers(threads, settings, limits, run),
+                _ => run(&mut Sequential),
+            }
+            reading
+        };
+        let mut selection = Selection::default();
+        self.inputs.iter().filter(|it| !it.is_named && it.name.contains('/')).for_each(|it| selection.learn(&it.name));
+        let mut reading = read(selection);
+        if reading.chose_wrongly() {
+            let selection = std::mem::take(&mut reading.selection);
+            drop(reading);
+            reading = read(selection);
         }
         let last = self.inputs.len().saturating_sub(1);
         reading.notices.extend(self.inherited_notices.iter().map(|notice| (last, notice.clone())));
@@ -273,6 +296,16 @@ fn unread_lines(sources: &[SourceReport]) -> usize {
         block.issues.iter().filter(|issue| is_object && !issue.is_read() || issue.message == failure).count()
     };
     sources.iter().flat_map(|source| &source.blocks).map(count).sum()
+}
+
+/// The charts and overlays, by the files that mark them.
+fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered> {
+    let markers = (first..).zip(sources).filter(|(_, it)| it.blocks.iter().any(|block| block.format == UNRENDERED));
+    let of_marker = |(id, source): (u32, &SourceReport)| {
+        let span = Span { source: SourceId(id), line: 1, last: 1, ..Span::default() };
+        Some(Unrendered { renderer: renderer(&source.name)?, folder: source.name.rsplit_once('/')?.0.to_owned(), span })
+    };
+    markers.filter_map(of_marker).collect()
 }
 
 fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {

@@ -22,6 +22,17 @@ pub(crate) struct Chain {
     pub is_for_other_speaker: bool,
     /// Whether a parser has named the entry, so that no pattern was matched.
     pub is_stated: bool,
+    pub fit: Fit,
+}
+
+/// How well a message fits the pattern of its entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fit {
+    Exact,
+    /// The line ends before the pattern does.
+    Cut,
+    /// One word differs.
+    Similar,
 }
 
 /// Who wrote a message, and what the rest of the text shows.
@@ -38,7 +49,7 @@ pub(crate) struct Context<'a> {
 impl Chain {
     /// The chain of a single entry.
     pub(crate) fn of(meaning: Meaning) -> Self {
-        Self { outer: meaning, inner: None, target: Target::default(), is_for_other_speaker: false, is_stated: false }
+        Self { outer: meaning, inner: None, target: Target::default(), is_for_other_speaker: false, is_stated: false, fit: Fit::Exact }
     }
 
     /// The innermost meaning.
@@ -81,9 +92,11 @@ pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
         }
         _ => (lead, None),
     };
+    let outer = inner_wrapper(outer, inner, &matches).unwrap_or(outer);
+    let fit = if outer.is_cut { Fit::Cut } else { Fit::Exact };
     let target = Target::in_message(normalised.get(..end(inner.unwrap_or(outer))).unwrap_or_default());
     let meaning = |it: &Match| with_variant(it.meaning.clone(), text, context);
-    Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker, is_stated: false })
+    Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker, is_stated: false, fit })
 }
 
 /// The chain of a message whose entry and values a parser has stated. The cause of a wrapper is in its slot `reason`.
@@ -130,6 +143,14 @@ fn around_generic<'a>(lead: &'a Match, matches: &'a [Match]) -> (&'a Match, Opti
         Some(wrapper) => (wrapper, Some(cause.unwrap_or(lead))),
         None => (cause.unwrap_or(lead), None),
     }
+}
+
+/// A second wrapper between the first and the cause names the step that failed. It has the better fix if it was written for that cause.
+fn inner_wrapper<'a>(outer: &Match, cause: Option<&Match>, matches: &'a [Match]) -> Option<&'a Match> {
+    let cause = cause.filter(|_| role(outer) == Role::Wrapper)?;
+    let is_between = |it: &&Match| role(it) == Role::Wrapper && start(it) >= end(outer) && start(it) < start(cause);
+    let knows_more = |it: &&Match| it.meaning.entry.covers(cause.meaning.entry) && !outer.meaning.entry.covers(it.meaning.entry);
+    heaviest(matches.iter().filter(is_between).filter(knows_more))
 }
 
 /// The cause that follows the words of a wrapper. One that the wrapper's own pattern includes is already explained by it.

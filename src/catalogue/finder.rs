@@ -9,9 +9,10 @@ use aho_corasick::dfa::DFA;
 use aho_corasick::nfa::contiguous::NFA;
 use memchr::memmem;
 
+use crate::catalogue::damage::{completed, with_closing_marks, with_single_spaces};
 use crate::catalogue::entry::Entry;
 use crate::catalogue::level::Level;
-use crate::catalogue::pattern::{Matched, Pattern, folded};
+use crate::catalogue::pattern::{Matched, Pattern, folded, words};
 use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
 
 /// Longer anchors make the automaton larger but hardly more selective.
@@ -19,6 +20,8 @@ const MAX_ANCHOR_LEN: usize = 20;
 
 /// Shorter literals are only separators between slots.
 const MIN_LITERAL_LEN: usize = 4;
+
+const MIN_WEIGHT_WITHOUT_REASON: usize = 32;
 
 /// The weight of an entry whose program has to be known.
 const KNOWN_PROGRAM_WEIGHT: usize = 1_000;
@@ -101,6 +104,18 @@ impl Finder {
         found
     }
 
+    /// The entry with a pattern that differs from the text by one word, if its texts need no value from the message.
+    pub(crate) fn resembling(&self, text: &str, circumstances: Circumstances<'_>) -> Option<&'static Entry> {
+        let lower = folded(&normalise(text));
+        let words: Vec<&str> = words(&lower).collect();
+        let is_usable = |entry: &Entry| !entry.id.is_empty() && !entry.general && fits(entry, circumstances);
+        let close = self.patterns.iter().filter(|(entry, pattern)| is_usable(entry) && pattern.resembles(&words));
+        let close = close.filter(|(entry, pattern)| {
+            pattern.names().all(|slot| entry.can_do_without(slot)) && !entry.not.iter().any(|word| lower.contains(&folded(word)))
+        });
+        close.max_by_key(|(_, pattern)| pattern.weight()).map(|(entry, _)| *entry)
+    }
+
     /// Prepares a search with the patterns whose anchor occurs in the text; `None` if there are none.
     fn search(&self, text: &str) -> Option<Search<'_>> {
         let patterns = self.candidates(text, Level::Unknown);
@@ -115,7 +130,9 @@ impl Finder {
                 let (automaton, indexes) = self.for_info.get_or_init(|| self.build_for_info());
                 anchors_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(*indexes.get(at)?)).collect()
             }
-            _ => anchors_in(text, self.automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(at)).collect(),
+            _ => {
+                anchors_in(&with_single_spaces(text), self.automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(at)).collect()
+            }
         }
     }
 
@@ -156,6 +173,8 @@ pub struct Match {
     pub literals: Vec<(usize, usize)>,
     /// Whether the text has one of the entry's `unless` words.
     pub is_excluded: bool,
+    /// Whether the text ends before the pattern does.
+    pub is_cut: bool,
 }
 
 /// A normalised text and the patterns that may match it.
@@ -164,21 +183,19 @@ struct Search<'a> {
     /// The text, folded.
     lower: String,
     patterns: Vec<&'a (&'static Entry, Pattern)>,
+    /// Whether the end of the text was missing, and was taken from a pattern.
+    is_cut: bool,
 }
 
 impl<'a> Search<'a> {
     fn new(text: &str, patterns: Vec<&'a (&'static Entry, Pattern)>) -> Self {
         let mut text = normalise(text);
-        // A pager cuts a line at the edge of the terminal and marks it with `>`.
-        if let Some(kept) = text.strip_suffix(['>', '…']) {
-            let lower = folded(kept);
-            if let Some(rest) = patterns.iter().filter_map(|(_, pattern)| pattern.completion(&lower)).min_by_key(|rest| rest.len()) {
-                text = [kept, rest].concat();
-            }
-        }
+        let completed = completed(&text, &patterns);
+        let is_cut = completed.is_some();
+        text = completed.unwrap_or(text);
         // A quote that omits the reason usually omits the colon before it too.
-        let text = with_quoted_urls(text + ": ");
-        Self { lower: folded(&text), text, patterns }
+        let text = with_quoted_urls(with_closing_marks(text) + ": ");
+        Self { lower: folded(&text), text, patterns, is_cut }
     }
 
     fn excludes(&self, entry: &Entry) -> bool {
@@ -190,12 +207,16 @@ impl<'a> Search<'a> {
             return None;
         }
         let Matched { mut slots, literals } = pattern.read(&self.text, &self.lower)?;
-        if slots.iter().any(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {
-            return None;
+        for (_, value) in slots.iter_mut().filter(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {
+            // Long patterns are distinctive without the reason that usually follows them.
+            if pattern.weight() < MIN_WEIGHT_WITHOUT_REASON {
+                return None;
+            }
+            value.push('…');
         }
         slots.retain(|(_, value)| !value.is_empty());
         let weight = weight_in(entry, pattern, circumstances);
-        Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry) })
+        Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry), is_cut: self.is_cut })
     }
 }
 

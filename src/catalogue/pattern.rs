@@ -41,6 +41,10 @@ pub struct Matched {
 /// A shorter prefix of a literal does not identify a truncated line.
 const MIN_CUT_LITERAL: usize = 24;
 
+/// In a shorter pattern, one word changes the meaning.
+const MIN_RESEMBLING_WORDS: usize = 7;
+const NEGATIONS: [&str; 5] = ["no", "not", "cannot", "failed", "unable"];
+
 /// Placeholders for escaped braces while a pattern is parsed.
 const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
 const QUOTES: [char; 3] = ['"', '\'', '`'];
@@ -120,14 +124,21 @@ impl Pattern {
         None
     }
 
-    /// The rest of the last literal, if the text ends in the middle of it. `lower` is folded.
-    pub fn completion(&self, lower: &str) -> Option<&str> {
+    /// The last literal in two parts, if the text ends in the middle of it. `lower` is folded.
+    pub fn completion(&self, lower: &str) -> Option<(&str, &str)> {
         let last = self.literals.last()?;
-        (MIN_CUT_LITERAL..last.len())
-            .rev()
-            .filter_map(|at| last.split_at_checked(at))
-            .find(|(kept, _)| lower.ends_with(kept))
-            .map(|it| it.1)
+        (MIN_CUT_LITERAL..last.len()).rev().filter_map(|at| last.split_at_checked(at)).find(|(kept, _)| lower.ends_with(kept))
+    }
+
+    /// Whether a folded text has all words of a long pattern in order, but for one that is no negation.
+    pub fn resembles(&self, text: &[&str]) -> bool {
+        let own: Vec<&str> = self.literals.iter().flat_map(|it| words(it)).collect();
+        let has_all_but = |skipped: usize| {
+            let mut rest = text.iter();
+            own.iter().enumerate().all(|(at, word)| at == skipped || rest.any(|it| it == word))
+        };
+        let may_differ = |at: &usize| own.get(*at).is_some_and(|word| !NEGATIONS.contains(word));
+        own.len() >= MIN_RESEMBLING_WORDS && !self.alone && (0..own.len()).filter(may_differ).any(has_all_but)
     }
 
     /// Matches the literals from index `next` on, after those already in `places`. Backtracks on failure.
@@ -140,7 +151,9 @@ impl Pattern {
                 if word.contains(char::is_whitespace) {
                     return false;
                 }
-                if word.is_empty() {
+                // The colon before a port is part of the address.
+                let wants_port = matches!(self.gaps.get(next + 1), Some(Some(Gap::Word(_))));
+                if word.is_empty() || literal == ":" && !wants_port && remaining.as_bytes().get(at + 1).is_some_and(u8::is_ascii_digit) {
                     continue;
                 }
             }
@@ -194,6 +207,10 @@ impl Pattern {
     }
 }
 
+pub fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty())
+}
+
 /// Lower-cases ASCII letters and turns all quotes into `"`. The length stays the same.
 pub fn folded(text: &str) -> String {
     let fold = |byte: u8| if matches!(byte, b'\'' | b'`') { b'"' } else { byte.to_ascii_lowercase() };
@@ -223,12 +240,18 @@ fn until_closing_quote(text: &str) -> &str {
     end.and_then(|(_, (at, _))| text.get(..at)).unwrap_or(text)
 }
 
+fn is_ipv6_with_port(word: &str) -> bool {
+    word.starts_with('[')
+        && word.split_once("]:").is_some_and(|(host, port)| host.contains(':') && port.starts_with(|c: char| c.is_ascii_digit()))
+}
+
 /// Trims punctuation from a word. A closing bracket stays if the word contains the opening one.
 fn word(text: Option<&str>) -> &str {
     let text = text.unwrap_or_default();
     let mut word = text.trim_start_matches(PUNCTUATION);
-    // Without its brackets, a mask would pass for a name.
-    word = text.get((text.len() - word.len()).saturating_sub(1)..).filter(|it| it.starts_with(MASK)).unwrap_or(word);
+    // Without its brackets, a mask would pass for a name, and an IPv6 address would run into its port.
+    word =
+        text.get((text.len() - word.len()).saturating_sub(1)..).filter(|it| it.starts_with(MASK) || is_ipv6_with_port(it)).unwrap_or(word);
     // `error:db.shop`, but not `::1`.
     word = word.strip_prefix(':').filter(|rest| !rest.starts_with(':')).unwrap_or(word);
     while let Some((rest, last)) = word.char_indices().last().and_then(|(at, last)| Some((word.get(..at)?, last))) {
@@ -269,6 +292,7 @@ mod tests {
             ("secret \"{secret}\" not found", "it says `secret \"tls\" not found` again", Some(&[("secret", "tls")])),
             ("secret {secret} not found", "secret of the app not found, secret b not found", Some(&[("secret", "b")])),
             ("{host}: no such host", "dial tcp: lookup db.shop: no such host", Some(&[("host", "db.shop")])),
+            ("tcp {address}: … refused", "dial tcp 10.0.0.1:80: connect: refused", Some(&[("address", "10.0.0.1:80")])),
             ("lookup {host}", "lookup db.shop, then", Some(&[("host", "db.shop")])),
             ("because {reason...}", "it ended because of a bug.", Some(&[("reason", "of a bug")])),
             ("get {url}: {reason...}", "get https://a/b: no route", Some(&[("url", "https://a/b"), ("reason", "no route")])),

@@ -172,6 +172,10 @@ pub(crate) enum Tag {
     BlocksApi,
     /// The fix grants a permission to a service account.
     Grants,
+    /// How another fault looks from outside, so a finding about a state may replace it.
+    Symptom,
+    /// A status of a protocol. The advice of any wrapper around it is more specific.
+    Status,
 }
 
 /// A part that every cluster has, or talks to.

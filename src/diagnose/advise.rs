@@ -9,6 +9,7 @@ mod steps;
 
 pub(super) use self::steps::ask_speaker;
 use crate::base::strings::truncate;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::Call;
 use crate::diagnose::judge::Judgement;
 use crate::diagnose::link::Causes;
@@ -48,11 +49,23 @@ pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
     {
         candidate.title = candidate.title.clone().with_reason(Wording::Value(reason));
     }
+    ask_for_whole_line(input, candidate);
     safety::settle(input, candidate);
     replace_unnamed(candidate);
     if lacks_metrics(input) {
         candidate.next.retain(|it| it.command.first().and_then(Call::verb) != Some("top"));
     }
+}
+
+/// The pager of `journalctl` and `systemctl` cuts long lines and marks them with `>`. The reason of an error is at its end.
+fn ask_for_whole_line(input: &Input<'_>, candidate: &mut Candidate) {
+    let lead = candidate.messages.first().and_then(|at| input.message(*at)).filter(|_| candidate.depth <= Depth::Failure);
+    let is_cut = |text: &str| text.ends_with('>') && text.matches('>').count() > text.matches('<').count();
+    let Some(message) = lead.filter(|it| it.speaker == Some(Speaker::Node) && is_cut(it.statement.text)) else { return };
+    candidate.why = say!(why_line_cut);
+    candidate.fix = say!(fix_line_cut);
+    let node = Some(&candidate.subject).filter(|it| it.kind == Kind::Node).cloned().unwrap_or_else(ObjectRef::cluster);
+    candidate.next.splice(..0, steps::ask_speaker(message, &node));
 }
 
 /// Whether the list of API services shows that `kubectl top` cannot work.

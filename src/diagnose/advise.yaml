@@ -5,7 +5,11 @@ en:
   nodes: '{n} nodes'
   title_of_group: '{title}. {nodes} are affected'
   fix_root_cause: 'Fix the root cause: {cause}.'
+  why_line_cut: The pager cut this line at the edge of the terminal, before the reason.
+  fix_line_cut: Print the log again with `--no-pager`, and paste the whole line.
 zh:
+  why_line_cut: 分页程序在终端边缘截断了这一行，原因在被截掉的部分。
+  fix_line_cut: 加上 `--no-pager` 重新输出日志，并粘贴完整的一行。
   all_nodes: 全部 {n} 个节点
   nodes_zone: 可用区 {zone} 的 {n} 个节点
   nodes_pool: 节点池 {pool} 的 {n} 个节点

@@ -3,6 +3,7 @@
 mod from_messages;
 mod last_error;
 mod self_reported;
+mod similar;
 
 use crate::diagnose::DEFINITIONS;
 use crate::diagnose::prelude::*;
@@ -33,6 +34,8 @@ pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {
         }
     }
     candidates.extend(from_messages::candidates(input));
+    let similar = similar::candidate(input, &candidates);
+    candidates.extend(similar);
     let last_error = last_error::candidate(input, &candidates);
     candidates.extend(last_error);
     candidates

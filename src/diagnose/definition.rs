@@ -27,6 +27,11 @@ pub(crate) struct Rule {
     pub check: fn(&Input<'_>) -> Vec<Candidate>,
     /// Whether it is about hardening, not about faults.
     pub posture: bool,
+    /// Whether it only passes on what an object reports, so that an entry for those words explains them better.
+    pub relays: bool,
+    /// The entries that it may supersede although they are deeper, because it reads their messages and states their cause itself.
+    #[cfg_attr(not(test), expect(dead_code, reason = "a declaration that the test below checks"))]
+    pub restates: &'static [&'static str],
     /// The candidates of other rules that its own explain.
     pub explains: &'static [Link],
     /// The impact and the alternative causes for an incident whose root is this rule's candidate.
@@ -44,6 +49,8 @@ impl Rule {
         is_entry: false,
         check: |_| Vec::new(),
         posture: false,
+        relays: false,
+        restates: &[],
         explains: &[],
         story: |_, _| Story::default(),
     };
@@ -102,4 +109,30 @@ pub(crate) struct Story {
     pub alternatives: Vec<Wording>,
     /// Commands that confirm the cause; the root's own if empty.
     pub settle: Vec<Suggestion>,
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::catalogue::entries::{entries, entry};
+    use crate::catalogue::schema::Tag;
+    use crate::diagnose::DEFINITIONS;
+    use crate::diagnose::depth::Depth;
+
+    #[test]
+    fn a_finding_replaces_an_entry_only_if_it_is_at_least_as_deep() {
+        let mut breaches = Vec::new();
+        for replaced in entries().iter().filter(|it| !it.has_tag(Tag::Symptom)) {
+            // Either kind of cause can be the more exact one.
+            let needed = Depth::from(replaced.role()).min(Depth::GenericCause);
+            for id in replaced.rule.split_whitespace() {
+                let is_deep = match DEFINITIONS.iter().find(|it| it.id == id && !it.is_entry) {
+                    // A rule about a failed operation takes the words of the entry.
+                    Some(rule) => rule.depth >= needed.min(Depth::Failure) || rule.restates.contains(&replaced.id),
+                    None => Depth::from(entry(id).unwrap().role()) >= needed,
+                };
+                breaches.extend((!is_deep).then(|| format!("{id} supersedes {}", replaced.id)));
+            }
+        }
+        assert_eq!(breaches, [""; 0]);
+    }
 }

@@ -18,8 +18,8 @@ pub const NOT_SHOWN: Text = text!("The pasted output does not show the problem",
 pub const NO_FAULT_WHY: Text = text!("This covers only what was pasted.", "此结论仅限于已粘贴的内容。");
 /// Below a message that nothing explains.
 pub const UNEXPLAINED_WHY: Text = text!(
-    "No rule explains these messages. Run the command under each one and paste its output.",
-    "没有规则能解释这些消息。请执行每条消息下方的命令，并添加其输出。"
+    "No rule explains these messages. Add the command that printed them, the lines before them, or the output of a command below.",
+    "没有规则能解释这些消息。请添加输出这些消息的命令、它们之前的几行，或下方命令的输出。"
 );
 /// Below [`NOTHING_JUDGED`].
 pub const NOTHING_JUDGED_WHY: Text = text!(

@@ -18,6 +18,7 @@ use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Input, Message};
+use crate::diagnose::rule_with_id;
 use crate::diagnose::trace::{Decision, Trace};
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
@@ -72,6 +73,11 @@ fn yield_to_checks(input: &Input<'_>, checks: &mut [Candidate], meanings: Vec<Ca
     let mut kept = Vec::new();
     for mut candidate in meanings {
         let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, input.message(it.message)?))) else { continue };
+        if let Some(rule) = relaying_rule(input, &index, checks, &candidate).and_then(|at| checks.get_mut(at)) {
+            trace.note(&candidate, Decision::MergedInto(rule.id));
+            rule.reading.get_or_insert_with(|| reading.clone());
+            continue;
+        }
         let Some(at) = better_check(input, &index, checks, &candidate, reading, message) else {
             // A rule about the same line may know the object that the line does not name.
             let subjects = index.quoting(reading.message).iter().filter_map(|at| checks.get(*at)).map(|it| &it.subject);
@@ -96,6 +102,16 @@ fn yield_to_checks(input: &Input<'_>, checks: &mut [Candidate], meanings: Vec<Ca
         }
     }
     kept
+}
+
+/// The finding about the same object that only passes on the message which this entry explains.
+fn relaying_rule(input: &Input<'_>, index: &Index, checks: &[Candidate], entry: &Candidate) -> Option<usize> {
+    let chain = entry.chain().filter(|it| !it.is_vague() && !it.is_stated && has_pattern(entry) && entry.is_alarm())?;
+    let relays = |it: &Candidate| {
+        let is_superseded = chain.outer.entry.rule.split_whitespace().any(|id| id == it.id);
+        it.subject == entry.subject && !is_superseded && rule_with_id(it.id).is_some_and(|rule| rule.relays)
+    };
+    index.about(input.cluster, &entry.subject).iter().copied().find(|at| checks.get(*at).is_some_and(relays))
 }
 
 /// Whether a note says why a pod was stopped. It is the reason for what a rule finds about that condition.
@@ -135,6 +151,15 @@ fn better_check(
         if let Some(at) = on_line.first().copied().or_else(same) {
             return Some(at);
         }
+    }
+    // On one line, the rule that names the component says more than a cause that any program can have.
+    if candidate.depth == Depth::GenericCause
+        && reading.chain.inner.is_none()
+        && let Some((at, _)) = rules(on_line)
+            .into_iter()
+            .find(|(_, it)| it.depth == Depth::Cause && it.is_alarm() && it.evidence.iter().count() == it.messages.len())
+    {
+        return Some(at);
     }
     // A rule about the wrapper does not know a specific cause inside it.
     let chain = &reading.chain;

@@ -131,6 +131,11 @@ impl Message<'_> {
         self.origin.is_some_and(|it| it.collected)
     }
 
+    /// Whether an application wrote it, and not a component of the cluster.
+    pub(crate) fn is_of_application(&self, cluster: &Cluster) -> bool {
+        speaker::is_application(cluster, &self.statement, self.record)
+    }
+
     /// Whether a pod reports that it could not reach a target, or that the target failed.
     pub(crate) fn is_failed_call(&self) -> bool {
         self.speaker == Some(Speaker::Pod)
@@ -139,7 +144,13 @@ impl Message<'_> {
 
     /// For how many seconds it has been repeated, if the text shows that and it has not stopped.
     pub(crate) fn lasted_secs(&self, cluster: &Cluster) -> Option<i64> {
-        match self.record {
+        self.record.lasted_secs(cluster)
+    }
+}
+
+impl Record<'_> {
+    fn lasted_secs(self, cluster: &Cluster) -> Option<i64> {
+        match self {
             Record::Event(event) => standing::lasted_secs(event).filter(|_| standing::is_recent(event)),
             Record::Log(fact) => cluster.provenance.series(fact.span).filter(|it| standing::ends_log(it))?.lasted_secs,
             Record::Other => None,
@@ -151,10 +162,17 @@ fn chain_of(cluster: &Cluster, statement: &Statement<'_>, record: Record<'_>, sp
     // Normal events may well matter, but log lines at level info seldom do.
     let level = if statement.carrier == Carrier::Log { statement.level } else { Level::Unknown };
     let circumstances = Circumstances { program: statement.program, reason: statement.reason, level };
+    let origin = cluster.provenance.origin(statement.span);
     let holds = |fact: &str| match fact.split_once('=') {
+        Some(("typed", word)) => origin.is_some_and(|it| it.command.split([' ', '=']).any(|typed| typed == word)),
+        None if fact == "lasting" => record.lasted_secs(cluster) >= Some(standing::RECENT_SECS),
+        None if fact == "outside_pods" => speaker::is_outside_pods(speaker, statement.carrier, origin),
         Some((name, wanted)) => fact_about(cluster, statement.object.as_ref(), name).is_some_and(|value| value == wanted),
         None => fact_about(cluster, statement.object.as_ref(), fact).is_some(),
     };
+    // The kubelet only passes on what a probe or a hook printed in the container.
+    let is_relayed = statement.reason.is_some_and(|it| it == "Unhealthy" || it.ends_with("Hook"));
+    let speaker = speaker.filter(|_| !is_relayed);
     let context =
         chain::Context { circumstances, speaker, is_application: speaker::is_application(cluster, statement, record), holds: &holds };
     match record {

@@ -242,6 +242,7 @@ rules! {
     probe_port_undeclared,
     call_target_broken,
     listens_on_loopback,
+    dns_every_lookup_fails,
     dns_policy_skips_cluster,
     service_link_variable,
     sts_stale_revision,

@@ -45,3 +45,44 @@ pub fn find_bare_command(line: &str) -> Option<&str> {
     let end = parts.next()?.trim();
     (parts.next().is_none() && end.chars().all(|c| marks.contains(&c)) && shows(typed)).then_some(typed)
 }
+
+/// Programs other than kubectl whose commands people copy without the prompt, in alphabetical order.
+const OTHER_TOOLS: [&str; 24] = [
+    "argocd",
+    "aws",
+    "az",
+    "cilium",
+    "crictl",
+    "ctr",
+    "docker",
+    "eksctl",
+    "etcdctl",
+    "flux",
+    "gcloud",
+    "helm",
+    "istioctl",
+    "journalctl",
+    "k3d",
+    "kind",
+    "kops",
+    "kubeadm",
+    "kustomize",
+    "linkerd",
+    "systemctl",
+    "talosctl",
+    "terraform",
+    "velero",
+];
+/// A subcommand and its names take at most this many words before the first option.
+const MAX_WORDS_BEFORE_OPTION: usize = 4;
+
+/// Whether a line is a command of such a program: `helm upgrade shop ./chart --wait`. Only an option tells it from a sentence.
+pub(super) fn is_other_command(line: &str) -> bool {
+    let Some((program, rest)) = line.strip_prefix("sudo ").unwrap_or(line).split_once(' ') else { return false };
+    if OTHER_TOOLS.binary_search(&program).is_err() || rest.starts_with(' ') || rest.contains(": ") || !rest.is_ascii() {
+        return false;
+    }
+    let is_option = |word: &str| word.starts_with('-') && word.trim_start_matches('-').starts_with(|c: char| c.is_ascii_alphabetic());
+    let is_prose = rest.split(' ').any(|word| matches!(word, "is" | "was" | "with" | "the" | "but" | "fails" | "failed" | "and"));
+    !is_prose && rest.split(' ').take(MAX_WORDS_BEFORE_OPTION + 1).any(is_option)
+}

@@ -15,13 +15,12 @@ pub fn magic(bytes: &[u8]) -> Option<Phrase> {
             kind = kind,
         ));
     }
-    let archive =
-        [(&b"\x28\xB5\x2F\xFD"[..], "zstd"), (b"BZh", "bzip2"), (b"\xFD7zXZ\0", "xz"), (b"7z\xBC\xAF\x27\x1C", "7z"), (b"Rar!\x1A", "rar")];
+    let archive = [(&b"\x28\xB5\x2F\xFD"[..], "zstd"), (b"BZh", "bzip2"), (b"7z\xBC\xAF\x27\x1C", "7z"), (b"Rar!\x1A", "rar")];
     if let Some((_, kind)) = archive.iter().find(|(sign, _)| starts(sign)) {
         return Some(phrase!(
-            "This archive format ({kind}) is not supported; only tar, gzip and zip are. Extract the archive and open its text \
+            "This archive format ({kind}) is not supported; only tar, gzip, xz and zip are. Extract the archive and open its text \
             files together.",
-            "这是一个压缩包（{kind}）。只能打开 tar、gzip 和 zip：请先解压，再一次性打开其中的文本文件。",
+            "这是一个压缩包（{kind}）。只能打开 tar、gzip、xz 和 zip：请先解压，再一次性打开其中的文本文件。",
             kind = kind,
         ));
     }

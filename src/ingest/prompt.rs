@@ -1,6 +1,6 @@
 //! Recognises shell prompts, after which a typed command begins.
 
-use crate::ingest::bare_command::find_bare_command;
+use crate::ingest::bare_command::{find_bare_command, is_other_command};
 
 #[doc(hidden)]
 pub use crate::ingest::command::{find_tool, is_tool_command};
@@ -71,6 +71,9 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
     if is_data(line) {
         return None;
     }
+    if is_other_command(line) {
+        return Some(Prompted { typed: line.trim() });
+    }
     let line = line.trim();
     if is_row(line) {
         return None;
@@ -86,7 +89,7 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
             // `➜  ~ git:(main) ✗ kubectl …`: themes print words between the arrow and the command.
             let typed = rest.trim_start();
             // A dollar sign at the start of a line is always a prompt. The other characters have other uses.
-            if sign == "$ " && typed.starts_with(|c: char| c.is_ascii_lowercase()) || is_tool_command(typed) {
+            if sign == "$ " && typed.starts_with(|c: char| c.is_ascii_lowercase()) || is_known_command(typed) {
                 return Some(Prompted { typed });
             }
             if let Some(at) = find_tool(typed) {
@@ -103,6 +106,10 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
         return Some(Prompted { typed: line });
     }
     find_bare_command(line).map(|typed| Prompted { typed })
+}
+
+fn is_known_command(typed: &str) -> bool {
+    is_tool_command(typed) || is_other_command(typed)
 }
 
 /// `[7:00:45] me:~ $ kubectl …`: any other prompt before a known command.
@@ -171,7 +178,7 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
     if line.starts_with('[') {
         let (inside, rest) = line.split_once(']')?;
         let typed = rest.trim_start().strip_prefix(['$', '#', '%'])?;
-        return (inside.contains('@') || is_tool_command(typed.trim_start())).then_some(typed);
+        return (inside.contains('@') || is_known_command(typed.trim_start())).then_some(typed);
     }
     if line.starts_with("bash-") || line.starts_with("sh-") {
         return line.split_once(['$', '#']).map(|(_, typed)| typed);
@@ -185,7 +192,7 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
     let few = words == 1 || words <= 3 && matches!(sign, Some(b'$' | b'%'));
     if few && sign != Some(&b'>') && !head.trim_end().ends_with(':') {
         let typed = line.get(end + 1..)?;
-        if typed.starts_with(' ') && is_tool_command(typed.trim_start()) {
+        if typed.starts_with(' ') && is_known_command(typed.trim_start()) {
             return Some(typed);
         }
     }

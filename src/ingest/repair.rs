@@ -46,7 +46,8 @@ impl<'t> Line<'t> {
     }
 
     fn is_blank(&self) -> bool {
-        self.text.trim_ascii_start().is_empty()
+        // A line with a carriage return overwrites itself, as the section markers of GitLab do. It continues no other line.
+        self.text.trim_ascii_start().is_empty() || self.text.trim_ascii_end().contains('\r')
     }
 
     fn is_changed(&self) -> bool {

@@ -1,6 +1,6 @@
-//! Streams the files in gzip, tar and zip archives, which may be nested. Nothing is written to disk.
+//! Streams the files in gzip, xz, tar and zip archives, which may be nested. Nothing is written to disk.
 //!
-//! Files are identified by their first bytes. Other formats (zstd, xz, bzip2, 7z, rar) are passed on unchanged and reported by the text
+//! Files are identified by their first bytes. Other formats (zstd, bzip2, 7z, rar) are passed on unchanged and reported by the text
 //! reader. Limits protect against decompression bombs.
 
 mod guard;
@@ -14,11 +14,13 @@ mod stream;
 mod tap;
 mod tar;
 mod tar_header;
+mod unxz;
 mod zip;
 mod zip_directory;
 mod zip_front;
 mod zip_record;
 
+use std::cell::Cell;
 use std::io::Read;
 use std::ops::ControlFlow;
 
@@ -30,6 +32,7 @@ use kind::{Kind, kind};
 use name::{Name, printable_name};
 use stream::{Content, Peeked, Stream, read_all};
 use tap::Tap;
+use unxz::Unxz;
 
 pub use guard::Limits;
 pub use refusal::{Damage, Refusal, Refused};
@@ -72,6 +75,12 @@ pub(crate) fn unpack_with(
         walk.refused.push(Refused { path: name.to_owned(), why: Refusal::More(walk.unlisted) });
     }
     walk.refused
+}
+
+/// Whether an input is a file or a link that Porthole has shared.
+pub(crate) fn is_shared_file(origin: &dyn Origin) -> bool {
+    let mut head = [0; stream::HEAD];
+    origin.read_at(0, &mut head).is_ok_and(|count| kind(head.get(..count).unwrap_or_default()) == Kind::Payload)
 }
 
 /// A file in an archive whose type is not known yet.
@@ -128,32 +137,34 @@ impl Walk<'_> {
         self.refuse([archive, "/", &name].concat(), why);
     }
 
-    /// Opens content that is nested in `level` archives; `gzips` counts the gzip layers inside the innermost one.
-    fn open(&mut self, path: String, content: &mut dyn Stream, size: Option<u64>, level: u8, gzips: u8) {
+    /// Opens content that is nested in `level` archives; `layers` counts the layers of compression inside the innermost one.
+    fn open(&mut self, path: String, content: &mut dyn Stream, size: Option<u64>, level: u8, layers: u8) {
         let max_depth = self.meter.limits.depth;
         let mut peeked = Peeked::new(content);
         match kind(peeked.head()) {
-            Kind::Gzip if gzips >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
+            Kind::Gzip | Kind::Xz if layers >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
             Kind::Tar | Kind::Zip if level >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
-            Kind::Gzip => {
-                let mut text = Gunzip::new(&mut peeked);
-                let mut guard = Guard::new(&mut text, self.meter, None);
-                self.open(path.clone(), &mut guard, None, level, gzips + 1);
-                if let Some(why) = guard.fault {
-                    self.refuse(path, why);
-                }
-            }
+            Kind::Gzip => self.decompress(path, &mut Gunzip::new(&mut peeked), level, layers),
+            Kind::Xz => self.decompress(path, &mut Unxz::new(&mut peeked, &Cell::default()), level, layers),
             Kind::Tar => self.tar(&path, &mut peeked, level + 1),
             Kind::Zip => self.zip_in_stream(&path, &mut peeked, size, level + 1),
             Kind::Payload => self.payload(&path, &mut peeked),
             // If reading failed before the first byte, there is no file.
             Kind::Plain if peeked.failed => {}
             Kind::Plain => {
-                let path = (0..gzips).fold(path, without_gz);
+                let path = (0..layers).fold(path, without_compression);
                 if (self.visit)(Packed { path, content: &mut Content(&mut peeked), size }).is_break() {
                     self.is_aborted = true;
                 }
             }
+        }
+    }
+
+    fn decompress(&mut self, path: String, decoder: &mut dyn Stream, level: u8, layers: u8) {
+        let mut guard = Guard::new(decoder, self.meter, None);
+        self.open(path.clone(), &mut guard, None, level, layers + 1);
+        if let Some(why) = guard.fault {
+            self.refuse(path, why);
         }
     }
 
@@ -202,9 +213,11 @@ impl Walk<'_> {
 }
 
 /// A compressed file's name without the extension of the compression.
-fn without_gz(path: String, _: u8) -> String {
+fn without_compression(path: String, _: u8) -> String {
     match path.len().checked_sub(3).and_then(|at| path.split_at_checked(at)) {
-        Some((name, end)) if end.eq_ignore_ascii_case(".gz") && !name.is_empty() && !name.ends_with('/') => name.to_owned(),
+        Some((name, end)) if [".gz", ".xz"].iter().any(|it| end.eq_ignore_ascii_case(it)) && !name.is_empty() && !name.ends_with('/') => {
+            name.to_owned()
+        }
         _ => path,
     }
 }

@@ -2,6 +2,7 @@
 
 mod html;
 
+use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 
 /// The additions common to all lines of a source.
@@ -9,6 +10,8 @@ use crate::ingest::line_prefix::LinePrefix;
 #[expect(clippy::struct_excessive_bools, reason = "each is something else that a viewer does to the lines")]
 pub struct ViewerPrefix {
     numbered: bool,
+    /// Whether a single space follows each number, so that further spaces are indentation.
+    is_tight: bool,
     /// Whether lines are quoted with `>`, so that a lone `>` is an empty line.
     pub quoted: bool,
     margin: Option<LinePrefix>,
@@ -42,6 +45,7 @@ impl ViewerPrefix {
         let marked = lines.iter().filter(|line| line.starts_with('>')).count();
         quoted |= marked > 2 && marked == lines.len();
         let numbered = all >= 3 && counted * 10 >= (all - 1) * 8;
+        let is_tight = numbered && lines.iter().take(SAMPLE).filter_map(|line| after_number(line)).any(|it| indent(it) == 1);
         let stops = |line: &&str| {
             line.starts_with("NAME") && line.contains("AGE") && (line.contains("\t\t") || line.contains(" \t"))
                 || line.starts_with("Name:\t\t")
@@ -52,7 +56,7 @@ impl ViewerPrefix {
         let rows = html::has_table(text);
         let separated = lines.iter().find_map(|line| separated(line));
         let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
-        let prefix = Self { numbered, quoted, margin, indent: 0, stops, rows, separated };
+        let prefix = Self { numbered, is_tight, quoted, margin, indent: 0, stops, rows, separated };
         Self {
             indent: lines
                 .iter()
@@ -85,7 +89,8 @@ impl ViewerPrefix {
         if !self.numbered {
             return self.margin.as_ref().and_then(|margin| margin.strip(line)).unwrap_or(line);
         }
-        number(line).map_or(line, |(_, rest)| rest)
+        let tight = after_number(line).filter(|_| self.is_tight).and_then(|rest| rest.strip_prefix(' '));
+        tight.or_else(|| Some(number(line)?.1)).unwrap_or(line)
     }
 }
 
@@ -130,6 +135,11 @@ pub fn expanded(line: &str) -> String {
         at += wide;
     }
     out
+}
+
+fn after_number(line: &str) -> Option<&str> {
+    let digits = line.trim_start();
+    Some(digits.trim_start_matches(|c: char| c.is_ascii_digit())).filter(|rest| rest.len() < digits.len() && !rest.trim().is_empty())
 }
 
 /// A number with the separator after it, and the rest: `   3  NAME`, `3: NAME`, `3|NAME`.

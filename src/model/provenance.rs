@@ -15,6 +15,24 @@ pub struct Provenance {
     pub(crate) units: Vec<Unit>,
     /// Number of lines inside objects and tables that could not be read.
     pub(crate) unread_lines: usize,
+    /// The charts and overlays in the input, which were not read.
+    pub(crate) unrendered: Vec<Unrendered>,
+}
+
+/// A folder whose files become objects only when a program renders them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Unrendered {
+    pub renderer: Renderer,
+    /// The path, which begins with the name of the folder or archive that the user opened.
+    pub folder: String,
+    /// The first line of its `Chart.yaml` or Kustomization.
+    pub span: Span,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Renderer {
+    Helm,
+    Kustomize,
 }
 
 /// The command or file that produced the lines from `start` up to the next origin.

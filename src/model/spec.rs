@@ -110,8 +110,13 @@ pub(crate) fn may_be_same_namespace(one: Option<&str>, other: Option<&str>) -> b
     one.zip(other).is_none_or(|(one, other)| one == other || is_placeholder(one) || is_placeholder(other))
 }
 
-/// Whether a text stands for a value that is filled in later, or was masked: `{{ .Values.x }}`, `${NAME}`, `<your domain>`, `__HOST__`.
+/// Whether a text stands for a value that is filled in later, or was masked: `{{ .Values.x }}`, `${NAME}`, `((name))`, `<your domain>`, `__HOST__`.
 pub(crate) fn is_placeholder(text: &str) -> bool {
     let is_wrapped = |mark: &str| text.len() > 2 * mark.len() && text.starts_with(mark) && text.ends_with(mark);
-    text.contains("{{") || text.contains('$') || text.contains('<') && text.contains('>') || is_wrapped("__") || is_wrapped("%")
+    text.contains("{{")
+        || text.contains("((") && text.contains("))")
+        || text.contains('$')
+        || text.contains('<') && text.contains('>')
+        || is_wrapped("__")
+        || is_wrapped("%")
 }

@@ -6,6 +6,7 @@ pub mod event;
 pub mod level;
 pub mod line;
 mod listener;
+mod meaning;
 pub mod of_path;
 pub mod owner;
 mod peer;

@@ -1,22 +1,28 @@
 //! Unpacks the inputs and collects their texts in order, until they end, the user cancels or a limit is reached.
 
+use std::collections::BTreeMap;
+use std::io::Read;
 use std::mem::discriminant;
 use std::ops::ControlFlow;
 
 use crate::base::i18n::Phrase;
 use crate::base::span::SourceId;
 use crate::ingest::sources::{Source, offset};
-use crate::ingest::unpack::{Limits, Refused, unpack_with};
+use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack_with};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::report::{SourceReport, UNREAD_REST};
 use crate::session::progress::Progress;
+use crate::session::selection::{Choice, Selection, Skip, declares_objects, renderer, summary};
 use crate::session::stop::{Stop, cancelled};
 use crate::session::text::{Content, File, Outcome, Settings, read_text};
 use crate::session::{Input, source_report};
 
 /// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
 pub(super) const KEPT: usize = 64 * 1024 * 1024;
+
+/// A manifest shows its kind within this many bytes.
+const MANIFEST_HEAD: u64 = 64 * 1024;
 
 /// Decides when and on which thread texts are read. They must reach the [`Reading`] in the order in which they were submitted.
 pub(super) trait Scheduler {
@@ -53,27 +59,68 @@ pub(super) struct Reading<'a> {
     pub stopped_at: Option<usize>,
     /// The remaining budget.
     pub left: Amounts,
+    /// What is known about the folders. An archive shows its files only while it is read.
+    pub selection: Selection,
+    /// The files of folders and archives, each with what was done with it.
+    choices: Vec<(String, Choice)>,
+    /// For each folder or archive: its last input, and how many files were skipped.
+    skipped: BTreeMap<String, (usize, BTreeMap<Skip, usize>)>,
     may_keep: usize,
     /// The number of the first source.
     first: u32,
 }
 
 impl<'a> Reading<'a> {
-    pub fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts) -> Self {
+    pub fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts, selection: Selection) -> Self {
         let (sources, reports, notices) = (Vec::new(), Vec::new(), Vec::new());
-        Self { settings, builder, sources, reports, notices, stopped_at: None, left, may_keep: KEPT, first }
+        let (choices, skipped) = (Vec::new(), BTreeMap::new());
+        Self { settings, builder, sources, reports, notices, stopped_at: None, left, selection, choices, skipped, may_keep: KEPT, first }
+    }
+
+    /// Whether a later file of an archive showed that an earlier one should have been skipped.
+    pub fn chose_wrongly(&self) -> bool {
+        self.stopped_at.is_none() && self.choices.iter().any(|(path, choice)| self.selection.choose(path) != *choice)
+    }
+
+    /// What to do with a file. To decide, it may read the first bytes into `head`.
+    fn choose(&mut self, input: usize, path: &str, content: &mut dyn Read, head: &mut Vec<u8>) -> Choice {
+        self.selection.learn(path);
+        let mut choice = self.selection.choose(path);
+        self.choices.push((path.to_owned(), choice));
+        if choice == Choice::ReadManifest && content.take(MANIFEST_HEAD).read_to_end(head).is_ok() && !declares_objects(head) {
+            choice = Choice::Skip(Skip::NoManifest);
+        }
+        if let Choice::Skip(skip) = choice {
+            let (last_input, counts) = self.skipped.entry(path.split('/').next().unwrap_or_default().to_owned()).or_default();
+            *last_input = input;
+            *counts.entry(skip).or_default() += 1;
+        }
+        choice
     }
 
     /// Reads all inputs.
     pub fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
+            // The sender has already chosen the texts of a link.
+            let is_shared = is_shared_file(input.origin.as_ref());
             let refused = unpack_with(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
                 let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
                 let is_whole_input = packed.path.len() <= input.name.len();
+                let mut head = Vec::new();
+                let is_chosen = is_whole_input && (input.is_named || !packed.path.contains('/')) || is_shared;
+                let choice = match renderer(&packed.path) {
+                    Some(renderer) if is_shared => Choice::Note(renderer),
+                    _ if is_chosen => Choice::Read,
+                    _ => self.choose(at, &packed.path, packed.content, &mut head),
+                };
+                if matches!(choice, Choice::Skip(_)) {
+                    return if progress.cancelled().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
+                }
+                let mut bytes = head.as_slice().chain(packed.content);
                 let is_cut = || progress.cancelled().is_some() || is_whole_input && input.origin.is_truncated();
-                let content = Content { bytes: &mut progress.count(packed.content), is_cut: &is_cut };
-                let file = File { id, input: at, name: packed.path };
+                let content = Content { bytes: &mut progress.count(&mut bytes), is_cut: &is_cut };
+                let file = File { id, input: at, name: packed.path, is_marker: matches!(choice, Choice::Note(_)) };
                 // A single text gains nothing from another thread.
                 if is_whole_input && inputs.len() == 1 {
                     self.read(file, content);
@@ -140,6 +187,9 @@ impl<'a> Reading<'a> {
 
     /// Adds the notices as sources, after all texts, so that they do not change the numbers of those.
     pub fn add_notices(&mut self) {
+        for (folder, (input, counts)) in std::mem::take(&mut self.skipped) {
+            self.add_problem(input, folder + "/", summary(counts.into_iter()));
+        }
         for (input, notice) in std::mem::take(&mut self.notices) {
             self.add_problem(input, UNREAD_REST.to_owned(), notice);
         }

@@ -10,13 +10,18 @@ use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::{Amounts, Budget, Resource};
 use crate::parse::correction::Correction;
+use crate::parse::format::MatchCertainty;
 use crate::parse::reader::read;
-use crate::report::SourceReport;
+use crate::phrase;
+use crate::report::{BlockReport, SourceReport};
 use crate::session::source_report;
 use crate::session::stop::Stop;
 
 /// Lines count as short where their average length in bytes is below this. YAML, the narrowest output of kubectl, has about 30.
 pub(super) const SHORT_LINE: usize = 12;
+
+/// The format of the block of a file that marks a chart or an overlay.
+pub(super) const UNRENDERED: &str = "unrendered";
 
 /// How all texts of a session are read.
 #[derive(Clone, Copy)]
@@ -31,6 +36,8 @@ pub(super) struct File {
     pub id: SourceId,
     pub input: usize,
     pub name: String,
+    /// Whether it only marks its folder as a chart or an overlay, and is not parsed.
+    pub is_marker: bool,
 }
 
 /// The result of reading one text, apart from its builder.
@@ -60,7 +67,13 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     let mut blocks = Vec::new();
     match Window::new(file.id, &mut metered, settings.gb18030, may_keep) {
         Ok(mut window) => {
-            blocks = read(&mut window, &source.name, settings.corrections, &mut builder);
+            if file.is_marker {
+                while let lines @ 1.. = window.look().len() {
+                    window.advance(lines);
+                }
+            } else {
+                blocks = read(&mut window, &source.name, settings.corrections, &mut builder);
+            }
             window.finish(&mut source);
         }
         Err(problem) => source.problem = Some(problem),
@@ -69,8 +82,26 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     let is_too_long = !metered.has_ended && source.bytes > 1 << 30;
     let stop = budget.exceeded().map(Stop::Budget).or(is_too_long.then_some(Stop::TextSize));
     let used = allowed.minus(budget.left()).unwrap_or(allowed);
-    let report = source_report(&source, blocks);
+    let mut report = source_report(&source, blocks);
+    if file.is_marker && source.problem.is_none() {
+        (report.problem, report.blocks) = (None, vec![marker_block(source.lines)]);
+    }
     (builder, Outcome { source, report, used, stop, is_partial: budget.is_closed() })
+}
+
+fn marker_block(lines: u32) -> BlockReport {
+    BlockReport {
+        format: UNRENDERED.to_owned(),
+        resource: None,
+        command: None,
+        whole: None,
+        namespace: None,
+        lines: (1, lines.max(1)),
+        rows: 0,
+        taken_for: phrase!("the entry point of a chart or an overlay, not rendered", "Chart 或 overlay 的入口文件，未渲染"),
+        sure: MatchCertainty::Certain,
+        issues: Vec::new(),
+    }
 }
 
 /// Bytes that end as soon as the budget is closed.

@@ -7,18 +7,20 @@ use crate::base::span::SourceId;
 use crate::ingest::sources::offset;
 use crate::ingest::unpack::{Limits, unpack_with};
 use crate::ingest::window::Window;
+use crate::report::UNREAD_REST;
 use crate::session::Session;
 
 impl Session {
     /// Visits every line in order with its source index, line number and text. The text is cleaned and its secrets are masked.
     pub fn walk(&self, visit: &mut dyn FnMut(u32, u32, &str)) {
         for (at, input) in self.inputs.iter().enumerate() {
-            // The files of an input come in the order of its sources. Files after the last source were not read.
-            let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at));
+            // The files of an input come in the order of its sources. Skipped files have none, nor have those after the last source.
+            let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at)).peekable();
             unpack_with(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
-                let Some((source, of)) = sources.next().filter(|(_, it)| it.input == at && it.name == packed.path) else {
+                if sources.peek().is_none_or(|(_, it)| it.input != at || it.bytes == 0 && it.name == UNREAD_REST) {
                     return ControlFlow::Break(());
-                };
+                }
+                let Some((source, of)) = sources.next_if(|(_, it)| it.name == packed.path) else { return ControlFlow::Continue(()) };
                 let (source, secrets) = (offset(source), self.secrets(of));
                 let mut content = packed.content.take(of.bytes);
                 let Ok(mut window) = Window::new(SourceId(source), &mut content, self.gb18030, 0) else {

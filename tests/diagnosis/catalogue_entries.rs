@@ -153,6 +153,36 @@ fn samples_find_their_own_entry() {
     none(breaches);
 }
 
+/// A message that a pattern describes.
+fn filled_in(pattern: &str) -> String {
+    let escaped =
+        pattern.trim_start_matches('^').replace("{{{", "\u{1}{").replace("}}}", "}\u{2}").replace("{{", "\u{1}").replace("}}", "\u{2}");
+    let mut text = escaped.replace('…', "q7");
+    while let Some((open, close)) = text.find('{').and_then(|open| Some((open, open + text[open..].find('}')?))) {
+        text.replace_range(open..=close, "q7");
+    }
+    text.replace('\u{1}', "{").replace('\u{2}', "}")
+}
+
+#[test]
+fn every_pattern_filled_in_finds_its_entry() {
+    let speakers: BTreeMap<String, String> = definitions().map(|it| (it.id, format!("{:?}", it.speakers))).collect();
+    each(|entry| {
+        let circumstances =
+            Circumstances { program: entry.by.first().copied(), reason: entry.reason.first().copied(), ..Default::default() };
+        let breach = |pattern: &&str| {
+            let found = porthole::catalogue::look_up(&filled_in(pattern), circumstances);
+            let id = found.meaning.map_or("", |it| it.entry.id);
+            // A fallback yields to any other entry, and a twin for other speakers may have the same words.
+            let may_yield =
+                !id.is_empty() && (entry.general || entry.by == [porthole::catalogue::PEOPLE] || speakers[id] != speakers[entry.id]);
+            let is_found = if entry.id.is_empty() { found.sign == entry.sign } else { id == entry.id || may_yield };
+            (!is_found).then(|| format!("`{pattern}` finds {id:?}"))
+        };
+        entry.says.iter().filter_map(breach).collect()
+    });
+}
+
 #[test]
 fn every_pattern_has_a_literal_of_six_bytes() {
     each(|entry| {

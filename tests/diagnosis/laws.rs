@@ -2,6 +2,8 @@
 //! Every input is tried; a seeded generator chooses the variation for each.
 
 mod age_and_words;
+mod carriers;
+mod damage;
 mod more_objects;
 mod safe_advice;
 mod sharing;

@@ -3,6 +3,7 @@
 mod bad_input;
 mod calls;
 mod collection;
+mod folders;
 mod formats;
 mod logs;
 pub mod mangled;

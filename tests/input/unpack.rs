@@ -6,3 +6,4 @@ mod properties;
 mod reading;
 mod refused;
 mod support;
+mod xz;

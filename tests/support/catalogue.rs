@@ -7,7 +7,7 @@ mod source;
 
 use std::sync::LazyLock;
 
-pub(crate) use schema::{Definition, Group, Next, Role, Severity, Speakers, Tag};
+pub(crate) use schema::{Definition, Group, Next, Role, Severity, Speaker, Speakers, Tag};
 pub(crate) use source::parse;
 
 pub const FOLDER: &str = "src/catalogue/entries";

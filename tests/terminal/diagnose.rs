@@ -134,7 +134,8 @@ fn a_folder_is_read_in_order_and_its_files_are_named_from_it() {
         report["sources"].as_array().expect("sources").iter().map(|it| it["name"].as_str().expect("a name").to_owned()).collect()
     };
     let folder = folder.display().to_string();
-    assert_eq!(names(&json(&[], std::slice::from_ref(&folder))), ["outputs/a.txt", "outputs/b/nodes.txt", "outputs/c.txt"]);
+    // The last source counts the hidden files.
+    assert_eq!(names(&json(&[], std::slice::from_ref(&folder))), ["outputs/a.txt", "outputs/b/nodes.txt", "outputs/c.txt", "outputs/"]);
     let twice = names(&json(&[], &[format!("{folder}/a.txt"), format!("{folder}/b/../a.txt"), folder]));
     assert_eq!(twice.iter().collect::<BTreeSet<_>>().len(), twice.len(), "names are unique: {twice:?}");
     assert_eq!(twice[0], "a.txt");

@@ -24,7 +24,11 @@ pub fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
 pub fn session_of(inputs: Vec<Input>) -> Session {
     let mut session = Session::with_gb18030(gb18030::decoder);
     for input in inputs {
-        session.add_origin(&input.name, input.origin);
+        if input.is_named {
+            porthole::internal::add_named(&mut session, &input.name, input.origin);
+        } else {
+            session.add_origin(&input.name, input.origin);
+        }
     }
     session
 }

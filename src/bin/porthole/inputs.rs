@@ -17,6 +17,8 @@ pub struct Input {
     pub name: String,
     /// Its content.
     pub origin: Box<dyn Origin>,
+    /// Whether the user named it, and not a folder above it.
+    pub is_named: bool,
 }
 
 impl Input {
@@ -42,12 +44,15 @@ pub fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
     for path in paths {
         if path.as_os_str() == "-" {
             let origin = stdin().map_err(|error| unreadable(path, &error))?;
-            inputs.push(Input { name: unique(&mut names, "stdin", path), origin });
+            inputs.push(Input { name: unique(&mut names, "stdin", path), origin, is_named: true });
             continue;
         }
         for (name, file) in files(path).map_err(|error| unreadable(path, &error))? {
-            let origin = on_disk.open(&file).map_err(|error| unreadable(&file, &error))?;
-            inputs.push(Input { name: unique(&mut names, &name, &file), origin });
+            let is_named = file == *path;
+            // The session skips and counts a hidden entry by its name alone.
+            let is_skipped = !is_named && is_hidden(&file);
+            let origin = if is_skipped { Box::new(Vec::new()) } else { on_disk.open(&file).map_err(|error| unreadable(&file, &error))? };
+            inputs.push(Input { name: unique(&mut names, &name, &file), origin, is_named });
         }
     }
     Ok(inputs)
@@ -65,24 +70,26 @@ fn files(path: &Path) -> io::Result<Vec<(String, PathBuf)>> {
     Ok(found)
 }
 
-/// All files below a folder, sorted by name, without hidden files and links to folders, which may form a loop.
+/// All files below a folder, sorted by name, without links to folders, which may form a loop. A hidden folder counts as one file.
 fn walk(folder: &Path, prefix: &str, found: &mut Vec<(String, PathBuf)>) -> io::Result<()> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
     for entry in entries {
         let path = entry.path();
-        let name = own_name(&path);
-        if name.starts_with('.') {
-            continue;
-        }
-        let name = format!("{prefix}/{name}");
-        if entry.file_type()?.is_dir() {
+        let name = format!("{prefix}/{}", own_name(&path));
+        if is_hidden(&path) {
+            found.push((name, path));
+        } else if entry.file_type()?.is_dir() {
             walk(&path, &name, found)?;
         } else if fs::metadata(&path).is_ok_and(|it| it.is_file()) {
             found.push((name, path));
         }
     }
     Ok(())
+}
+
+fn is_hidden(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b".") || name == "node_modules")
 }
 
 fn own_name(path: &Path) -> String {

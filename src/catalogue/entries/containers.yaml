@@ -244,6 +244,16 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].command} {.spec.containers[*].args}'
       en: the configured command and arguments
       zh: 配置的命令和参数
+  variants:
+    - when: {speakers: [installer]}
+      en:
+        title: '{program|the executable} was not found'
+        why: 'It is not installed on this host, or its directory is not in the `PATH` of the program that runs it. `sudo` and systemd use their own `PATH`.'
+        fix: 'Install it on this host, in a directory such as /usr/local/bin.'
+      zh:
+        title: '找不到 {program|可执行文件}'
+        why: '本机没有安装它，或其目录不在调用方的 `PATH` 中。`sudo` 和 systemd 使用各自的 `PATH`。'
+        fix: '在本机上安装它，例如安装到 /usr/local/bin。'
   samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "/app/start.sh": stat /app/start.sh: no such file or directory: unknown'
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "gunicorn": executable file not found in $PATH: unknown'
@@ -1664,11 +1674,11 @@
   en:
     title: 'the runtime could not start the container'
     why: 'The container failed before its command ran: {reason|the reason is in the pod''s events}.'
-    fix: 'Fix the reported error, which usually concerns the command, a mount or a limit. The kubelet retries automatically, but a pod with `restartPolicy: Never` may need to be recreated.'
+    fix: 'Compare the container''s command, mounts and limits with what the error names. The kubelet retries automatically, but a pod with `restartPolicy: Never` may need to be recreated.'
   zh:
     title: '容器运行时无法启动容器'
     why: '容器在其命令运行之前就失败了：{reason|原因见 Pod 的事件}。'
-    fix: '修复报告的错误，通常与命令、挂载或资源限制有关。kubelet 会自动重试，但设置了 `restartPolicy: Never` 的 Pod 可能需要重建。'
+    fix: '对照报错内容，检查容器的命令、挂载和资源限制。kubelet 会自动重试，但设置了 `restartPolicy: Never` 的 Pod 可能需要重建。'
   next:
     - kubectl describe {object}
   samples:
@@ -1831,6 +1841,7 @@
   severity: warning
   site: [pod]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -1876,6 +1887,7 @@
   severity: warning
   site: [pod]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -1886,15 +1898,24 @@
   en:
     title: the probe finds nothing listening on {address|its port}
     why: 'The {probe} probe''s connection was refused. Usually the application is starting or stopping, has crashed, or listens on another port or only on localhost. This is normal for a few seconds after startup. A firewall rule can also reject the connection.'
-    fix: Check that the probe uses the application's port and that the application listens on 0.0.0.0. If it is just slow to start, add a startup probe.
+    fix: Check that the probe uses the application's port and that the application listens on the probed address, usually with 0.0.0.0. If it is just slow to start, add a startup probe.
   zh:
     title: 探针访问的 {address|端口} 上没有程序监听
     why: '{probe} 探针的连接被拒绝。通常是应用正在启动或退出、已崩溃、监听了其他端口，或只监听 localhost。启动后的最初几秒出现属于正常。防火墙规则也可能拒绝连接。'
-    fix: 确认探针使用的是应用的端口，且应用监听 0.0.0.0。如果只是启动较慢，请添加启动探针。
+    fix: 确认探针使用的是应用的端口，且应用监听了被探测的地址。如果只是启动较慢，请添加启动探针。
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
   variants:
+    - when: {contains: ['tcp 127.0.0.1', 'tcp [::1]']}
+      en:
+        title: 'the probe finds nothing listening on {address|its port}'
+        why: The probe uses the loopback address of the node, as those of network agents and control-plane pods do. The program has not opened its port, so it is stuck while starting or has exited.
+        fix: Read the container's log for the step at which it is waiting or failing.
+      zh:
+        title: '探针访问的 {address|端口} 上没有程序监听'
+        why: 该探针访问的是节点的回环地址，网络代理和控制平面的 Pod 都是如此。程序没有打开端口，说明它卡在启动过程中或已退出。
+        fix: 查看容器日志，确认它在哪一步等待或失败。
     - when: {contains: [startup probe failed]}
       en:
         title: 'the startup probe finds nothing listening on {address|its port}'
@@ -1914,6 +1935,7 @@
   severity: warning
   site: [pod]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -1971,6 +1993,7 @@
   severity: warning
   site: [pod]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -2189,6 +2212,7 @@
   severity: warning
   site: [pod]
   role: wrapper
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -2239,6 +2263,7 @@
   severity: warning
   site: [pod]
   role: wrapper
+  tags: [symptom]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
@@ -2475,7 +2500,6 @@
   event_reasons: [FailedPostStartHook, Killing, PostStartHookError]
   patterns:
     - 'Exec lifecycle hook ({command...}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
-    - 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
     - 'PostStartHook failed'
     - 'FailedPostStartHook'
     - 'PostStartHookError'

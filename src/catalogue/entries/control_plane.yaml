@@ -1277,6 +1277,8 @@
     - 'failed to renew lease {lease}: {reason...}'
     - 'Failed to renew lease'
     - 'failed election to renew leadership on lease'
+  unless:
+    - 'lease for ['
   en:
     title: the controller lost its leader lease
     why: Usually the lease was not renewed in time (10 seconds by default) because the API server or etcd was slow or unreachable, or the node was overloaded. Most controllers then exit and restart. It is also logged during a normal shutdown.
@@ -1298,7 +1300,7 @@
   site: [pod, api-server]
   role: wrapper
   speakers: any
-  tags: [grants]
+  tags: [symptom, grants]
   covers: [answer-too-late, time-limit-passed]
   superseded_by: leader-election-churn
   patterns:
@@ -1435,11 +1437,11 @@
   en:
     title: the controller manager cannot start one of its controllers
     why: 'The error is: {reason}. Common causes are a missing or unmounted file in /etc/kubernetes/pki, an invalid flag and a failing API request.'
-    fix: Fix the reported error. The pod restarts automatically.
+    fix: 'Check the flag and the file that the error names in the controller manager''s manifest or unit, and that the file is mounted. The pod restarts automatically.'
   zh:
     title: 控制器管理器无法启动其中一个控制器
     why: '错误为：{reason}。常见原因是 /etc/kubernetes/pki 中的文件缺失或没有挂载、参数无效，或 API 请求失败。'
-    fix: 修复报告的错误，Pod 会自动重启。
+    fix: '在控制器管理器的清单或单元中检查报错提到的参数和文件，并确认该文件已挂载。Pod 会自动重启。'
   next:
     - kubectl logs -n kube-system -l component=kube-controller-manager --tail=50
   samples:
@@ -1487,11 +1489,11 @@
   en:
     title: 'the cloud load balancer could not be provisioned or updated: {reason}'
     why: The usual causes are an exceeded quota, missing cloud permissions or an invalid annotation.
-    fix: Fix the reported error. The controller retries automatically.
+    fix: 'Check the Service''s annotations, then the cloud account''s quotas and the permissions of the cloud controller. The controller retries automatically.'
   zh:
     title: '无法创建或更新云负载均衡器：{reason}'
     why: 常见原因是超出配额、缺少云平台权限或注解无效。
-    fix: 修复报告的错误，控制器会自动重试。
+    fix: '检查 Service 的注解，再检查云账号的配额和云控制器的权限。控制器会自动重试。'
   next:
     - run: kubectl get events -A --field-selector involvedObject.kind=Service
       en: the affected Services and the full error
@@ -1930,7 +1932,7 @@
     - 'No iptables support for IPv6'
     - 'Setting route_localnet=1'
     - 'missing iptables --random-fully'
-    - 'can''t set sysctl net/ipv4/vs/conn_reuse_mode'
+    - 'can''t set sysctl net/ipv4/vs/conn_reuse_mode, kernel version must be at least'
   en:
     title: 'usually harmless: kube-proxy is reporting a default, a fallback or a configuration warning at startup'
     why: Services normally work with these settings.
@@ -2011,12 +2013,12 @@
     - 'plugin/errors: {code} {name_asked} HINFO: unreachable backend: read udp {pod_address}->{upstream}: i/o timeout'
   en:
     title: 'the DNS server {upstream} did not answer CoreDNS''s loop-detection query'
-    why: CoreDNS sends an HINFO query at startup to detect forwarding loops. Some servers ignore it, which is harmless.
-    fix: Nothing to do if external names resolve. Otherwise check that pods can reach that server on port 53.
+    why: CoreDNS sends an HINFO query at startup to detect forwarding loops. Public resolvers answer it, so a timeout usually means that pods cannot reach that server. A few private servers ignore it, which is harmless.
+    fix: Look up an external name from a pod. If that fails, check the firewall, IP forwarding and NAT between pods and port 53 of that server.
   zh:
     title: 'DNS 服务器 {upstream} 没有应答 CoreDNS 的环路检测查询'
-    why: CoreDNS 启动时会发送 HINFO 查询来检测转发环路。有些服务器会忽略它，这并无害处。
-    fix: 如果集群外的名称能够解析，则无需处理；否则检查 Pod 能否访问该服务器的 53 端口。
+    why: CoreDNS 启动时会发送 HINFO 查询来检测转发环路。公共 DNS 会应答该查询，因此超时通常说明 Pod 无法访问该服务器。少数私有服务器会忽略它，这并无害处。
+    fix: 在 Pod 中查询一个集群外的名称。如果失败，检查 Pod 到该服务器 53 端口之间的防火墙、IP 转发和 NAT。
   next:
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: the servers after `forward`
@@ -2620,11 +2622,11 @@
   en:
     title: 'the kubeadm preflight check {check} failed'
     why: 'kubeadm stopped with: {reason}.'
-    fix: Fix the reported problem and rerun the command.
+    fix: 'Correct the host setting that the check names, and rerun the command. Ignoring the check usually moves the failure to a later step.'
   zh:
     title: 'kubeadm 的预检项 {check} 未通过'
     why: 'kubeadm 因以下错误停止：{reason}。'
-    fix: 修复报告的问题后重新执行命令。
+    fix: '修正该检查项提到的主机设置，然后重新执行命令。忽略该检查通常只会让失败推迟到后面的步骤。'
   samples:
     - '[ERROR Service-Docker]: docker service is not active, please run ''systemctl start docker.service'''
 
@@ -3405,11 +3407,11 @@
   en:
     title: 'a k3s or RKE2 component exited: {reason}'
     why: The components share a process or depend on each other, so a failure usually restarts the whole service. "context canceled" usually means that the service was already stopping.
-    fix: Fix the reported error; for "context canceled", check the preceding lines. Under systemd, the service restarts automatically after a failure.
+    fix: 'Read the lines of that component just before this one in the service''s journal; "context canceled" only means that another part failed first. Under systemd, the service restarts automatically after a failure.'
   zh:
     title: 'k3s 或 RKE2 的某个组件已退出：{reason}'
     why: 各组件运行在同一进程中或相互依赖，因此一个组件失败通常会使整个服务重启。“context canceled”通常表示服务本已在停止。
-    fix: 修复报告的错误；如果是“context canceled”，查看之前的日志。由 systemd 管理时，服务失败后会自动重启。
+    fix: '在服务日志中查看该组件紧挨在这一行之前的内容；“context canceled”只说明另一部分先失败了。由 systemd 管理时，服务失败后会自动重启。'
   next:
     - node: 'journalctl -u k3s -u k3s-agent -u rke2-server -u rke2-agent -n 50 --no-pager'
       en: the errors before the exit
@@ -3432,11 +3434,11 @@
   en:
     title: 'the server has not completed startup: {reason|the etcd member list is unavailable}'
     why: This step sets up certificates, listeners and the datastore (etcd, SQLite or an external database). A joining server must also reach an existing one. "Failed to test data store connection" is retried, and is normal briefly while etcd starts.
-    fix: Fix the reported error. If it concerns the datastore, check that it is running and that its address and credentials are correct. Embedded etcd needs a majority of servers up.
+    fix: 'If the error concerns the datastore, check that it is running and that its address and credentials are correct. Embedded etcd needs a majority of servers up.'
   zh:
     title: '服务器尚未完成启动：{reason|无法获取 etcd 成员列表}'
     why: 该步骤会准备证书、监听端口和数据存储（etcd、SQLite 或外部数据库）。正在加入的服务器还必须能访问现有的服务器。“Failed to test data store connection”会自动重试，在 etcd 启动期间短暂出现属于正常。
-    fix: 修复报告的错误。如果与数据存储有关，确认它在运行，且地址和凭据正确。嵌入式 etcd 需要多数服务器在线。
+    fix: '如果报错与数据存储有关，确认它在运行，且地址和凭据正确。嵌入式 etcd 需要多数服务器在线。'
   next:
     - node: 'journalctl -u k3s -u rke2-server -n 50 --no-pager'
       en: the first error during startup
@@ -3605,11 +3607,11 @@
   en:
     title: 'kind could not create the cluster: {reason|the node did not start}'
     why: If a node does not start, common causes are too little memory for Docker, low inotify limits, or a host cgroup setup that the node image does not support.
-    fix: Fix the reported error. If it is unclear, rerun with `--retain` and inspect `kind export logs`. If needed, raise fs.inotify.max_user_watches and max_user_instances, give Docker more memory, or upgrade kind.
+    fix: 'Rerun with `--retain` and inspect `kind export logs`. If needed, raise fs.inotify.max_user_watches and max_user_instances, give Docker more memory, or upgrade kind.'
   zh:
     title: kind 无法创建集群：{reason|节点没有启动成功}
     why: 如果是节点没有启动，常见原因是 Docker 内存不足、inotify 上限过低，或节点镜像不支持宿主机的 cgroup 配置。
-    fix: 修复报告的错误。如果原因不明，加上 `--retain` 重新执行，并查看 `kind export logs` 的结果。必要时调高 fs.inotify.max_user_watches 和 max_user_instances、为 Docker 分配更多内存，或升级 kind。
+    fix: '加上 `--retain` 重新执行，并查看 `kind export logs` 的结果。必要时调高 fs.inotify.max_user_watches 和 max_user_instances、为 Docker 分配更多内存，或升级 kind。'
   samples:
     - 'ERROR: failed to create cluster: could not find a log line that matches "Reached target .*Multi-User System.*|detected cgroup v1"'
 
@@ -3765,10 +3767,11 @@
     - 'StartHost failed, but will try again: {reason...}'
     - '"minikube start" may fix it: {reason...}'
     - 'Error restarting cluster: {reason...}'
-    - 'Error starting cluster: {reason...}'
     - 'Error starting host: {reason...}'
     - 'kubelet checks failed: {reason...}'
-    - 'Unable to start VM: {reason...}'
+    - 'X Error starting cluster: {reason...}'
+    - 'Error starting cluster: kubeadm init {reason...}'
+    - 'X Unable to start VM: {reason...}'
   en:
     title: minikube's attempt to start the cluster failed
     why: 'The error is: {reason|the API server is not responding}. Common causes are state left by an older version and too little memory. After "will try again", the retry may still succeed.'
@@ -3868,11 +3871,11 @@
   en:
     title: 'minikube failed: {reason}'
     why: 'The error code is {code}.'
-    fix: Fix the reported error. Run `minikube logs` for details.
+    fix: 'Run `minikube logs`, and read the last errors of the component that the message names.'
   zh:
     title: 'minikube 执行失败：{reason}'
     why: 对应的错误代码为 {code}。
-    fix: 修复报告的错误。执行 `minikube logs` 查看详情。
+    fix: '执行 `minikube logs`，查看消息中提到的组件最后的错误。'
   samples:
     - 'Exiting due to SVC_UNREACHABLE: service not available: no running pod for service web found'
 
@@ -4116,7 +4119,6 @@
   severity: critical
   role: wrapper
   speakers: cluster
-  superseded_by: openshift-operator-degraded
   patterns:
     - 'route is not available at canonical host {host}'
     - 'Route is not available at canonical host {host}'
@@ -4142,7 +4144,7 @@
   severity: critical
   role: state
   speakers: cluster
-  superseded_by: [openshift-operator-degraded, etcd-quorum-lost]
+  superseded_by: [etcd-quorum-lost]
   patterns:
     - 'EtcdMembersDegraded: {reason...}'
     - 'EtcdEndpointsDegraded: {reason...}'
@@ -4167,7 +4169,7 @@
   severity: critical
   role: state
   speakers: cluster
-  superseded_by: [openshift-operator-degraded, node-not-ready]
+  superseded_by: [node-not-ready]
   patterns:
     - 'NodeControllerDegraded: The master nodes not ready: node "{node}" not ready since {reason...}'
     - 'NodeControllerDegraded: The master nodes not ready: {reason...}'
@@ -4194,7 +4196,6 @@
   severity: critical
   role: wrapper
   speakers: cluster
-  superseded_by: openshift-operator-degraded
   patterns:
     - 'StaticPodsDegraded: {reason...}'
     - 'NodeInstallerDegraded: {reason...}'
@@ -4298,7 +4299,6 @@
   severity: warning
   role: cause
   speakers: cluster
-  superseded_by: openshift-operator-degraded
   patterns:
     - 'unable to sync storage configuration: exactly one storage type should be configured'
     - 'The registry is removed … storage'
@@ -4323,7 +4323,6 @@
   severity: warning
   role: state
   speakers: cluster
-  superseded_by: openshift-operator-degraded
   patterns:
     - 'Canary route checks for the default ingress controller are failing'
     - 'CanaryChecksRepetitiveFailures'
@@ -4408,11 +4407,11 @@
   en:
     title: 'the OpenShift operator {operator} is unhealthy'
     why: Installation and updates wait until every operator is available.
-    fix: Fix the reported error, then check the operator's pods.
+    fix: 'Check the pods in the namespaces of this operator and of what it manages. The message names the controller that is failing.'
   zh:
     title: OpenShift 的 Operator {operator} 状态异常
     why: 只有所有 Operator 都可用，安装和更新才会完成。
-    fix: 修复报告的错误，再检查该 Operator 的 Pod。
+    fix: '检查该 Operator 及其所管理组件所在命名空间中的 Pod。消息中指出了出错的控制器。'
   next:
     - run: 'kubectl describe clusteroperator {operator}'
       en: the operator's conditions and their messages
@@ -4510,6 +4509,26 @@
       zh: 哪些成员在运行
   samples:
     - 'https://10.0.0.12:2379 is unhealthy: failed to commit proposal: context deadline exceeded'
+
+- id: etcd-members-unhealthy
+  source: etcd-io/etcd etcdctl/ctlv3/command/ep_command.go
+  severity: critical
+  site: [etcd]
+  role: state
+  speakers: cluster
+  stated: [down, total, which]
+  en:
+    title: '{down} of {total} etcd members are unhealthy'
+    why: 'The health check failed for {which}. The other members passed it, so they still have a quorum, which another failure may end.'
+    fix: Read the logs of the unhealthy members, and check ports 2379 and 2380 of their hosts. Do not stop or restart a healthy member.
+  zh:
+    title: '{total} 个 etcd 成员中有 {down} 个不健康'
+    why: '{which} 的健康检查失败。其余成员通过了检查，因此仍满足法定人数，但再有成员故障就可能失去法定人数。'
+    fix: 查看不健康成员的日志，并检查其主机的 2379 和 2380 端口。不要停止或重启健康的成员。
+  next:
+    - node: 'crictl ps -a --name etcd'
+      en: on the host of an unhealthy member, whether etcd is running
+      zh: 在不健康成员的主机上，etcd 是否在运行
 
 - id: etcd-member-unstarted
   source: etcd-io/etcd etcdctl/ctlv3/command/printer.go
@@ -4925,6 +4944,16 @@
     fix: '如果持续存在，检查 kube-{component} 是否比 API 服务器新，或默认角色是否被改动过。除非角色禁用了自动更新，否则重启 API 服务器会恢复默认权限。kube-controller-manager 还需要 --use-service-account-credentials。'
   next:
     - kubectl get clusterroles,clusterrolebindings -l kubernetes.io/bootstrapping=rbac-defaults
+  variants:
+    - when: {facts: [lasting]}
+      en:
+        title: 'kube-{component} is being denied access to the API'
+        why: 'The denials have lasted for more than ten minutes, so the API server is not just starting.'
+        fix: 'Start kube-controller-manager with --use-service-account-credentials, so that each controller uses its own role. Otherwise check whether kube-{component} is newer than the API server, or the default roles were modified.'
+      zh:
+        title: 'kube-{component} 访问 API 被拒绝'
+        why: '拒绝已持续十分钟以上，因此不是 API 服务器刚启动造成的。'
+        fix: '为 kube-controller-manager 加上 --use-service-account-credentials，使每个控制器使用各自的角色。否则检查 kube-{component} 是否比 API 服务器新，或默认角色是否被改动过。'
   samples:
     - 'Failed to list *v1.Node: nodes is forbidden: User "system:kube-scheduler" cannot list resource "nodes" in API group "" at the cluster scope'
 
@@ -4947,7 +4976,6 @@
   patterns:
     - 'failed to find interface with specified node ip'
     - 'failed to find the interface'
-    - 'unable to select an IP from default routes'
   en:
     title: no usable network interface or address was found on this host
     why: With k3s or flannel, usually the interface or address in --flannel-iface or --node-ip does not exist or was not up yet at boot. Without an explicit address, k3s, kubeadm and the API server need a default route on an interface with a usable IP.
@@ -5054,6 +5082,7 @@
   severity: critical
   role: wrapper
   speakers: cluster
+  covers: [exec-upgrade-blocked]
   patterns:
     - 'https://{server}/ping is not accessible ({reason...})'
     - 'Failed to connect to proxy. Response status: {status...}'
@@ -5442,11 +5471,11 @@
   en:
     title: an OpenShift update is blocked or waiting
     why: 'The reason is: {reason|several operators have errors}. "should not be upgraded between minor versions" does not block patch updates.'
-    fix: Fix the reported problem. An update in progress resumes automatically.
+    fix: 'Check the operator or precondition that the message names. An update in progress resumes automatically.'
   zh:
     title: OpenShift 更新受阻或正在等待
     why: '原因为：{reason|多个 Operator 有错误}。“should not be upgraded between minor versions”不会阻止补丁版本更新。'
-    fix: 修复报告的问题。进行中的更新会自动继续。
+    fix: '检查消息中提到的 Operator 或前置条件。进行中的更新会自动继续。'
   next:
     - run: 'kubectl get clusteroperators'
       en: which operators are unhealthy

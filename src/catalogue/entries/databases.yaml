@@ -8,7 +8,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'unauthorized: unauthorized access'
     - 'PossibleAuthenticationFailureException'
@@ -69,7 +69,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'NOAUTH Authentication required'
     - 'fe_sendauth: no password supplied'
@@ -100,12 +100,14 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'role "{user}" does not exist'
     - 'Role "{user}" is not permitted to log in'
     - 'UserNotFound: Could not find user "{user}"'
     - 'Could not find user "{user}" for db'
+  unless:
+    - '* role "'
   en:
     title: 'the database user {user} does not exist or is not allowed to log in'
     why: Images create the initial user only on an empty volume. PostgreSQL clients default to the operating system user, such as root. MongoDB looks up the user in the authSource database.
@@ -124,7 +126,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'User "{user}" has no password assigned'
     - 'User "{user}" has an expired password'
@@ -145,7 +147,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'listener does not currently know of service requested'
     - 'database "{database}" does not exist'
@@ -180,7 +182,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'relation "{table}" does not exist'
     - 'Table ''{table}'' doesn''t exist'
@@ -214,7 +216,7 @@
   severity: harmless
   site: [pod]
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'relation "migration_model" does not exist'
     - 'relation "public.migration_model" does not exist'
@@ -237,7 +239,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'no pg_hba.conf entry for host "{client}", user "{user}"'
     - 'no pg_hba.conf entry for replication connection from host "{client}", user "{user}"'
@@ -263,7 +265,7 @@
   severity: warning
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'permission denied for table {table}'
     - 'permission denied for schema {table}'
@@ -295,7 +297,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Authentication method ''caching_sha2_password'' … cannot be loaded'
     - 'Authentication plugin ''{plugin}'' cannot be loaded'
@@ -320,7 +322,7 @@
   source: postgres/postgres src/bin/pg_dump/pg_backup_db.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'pg_dump: server version: {server} …; pg_dump version: {client}'
     - 'pg_dump: aborting because of server version mismatch'
@@ -345,7 +347,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Invalid scheme, expected connection string to start with'
     - 'Could not parse SQLAlchemy URL from'
@@ -375,7 +377,7 @@
   severity: warning
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'sorry, too many clients already'
     - 'remaining connection slots are reserved for'
@@ -405,7 +407,7 @@
   severity: harmless
   site: [pod]
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'the database system is starting up'
     - 'the database system is not yet accepting connections'
@@ -428,7 +430,7 @@
   severity: warning
   site: [pod]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'the database system is in recovery mode'
     - 'The log sequence number … in the system tablespace does not match'
@@ -458,7 +460,7 @@
   severity: info
   site: [pod]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'terminating connection due to administrator command'
     - 'unexpected EOF on client connection with an open transaction'
@@ -514,7 +516,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Got a packet bigger than ''max_allowed_packet'''
     - 'is invalid. Size must be between 0 and'
@@ -535,7 +537,7 @@
   site: [pod, external]
   role: outcome
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Could not create connection to database server'
   en:
     title: the JDBC driver cannot connect to MySQL
@@ -554,7 +556,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Couldn''t start RabbitMQ in background'
   en:
     title: RabbitMQ did not start before the startup script timed out
@@ -573,7 +575,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Nacos Server did not start because dumpservice bean construction failure'
     - '[db-error] master db'
@@ -596,7 +598,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   superseded_by: [nacos-no-database, nacos-no-members]
   patterns:
     - 'Nacos failed to start, please see {file} for more details'
@@ -623,7 +625,7 @@
   source: https://github.com/nacos-group/nacos-k8s/issues/58
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'UnknownHostException: jmenv.tbsite.net'
     - 'jmenv.tbsite.net'
@@ -646,7 +648,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'lock file "{file}" already exists'
     - 'Unable to lock ./ibdata1'
@@ -685,7 +687,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'database files are incompatible with server'
     - 'The data directory was initialized by PostgreSQL version {old}, which is not compatible with this version {new}'
@@ -719,7 +721,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   covers: [not-supported]
   patterns:
     - 'Failed to start up WiredTiger under any compatibility version'
@@ -742,7 +744,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Read security file failed'
     - 'data directory "{directory}" has group or world access'
@@ -797,7 +799,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Cookie file {file} is of type directory'
   en:
     title: the RabbitMQ cookie path is a directory instead of a file
@@ -814,7 +816,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'directory "{directory}" exists but is not empty'
     - 'specified but the data directory has files in it'
@@ -840,7 +842,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Database is uninitialized and superuser password is not specified'
     - 'Database is uninitialized and password option is not specified'
@@ -867,7 +869,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'could not locate required checkpoint record'
     - 'could not find redo location referenced by checkpoint record'
@@ -890,7 +892,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Ignoring the redo log due to missing'
     - '[InnoDB] Assertion failure'
@@ -941,7 +943,7 @@
   source: redis/redis src/aof.c; redis/redis src/rdb.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Bad file format reading the append only file {file}: make a backup'
     - 'Bad file format reading the append only file'
@@ -970,7 +972,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'Detected low-disk space condition, avoid starting the instance'
@@ -1018,7 +1020,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'high disk watermark [{limit}] exceeded on'
@@ -1042,7 +1044,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'max virtual memory areas vm.max_map_count [{current}] is too low, increase to at least [{needed}]'
     - 'vm.max_map_count [{current}] is too low'
@@ -1065,7 +1067,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'bootstrap check failure [{number}] of [{count}]: {reason...}'
     - 'the default discovery settings are unsuitable for production use; {reason...}'
@@ -1084,7 +1086,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'bootstrap checks failed'
   en:
     title: Elasticsearch cannot start because bootstrap checks failed
@@ -1101,7 +1103,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'shards, but this cluster currently has [{now}]/[{most}]'
   en:
@@ -1119,7 +1121,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'failed to parse field [{field}] of type [{type}]'
     - 'Limit of total fields [{limit}] has been exceeded'
@@ -1138,7 +1140,7 @@
   source: unconfirmed
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'exception during geoip databases update'
     - 'this node is locked into cluster UUID … and will not attempt further cluster bootstrapping'
@@ -1148,7 +1150,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'all shards failed'
@@ -1171,7 +1173,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'OpenSearch Security not initialized'
     - 'Open Distro Security not initialized'
@@ -1194,7 +1196,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Kibana server is not ready yet'
     - 'Action failed with … Retrying attempt {number} in {time} seconds'
@@ -1217,7 +1219,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'could not resize shared memory segment "{segment}" to {size} bytes: No space left on device'
     - 'workers are out of shared memory'
@@ -1238,7 +1240,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'OOM command not allowed when used memory > ''maxmemory'''
     - 'Memory limit (total) exceeded'
@@ -1268,7 +1270,7 @@
   source: redis/redis src/syscheck.c; redis/redis src/server.c
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Memory overcommit must be enabled'
     - 'overcommit_memory is set to 0'
@@ -1302,7 +1304,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'requires a CPU with AVX support'
     - 'requires ARMv8.2-A or higher'
@@ -1331,7 +1333,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   superseded_by: es-memory-maps
   patterns: 'Process exited with exit value [{process}]: {code}'
   en:
@@ -1354,7 +1356,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'You can''t write against a read only replica'
     - 'MongoServerError: not primary'
@@ -1398,7 +1400,7 @@
   severity: critical
   site: [pod]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'master not discovered yet'
     - 'master not discovered or elected yet'
@@ -1473,7 +1475,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Insufficient number of drives online'
     - 'NOT_ENOUGH_REPLICAS'
@@ -1514,7 +1516,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'The Cluster ID {here} doesn''t match stored clusterId'
     - 'Configured brokerId {here} doesn''t match stored brokerId'
@@ -1559,7 +1561,7 @@
   source: https://packages.debian.org/bookworm/mariadb-server-core
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'It may not be safe to bootstrap the cluster from this node'
     - 'failed to open gcomm backend connection'
@@ -1587,7 +1589,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'SST script aborted with error {code}'
     - 'Failed to read uuid:seqno from joiner script'
@@ -1613,7 +1615,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'requested WAL segment {segment} has already been removed'
     - 'Cannot replicate because the master purged required binary logs'
@@ -1648,7 +1650,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'replication slot "{slot}" does not exist'
   en:
     title: 'the PostgreSQL replication slot {slot} does not exist'
@@ -1667,7 +1669,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'recovery aborted because of insufficient parameter settings'
     - 'hot standby is not possible because {setting} = '
@@ -1688,7 +1690,7 @@
   source: patroni/patroni patroni/postgresql/bootstrap.py
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'failed to bootstrap from {part} ''{member}'''
     - 'Error when fetching backup: pg_basebackup exited with code'
@@ -1710,7 +1712,7 @@
   source: patroni/patroni patroni/ha.py
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'PatroniFatalException: … Failed to bootstrap cluster'
     - 'removing initialize key after failed attempt to bootstrap the cluster'
@@ -1731,7 +1733,7 @@
   source: patroni/patroni patroni/ha.py
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns: 'waiting for leader to bootstrap'
   en:
@@ -1751,7 +1753,7 @@
   source: patroni/patroni patroni/ha.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'self because DCS is not accessible'
@@ -1770,7 +1772,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'pod labels error: still failing'
     - 'pod label wait timeout'
@@ -1791,7 +1793,7 @@
   source: redis/redis src/script.c; redis/redis src/server.c
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'MISCONF Redis is configured to save RDB snapshots'
     - 'MISCONF Valkey is configured to save RDB snapshots'
@@ -1806,11 +1808,11 @@
   en:
     title: 'Redis cannot save its data: {reason|see its log}'
     why: Usually the volume is full, read-only, unmounted or owned by a different user, or there is not enough memory for the background save.
-    fix: 'Fix the reported error: expand the PVC, delete the pod to remount the volume, set fsGroup, or free memory (for "fork", set vm.overcommit_memory=1 on the node). Restarting loses unsaved data. For a pure cache, disable persistence (save "", appendonly no).'
+    fix: 'Depending on the error, expand the PVC, delete the pod to remount the volume, set fsGroup, or free memory (for "fork", set vm.overcommit_memory=1 on the node). Restarting loses unsaved data. For a pure cache, disable persistence (save "", appendonly no).'
   zh:
     title: Redis 无法保存数据：{reason|见其日志}
     why: 通常是卷已满、只读、未挂载或属于其他用户，或没有足够的内存进行后台保存。
-    fix: 修复报告的错误：扩容 PVC、删除 Pod 以重新挂载卷、设置 fsGroup，或释放内存（遇到“fork”时，在节点上设置 vm.overcommit_memory=1）。重启会丢失未保存的数据。纯缓存可以关闭持久化（save ""、appendonly no）。
+    fix: '根据报错内容：扩容 PVC、删除 Pod 以重新挂载卷、设置 fsGroup，或释放内存（遇到“fork”时，在节点上设置 vm.overcommit_memory=1）。重启会丢失未保存的数据。纯缓存可以关闭持久化（save ""、appendonly no）。'
   next:
     - kubectl get pvc{all}
   samples:
@@ -1820,7 +1822,7 @@
   source: redis/redis src/replication.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Unable to connect to MASTER: Invalid argument'
     - 'Connecting to MASTER :0'
@@ -1841,7 +1843,7 @@
   source: redis/redis src/sentinel.c
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - '+sdown master {name} {address}'
     - '+odown master {name} {address}'
@@ -1862,7 +1864,7 @@
   source: redis/redis src/replication.c; redis/redis src/script.c
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   covers: [no-route-to-host]
   patterns:
     - 'Error condition on socket for SYNC: {reason...}'
@@ -1888,7 +1890,7 @@
   source: redis/redis src/cluster.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - '(error) MOVED {slot} {address}'
     - 'Error: MOVED {slot} {address}'
@@ -1909,7 +1911,7 @@
   source: unconfirmed
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'The Agent in the Pod ''{member}'' hasn''t reached the goal state yet'
@@ -1931,7 +1933,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'no replset config has been received'
     - 'NotYetInitialized'
@@ -1953,7 +1955,7 @@
   severity: critical
   site: [pod, external]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing, connection-not-made]
   patterns:
     - 'Unable to contact any seeds'
@@ -2013,7 +2015,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'The seed provider lists no seeds'
     - 'Seed provider couldn''t lookup host {host}'
@@ -2034,7 +2036,7 @@
   source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/ClientCnxn.java
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Client session timed out, have not heard from server in {time} for'
     - 'Coordination::Exception: Connection loss'
@@ -2062,7 +2064,7 @@
   severity: critical
   site: [pod, external]
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Error establishing a database connection'
   en:
@@ -2085,7 +2087,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'configuration file "{file}" contains errors'
     - 'unrecognized configuration parameter "{option}" in file "{file}"'
@@ -2118,7 +2120,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'no responders available for request'
     - 'nats: no response from stream'
@@ -2140,7 +2142,7 @@
   source: apache/kafka core/src/main/scala/kafka/server/KafkaConfig.scala; apache/kafka metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'No `meta.properties` found in {directory}'
     - 'No readable meta.properties files found'
@@ -2167,7 +2169,7 @@
   source: apache/kafka storage/src/main/java/org/apache/kafka/storage/internals/checkpoint/CheckpointFileWithFailureHandler.java; apache/kafka core/src/main/scala/kafka/log/LogManager.scala
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'because all log dirs in {directory} have failed'
     - 'Error while writing to checkpoint file {directory}'
@@ -2190,7 +2192,7 @@
   source: apache/kafka server-common/src/main/java/org/apache/kafka/server/fault/ProcessTerminatingFaultHandler.java
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Encountered fatal fault: {reason...}'
   en:
     title: 'Kafka exited with a fatal fault: {reason}'
@@ -2209,7 +2211,7 @@
   source: apache/kafka core/src/main/scala/kafka/zk/KafkaZkClient.scala
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Error while creating ephemeral at {path}, node already exists'
   en:
@@ -2229,7 +2231,7 @@
   source: apache/kafka clients/src/main/java/org/apache/kafka/clients/producer/KafkaProducer.java
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'UNKNOWN_TOPIC_OR_PARTITION'
     - 'UnknownTopicOrPartitionException'
@@ -2251,7 +2253,7 @@
   source: apache/kafka connect/runtime/src/main/java/org/apache/kafka/connect/runtime/isolation/Plugins.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Failed to find any class that implements Connector and which name matches {class}'
   en:
     title: 'Kafka Connect cannot find the connector class {class}'
@@ -2270,7 +2272,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'No route info of this topic, {topic}'
     - 'No route info of this topic: {topic}'
@@ -2289,7 +2291,7 @@
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java; apache/kafka clients/src/main/java/org/apache/kafka/clients/consumer/internals/AbstractCoordinator.java
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'CommitFailedException'
     - 'consumer poll timeout has expired'
@@ -2311,7 +2313,7 @@
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'RecordTooLargeException'
     - 'MessageSizeTooLarge'
@@ -2330,7 +2332,7 @@
   source: apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence/FileTxnSnapLog.java; apache/zookeeper zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/QuorumPeerConfig.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'My id {id} not in the peer list'
     - 'serverid {id} is not a number'
@@ -2352,7 +2354,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_mnesia.erl; rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'timeout_waiting_for_tables'
     - 'Waiting for Mnesia tables for {time} ms, {number} retries left'
@@ -2381,7 +2383,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'Attempting to connect to the other cluster members before continuing'
@@ -2404,7 +2406,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Unrecognized setting. No declared setting with name: {setting}'
   en:
     title: 'Neo4j does not recognize the setting {setting}'
@@ -2423,7 +2425,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'Invalid memory configuration - exceeds physical memory'
   en:
     title: Neo4j's memory settings exceed the available memory
@@ -2442,7 +2444,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   tags: [grants]
   patterns:
     - 'Failed to fetch a list of nodes from Kubernetes API: {reason...}'
@@ -2465,7 +2467,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'epmd error for host {host}: {reason...}'
   en:
     title: 'RabbitMQ cannot start: epmd is unreachable at its own host name {host}'
@@ -2484,7 +2486,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbitmq_cli/lib/rabbitmqctl.ex; rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_peer_discovery.erl
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'unable to perform an operation on node'
     - 'unable to connect to node … nodedown'
@@ -2508,7 +2510,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbitmq_prometheus/docker/docker-entrypoint.sh; rabbitmq/rabbitmq-server deps/rabbit_common/src/rabbit_error_logger_handler.erl
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Connection attempt from disallowed node {member}'
     - 'Connection attempt from node {member} rejected. Invalid challenge reply'
@@ -2532,7 +2534,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbit_common/src/rabbit_misc.erl
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'PRECONDITION_FAILED - inequivalent arg ''{argument}'' for {what...} in vhost'
     - 'PRECONDITION_FAILED - delivery acknowledgement on channel {channel} timed out'
@@ -2593,7 +2595,7 @@
   severity: warning
   site: [pod]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: '{headless} does not contain the IP of this pod: {ip}'
   en:
     title: 'the startup script is waiting for {headless} to resolve to this pod'
@@ -2612,7 +2614,7 @@
   source: minio/minio cmd/common-main.go; minio/minio internal/config/errors.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   covers: [access-refused]
   patterns:
     - 'Unable to initialize backend: {reason...}'
@@ -2625,11 +2627,11 @@
   en:
     title: 'MinIO cannot use its drives or settings: {reason|see its log}'
     why: Common causes are an unwritable volume, an incompatible or corrupted data format, a wrong server list, a user name under 3 characters, or a MINIO_ROOT_PASSWORD under 8.
-    fix: 'Fix the reported error: set fsGroup for the volume, use an image version that can read the existing data, or correct the server list or the credentials in the Secret.'
+    fix: 'Depending on the error, set fsGroup for the volume, use an image version that can read the existing data, or correct the server list or the credentials in the Secret.'
   zh:
     title: 'MinIO 无法使用其磁盘或设置：{reason|见其日志}'
     why: 常见原因是卷不可写、数据格式不兼容或已损坏、服务器列表有误、用户名少于 3 个字符，或 MINIO_ROOT_PASSWORD 少于 8 个字符。
-    fix: 修复报告的错误：为卷设置 fsGroup、使用能读取现有数据的镜像版本，或修正服务器列表或 Secret 中的凭据。
+    fix: '根据报错内容：为卷设置 fsGroup、使用能读取现有数据的镜像版本，或修正服务器列表或 Secret 中的凭据。'
   next:
     - kubectl describe {object}
   samples:
@@ -2640,7 +2642,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'SignatureDoesNotMatch'
     - 'InvalidAccessKeyId'
@@ -2687,7 +2689,7 @@
   severity: critical
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'from ListObjects on {bucket}: Access Denied'
     - 'AccessDenied: Access Denied'
@@ -2718,7 +2720,7 @@
   severity: warning
   site: [pod, external]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'The specified key does not exist'
     - 'NoSuchKey'
@@ -2738,7 +2740,7 @@
   source: https://packages.debian.org/bookworm/restic
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'does not follow ip address or domain name standards'
     - 'url cannot have fully qualified paths'
@@ -2757,7 +2759,7 @@
   source: minio/minio cmd/api-errors.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'BucketRegionError: incorrect region'
     - 'the region ''{region}'' is wrong; expecting'
@@ -2779,7 +2781,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'S3 API Requests must be made to API port'
   en:
     title: the S3 client uses MinIO's console port instead of its API port
@@ -2798,7 +2800,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Too many parts ({number}'
   en:
@@ -2816,7 +2818,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Table is in readonly mode (replica path: {path}'
     - 'Table is in readonly mode'
@@ -2835,18 +2837,18 @@
   source: prometheus/prometheus cmd/prometheus/main.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Error loading config (--config.file={file})'
     - 'error loading config from "{file}"'
   en:
     title: Prometheus cannot load or apply its configuration
     why: Usually a rule or scrape configuration is invalid, or a file is missing or unreadable. The message or the preceding log lines show which.
-    fix: Fix the reported error, and validate the file with `promtool check config FILE`.
+    fix: 'Correct the field that the error names, and validate the file with `promtool check config FILE`.'
   zh:
     title: Prometheus 无法加载或应用配置
     why: 通常是规则或抓取配置无效，或文件缺失、无法读取。消息或前面的日志行会指明是哪一种。
-    fix: 修复报告的错误，并用 `promtool check config FILE` 校验文件。
+    fix: '修正报错中提到的内容，并用 `promtool check config FILE` 校验文件。'
   next:
     - kubectl logs {pod} --previous
   samples:
@@ -2856,19 +2858,19 @@
   source: prometheus/prometheus cmd/prometheus/main.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
-    - 'Error reloading config'
     - 'errors occurred while applying the new configuration'
-    - 'Failed to apply configuration'
+    - 'msg="Error reloading config"'
+    - 'Error reloading config: couldn''t load configuration'
   en:
     title: Prometheus or a related component cannot apply its new configuration
     why: The message or the preceding log lines show which part of the configuration failed.
-    fix: Fix the reported error. For Prometheus itself, validate the file with `promtool check config FILE`.
+    fix: 'Correct the field that the error names. For Prometheus itself, validate the file with `promtool check config FILE`.'
   zh:
     title: Prometheus 或相关组件无法应用新配置
     why: 消息或前面的日志行指明了配置中出错的部分。
-    fix: 修复报告的错误。如果是 Prometheus 本身，用 `promtool check config FILE` 校验文件。
+    fix: '修正报错提到的字段。如果是 Prometheus 本身，用 `promtool check config FILE` 校验文件。'
   samples:
     - 'msg="Error reloading config" err="one or more errors occurred while applying the new configuration"'
 
@@ -2876,7 +2878,7 @@
   source: prometheus/prometheus cmd/prometheus/main.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'opening storage failed: {reason...}'
     - 'opening storage failed: block dir: "{block}": {reason...}'
@@ -2906,7 +2908,7 @@
   source: prometheus/prometheus tsdb/db.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'encountered WAL error, attempting repair'
     - 'Encountered WAL read error, attempting repair'
@@ -2933,7 +2935,7 @@
   source: prometheus/prometheus scrape/scrape.go; prometheus/prometheus scrape/scrape_append_v2.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Error on ingesting out-of-order samples'
     - 'Error on ingesting samples with different value but same timestamp'
@@ -2956,7 +2958,7 @@
   source: openbao/openbao internal/vault/init.go; openbao/openbao sdk/helper/consts/error.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'Vault is sealed'
@@ -2986,7 +2988,7 @@
   source: openbao/openbao internal/builtin/credential/kubernetes/path_login.go; openbao/openbao internal/builtin/credential/approle/path_login.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'error authenticating: … permission denied'
     - 'service account name not authorized'
@@ -3015,7 +3017,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Code: 403. Errors: … permission denied'
   en:
@@ -3033,7 +3035,7 @@
   source: openbao/openbao api/kv_v2.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'no secret exists at {path}'
   en:
@@ -3051,7 +3053,7 @@
   source: https://github.com/keycloak/keycloak/issues/33902; https://github.com/keycloak/keycloak/pull/33241
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'hostname is not configured; either configure hostname'
     - 'Strict hostname resolution configured but no hostname setting provided'
@@ -3074,7 +3076,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'kc.sh [OPTIONS] [COMMAND]'
@@ -3096,7 +3098,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'error=…ssl_required'
     - 'We are sorry... HTTPS required'
@@ -3115,7 +3117,7 @@
   source: unconfirmed
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'error=…invalid_user_credentials'
     - 'error=…user_not_found'
@@ -3134,7 +3136,7 @@
   source: dexidp/dex server/authflow/request.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'error=…invalid_redirect_uri'
     - 'Invalid parameter: redirect_uri'
@@ -3155,7 +3157,7 @@
   source: dexidp/dex connector/bitbucketcloud/bitbucketcloud.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'expected callback URL "{expected}" did not match the URL in the config "{got}"'
   en:
     title: the Dex connector's redirectURI does not match Dex's callback URL
@@ -3172,7 +3174,7 @@
   source: dexidp/dex server/authflow/errors.go; dexidp/dex connector/atlassiancrowd/atlassiancrowd.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'user "{user}" not in required orgs or teams'
     - 'user "{user}" is not in any of the required groups'
@@ -3193,7 +3195,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'canceling statement due to statement timeout'
     - 'canceling statement due to conflict with recovery'
@@ -3224,7 +3226,7 @@
   severity: info
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'duplicate key value violates unique constraint "{constraint}"'
     - 'Duplicate entry ''{value}'' for key ''{constraint}'''
@@ -3248,7 +3250,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'collation version mismatch'
     - 'has a collation version mismatch'
@@ -3268,7 +3270,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'extension "{extension}" is not available'
     - 'could not open extension control file "{extension}"'
@@ -3291,7 +3293,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns: 'refusing to create the primary instance while the latest generated serial is not zero'
   en:
@@ -3311,7 +3313,7 @@
   source: cloudnative-pg/cloudnative-pg pkg/management/postgres/webserver/client/remote/instance.go
   severity: info
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns: 'Cannot extract Pod status'
   en:
@@ -3331,7 +3333,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'to avoid wraparound data loss in database "{database}"'
     - 'to avoid wraparound data loss in database with OID'
@@ -3353,7 +3355,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   superseded_by: pg-transaction-ids-used-up
   patterns:
     - 'database "{database}" must be vacuumed within {left} transactions'
@@ -3374,7 +3376,7 @@
   source: cloudnative-pg/cloudnative-pg docs/src/recovery.md; https://packages.debian.org/bookworm/postgresql-15
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   matches_info: true
   patterns:
     - 'WAL archive check failed for server {server}'
@@ -3401,7 +3403,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'ERROR: [0{code}]: {reason...}'
     - 'ERROR [0{code}]: : {reason...}'
@@ -3410,11 +3412,11 @@
   en:
     title: 'pgBackRest failed: {reason}'
     why: While pgBackRest is failing, backups may be missing and unarchived WAL can fill the volume.
-    fix: Fix the reported error, then run `pgbackrest --stanza=NAME check` in the database container.
+    fix: 'Correct what the error names, then run `pgbackrest --stanza=NAME check` in the database container.'
   zh:
     title: pgBackRest 失败：{reason}
     why: pgBackRest 持续失败期间，备份可能缺失，未归档的 WAL 可能写满卷。
-    fix: 修复报告的错误，然后在数据库容器中运行 `pgbackrest --stanza=NAME check`。
+    fix: '修正报错中提到的内容，然后在数据库容器中运行 `pgbackrest --stanza=NAME check`。'
   next:
     - kubectl get pods{all}
   samples:
@@ -3424,7 +3426,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns: 'unable to acquire lock on file ''{file}'': Resource temporarily unavailable'
   en:
     title: another pgBackRest process holds the lock
@@ -3443,7 +3445,7 @@
   source: cloudnative-pg/cloudnative-pg api/v1/cluster_types.go; cloudnative-pg/cloudnative-pg internal/controller/cluster_controller.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool]
   patterns:
     - 'Cluster is unrecoverable and needs manual intervention'
   en:

@@ -7,7 +7,7 @@
   source: argoproj/argo-cd util/app/path/path.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'desc = {path}: app path does not exist'
     - 'Manifest generation error (cached): {path}: app path does not exist'
@@ -29,7 +29,7 @@
   source: argoproj/argo-cd util/git/client.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Manifest generation error (cached): … unable to resolve ''{revision}'' to a commit SHA'
     - 'unable to resolve ''{revision}'' to a commit SHA'
@@ -51,7 +51,7 @@
   source: git/git upload-pack.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'remote error: upload-pack: not our ref {commit}'
   en:
     title: 'the Git server cannot provide commit {commit}'
@@ -68,7 +68,7 @@
   source: argoproj/argo-cd util/exec/exec.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'git … failed timeout after {time}'
     - 'helm … failed timeout after {time}'
@@ -88,7 +88,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'kex_exchange_identification: Connection closed by remote host'
     - 'kex_exchange_identification: read: Connection reset by peer'
@@ -108,7 +108,7 @@
   source: argoproj/argo-cd util/rbac/rbac.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'permission denied: {resource}, {action}, {what}, sub: {user}'
     - 'code = PermissionDenied desc = permission denied: {resource}, {action}, {what}, sub: {user}'
@@ -130,7 +130,7 @@
   source: argoproj/argo-cd util/argo/argo.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'application repo {repository} is not permitted in project ''{project}'''
     - 'helm repos {repository...} are not permitted in project ''{project}'''
@@ -152,7 +152,7 @@
   source: argoproj/argo-cd util/argo/argo.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'application destination server ''{server}'' and namespace ''{target}'' do not match any of the allowed destinations in project ''{project}'''
     - 'application destination {destination...} is not permitted in project ''{project}'''
@@ -174,7 +174,7 @@
   source: argoproj/argo-cd controller/sync.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'resource {resource} is not permitted in project {project}'
     - 'resource {resource} "{name}" is not permitted in project {project}'
@@ -195,7 +195,7 @@
   source: argoproj/argo-cd controller/appcontroller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Application referencing project {project} which does not exist'
     - 'application references project {project} which does not exist'
@@ -216,7 +216,7 @@
   source: argoproj/argo-cd applicationset/controllers/template/template.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error generating params from generator: {reason...}'
     - 'error generating application from params: {reason...}'
@@ -239,7 +239,7 @@
   source: argoproj/argo-cd util/argo/argo.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'InvalidSpecError: {reason...}'
     - 'application spec for {application} is invalid: {reason...}'
@@ -260,7 +260,7 @@
   source: argoproj/argo-cd util/git/client.go; argoproj/argo-cd reposerver/repository/repository.go; argoproj/argo-cd util/argo/argo.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [login-refused]
   patterns:
     - 'Manifest generation error (cached): failed to list refs: {reason...}'
@@ -290,7 +290,7 @@
   source: argoproj/argo-cd controller/state.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to load target state: … exit status 1: Error: {reason...}'
     - 'Manifest generation error (cached): {reason...}'
@@ -337,7 +337,7 @@
   source: argoproj/argo-cd docs/operator-manual/health.md
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'attempt to index a non-table object({type}) with key ''{key}'''
     - 'attempt to call a non-function object'
@@ -356,7 +356,7 @@
   source: argoproj/argo-cd controller/state.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'failed to generate manifest for source {number} of {count}: rpc error: code = Unavailable'
@@ -378,7 +378,7 @@
   source: argoproj/argo-cd controller/appcontroller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'auto-sync will wipe out all resources'
   en:
@@ -398,7 +398,7 @@
   source: argoproj/argo-cd gitops-engine/pkg/sync/sync_context.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'waiting for completion of hook {what}'
     - 'waiting for healthy state of {what}'
@@ -419,7 +419,7 @@
   source: argoproj/argo-cd util/argo/argo.go
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'another operation is already in progress'
   en:
@@ -437,7 +437,7 @@
   source: argoproj/argo-cd controller/sync.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'blocked by sync window'
   en:
@@ -461,7 +461,7 @@
   patterns:
     - 'Argo CD server address unspecified'
     - 'code = Unauthenticated desc = no session information'
-    - 'code = Unauthenticated desc = invalid session'
+    - 'code = Unauthenticated desc = invalid session:'
   en:
     title: the argocd CLI is not logged in
     why: No server is configured, or the session is missing or has expired.
@@ -477,7 +477,7 @@
   source: argoproj/argo-cd util/oidc/oidc.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Invalid redirect URL: the protocol and host'
   en:
     title: Argo CD rejected the login because the browser URL does not match its configured URL
@@ -495,7 +495,7 @@
   source: argoproj/argo-cd server/application/application.go
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error getting cached app state: cache: key is missing'
     - 'error getting cached app state: … application refresh deadline exceeded'
@@ -515,7 +515,7 @@
   source: argoproj/argo-cd docs/faq.md
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'state to live state: … {field}: field not declared in schema'
     - 'creating typedLive: {field}: field not declared in schema'
@@ -528,6 +528,16 @@
     title: '字段 {field} 不在 Argo CD 的 schema 中，无法比较资源'
     why: Argo CD 内置的 schema 比集群的 Kubernetes 版本旧，或该字段对此类资源无效。
     fix: 检查清单中该字段的拼写和位置。如果字段有效，将 Argo CD 升级到支持此 Kubernetes 版本的版本。
+  variants:
+    - when: {contains: [typedLive, 'live resource']}
+      en:
+        title: 'Argo CD cannot compare resources because the field {field} is not in its schema'
+        why: 'The field is in the live object that the cluster returns, not in the manifest. Argo CD has a built-in schema for one Kubernetes version, so this is a version skew.'
+        fix: 'Use an Argo CD release that supports the version of this cluster. Either one may be the newer.'
+      zh:
+        title: '字段 {field} 不在 Argo CD 的 schema 中，无法比较资源'
+        why: '该字段位于集群返回的实时对象中，而不在清单里。集群的 Kubernetes 版本与 Argo CD 内置 schema 的版本不一致。'
+        fix: '使用支持该集群版本的 Argo CD。两者中较新的可能是任何一方。'
   samples:
     - 'Failed to compare desired state to live state: failed to calculate diff: error calculating structured merge diff: error building typed value from live resource: .status.terminatingReplicas: field not declared in schema'
 
@@ -535,7 +545,7 @@
   source: argoproj/argo-cd util/app/discovery/discovery.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'config management plugin not supported. plugin name {plugin}'
     - 'could not find cmp-server plugin with name "{plugin}" supporting the given repository'
@@ -558,7 +568,7 @@
   source: argoproj/argo-cd controller/cache/cache.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to get cluster info for "{server}": {reason...}'
     - 'there are no clusters with this name: {server}'
@@ -587,7 +597,7 @@
   source: argoproj/argo-cd gitops-engine/pkg/cache/cluster.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'namespace "{target}" for {kind} "{named}" is not managed'
     - 'cluster level {kind} "{named}" can not be managed when in namespaced mode'
@@ -608,7 +618,7 @@
   source: argoproj/argo-cd gitops-engine/pkg/sync/sync_context.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'one or more objects failed to apply, reason: {reason...}'
     - 'one or more objects failed to apply'
@@ -632,7 +642,7 @@
   source: argoproj/argo-cd controller/appcontroller.go
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Skipping auto-sync: failed previous sync attempt to {revision} and will not retry'
     - 'Failed sync attempt to {revision}: {reason...}'
@@ -654,7 +664,7 @@
   source: argoproj/argo-cd controller/state.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{resource} is part of applications {first} and {second}'
     - 'Resource {resource} appeared {count} times among application resources'
@@ -675,7 +685,7 @@
   source: argoproj/argo-rollouts utils/conditions/conditions.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Rollout aborted update to revision'
     - 'assessed Failed due to failed ('
@@ -697,7 +707,7 @@
   source: argoproj/argo-rollouts rollout/controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The Rollout "{rollout}" is invalid: {field}: Invalid value: {value}: {reason...}'
     - 'The Rollout "{rollout}" is invalid: {reason...}'
@@ -718,7 +728,7 @@
   source: argoproj/argo-workflows workflow/artifacts/s3/s3.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'You need to configure artifact storage'
     - 'failed to save outputs: {reason...}'
@@ -740,7 +750,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   tags: [grants]
   patterns: 'verify serviceaccount {account} has necessary privileges'
   en:
@@ -780,7 +790,7 @@
   source: argoproj/argo-workflows workflow/controller/workflowpod.go
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'workflow shutdown with strategy'
     - 'Stopped with strategy ''{how}'''
@@ -799,7 +809,7 @@
   source: argoproj/argo-workflows workflow/common/util.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'invalid spec: templates.{reason...}'
     - 'templates.{reason...} was not supplied'
@@ -820,7 +830,7 @@
   source: fluxcd/source-controller internal/controller/gitrepository_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to checkout and determine revision: … couldn''t find remote ref "{ref}"'
     - 'couldn''t find remote ref "{ref}"'
@@ -841,7 +851,7 @@
   source: fluxcd/source-controller internal/controller/gitrepository_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to checkout and determine revision: {reason...}'
     - 'unable to clone ''{url}'': {reason...}'
@@ -863,7 +873,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'auth option: ''{field}'' is required'
     - 'auth error: knownhosts: illegal base64 data'
@@ -886,7 +896,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'kustomization path not found: stat {path}: no such file or directory'
   en:
     title: the Kustomization's spec.path does not exist in the source
@@ -905,7 +915,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'dependency ''{dependency}'' is not ready'
     - 'Dependencies do not meet ready condition'
@@ -929,8 +939,8 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: wrapper
-  speakers: any
-  covers: [file-missing]
+  speakers: [pod, controller, tool, installer]
+  covers: [file-missing, kustomize-failed]
   patterns:
     - 'kustomize build failed: {reason...}'
     - 'error decrypting sources: {reason...}'
@@ -958,7 +968,7 @@
   severity: critical
   site: [kubectl]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'MalformedYAMLError: yaml: {reason...} in File: {file}'
   en:
@@ -977,7 +987,7 @@
   severity: critical
   site: [kubectl]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'git cmd = ''{command...}'': exit status'
     - 'hit … timeout running ''{command...}'
@@ -999,7 +1009,7 @@
   severity: critical
   site: [kubectl]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'rawResources failed to read Resources: … must be a file'
   en:
@@ -1017,7 +1027,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'health check failed after {time}: timeout waiting for: {what...}'
     - 'health check failed after {time}: {what...}'
@@ -1039,7 +1049,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '✗ {part}: deployment not ready'
   en:
@@ -1060,7 +1070,7 @@
   source: fluxcd/pkg ssa/errors
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{what} dry-run failed: {reason...}'
     - '{what} dry-run failed ({code}): {reason...}'
@@ -1085,7 +1095,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Source ''GitRepository/{source}'' not found'
     - 'Source ''OCIRepository/{source}'' not found'
@@ -1111,7 +1121,7 @@
   source: fluxcd/source-controller internal/controller/ocirepository_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to verify the signature using provider {tool}: {reason...}'
     - 'signature verification of {kind} {what} failed: {reason...}'
@@ -1133,7 +1143,7 @@
   source: kyverno/kyverno pkg/utils/conditions/condition.go; kyverno/kyverno pkg/background/mutate/mutate.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to load context: failed to {reason...}'
     - 'failed to substitute variables in …: {reason...}'
@@ -1153,7 +1163,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'can''t access ''{object_path}'', cross-namespace references have been blocked'
   en:
@@ -1171,7 +1181,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to download artifact'
     - 'failed to download archive'
@@ -1204,7 +1214,7 @@
   source: fluxcd/source-controller internal/controller/ocirepository_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to pull artifact from ''{url}'': {reason...}'
     - 'failed to determine the artifact tag for ''{url}'': {reason...}'
@@ -1223,7 +1233,7 @@
   source: fluxcd/source-controller internal/helm/chart/errors.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'invalid chart reference: {reason...}'
     - 'failed to fetch Helm repository index: {reason...}'
@@ -1247,7 +1257,7 @@
   source: fluxcd/helm-controller internal/reconcile/install.go; fluxcd/helm-controller internal/reconcile/upgrade.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Helm {action} failed for release {release} with chart {chart}: {reason...}'
     - 'Helm {action} failed: {reason...}'
@@ -1268,7 +1278,7 @@
   source: fluxcd/helm-controller internal/reconcile/atomic_release.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'install retries exhausted'
     - 'upgrade retries exhausted'
@@ -1359,7 +1369,7 @@
   source: fluxcd/image-reflector-controller internal/policy/semver.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'version list argument cannot be empty'
   en:
     title: no image tag matches the ImagePolicy
@@ -1380,9 +1390,10 @@
   source: helm/helm pkg/action/action.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'another operation (install/upgrade/rollback) is in progress'
+    - 'FAILED: release: already exists'
     - 'STATUS: pending-install'
     - 'STATUS: pending-upgrade'
     - 'STATUS: pending-rollback'
@@ -1449,7 +1460,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'STATUS: uninstalling'
     - 'stuck in uninstalling'
@@ -1502,7 +1513,7 @@
   source: helm/helm pkg/action/install.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot re-use a name that is still in use'
     - 'cannot reuse a name that is still in use'
@@ -1525,7 +1536,7 @@
   source: helm/helm pkg/action/validate.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{kind} "{object_name}" in namespace "{target}" exists and cannot be imported into the current release'
     - 'exists and cannot be imported into the current release'
@@ -1555,22 +1566,32 @@
   source: helm/helm pkg/action/upgrade.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '"{release}" has no deployed releases'
     - '{release} has no deployed releases'
   en:
     title: Helm finds no deployed release {release} to upgrade
     why: 'Usually this namespace has no such release: the name or `-n` is wrong, or `--install` is missing. Otherwise the release was uninstalled with its history kept, or its first install failed on an old Helm version.'
-    fix: Find the release with `helm list -A` (add `-a` in Helm 3), then correct the name or `-n`. For a first install, use `helm upgrade --install`. If the release is in this namespace, check `helm history`.
+    fix: Find the release with `helm list -A` (add `-a` in Helm 3), then correct the name or `-n`. For a first install, use `helm upgrade --install`. If the release is in this namespace and `helm history` shows no deployed revision, remove it with `helm uninstall` and install it again.
   zh:
     title: Helm 找不到可升级的已部署 release {release}
     why: 通常是此命名空间中没有该 release：名称或 `-n` 有误，或缺少 `--install`。也可能是卸载时保留了历史，或在旧版 Helm 上首次安装失败。
-    fix: 用 `helm list -A`（Helm 3 需加 `-a`）查找该 release，然后修正名称或 `-n`。首次安装请用 `helm upgrade --install`。如果它在此命名空间中，查看 `helm history`。
+    fix: 用 `helm list -A`（Helm 3 需加 `-a`）查找该 release，然后修正名称或 `-n`。首次安装请用 `helm upgrade --install`。如果它在此命名空间中，且 `helm history` 中没有部署成功的修订版本，用 `helm uninstall` 删除后重新安装。
   next:
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有 release 的修订版本
+  variants:
+    - when: {facts: [typed=--install, typed=-i]}
+      en:
+        title: 'Helm finds no deployed release {release} to upgrade'
+        why: 'The release exists, but none of its revisions was deployed. Usually its first install failed, or an uninstall was interrupted.'
+        fix: 'Check the revisions with `helm history`. If none was ever deployed, remove the release with `helm uninstall`, which deletes its resources, and install it again.'
+      zh:
+        title: 'Helm 找不到可升级的已部署 release {release}'
+        why: '该 release 存在，但没有任何修订版本部署成功。通常是首次安装失败，或卸载被中断。'
+        fix: '用 `helm history` 查看修订版本。如果从未部署成功，用 `helm uninstall` 删除该 release（会删除其资源），然后重新安装。'
   samples:
     - 'Error: UPGRADE FAILED: "web" has no deployed releases'
 
@@ -1578,7 +1599,7 @@
   source: helm/helm pkg/action/install.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'INSTALLATION FAILED: timed out waiting for the condition'
     - 'UPGRADE FAILED: timed out waiting for the condition'
@@ -1611,7 +1632,7 @@
   source: helm/helm pkg/action/upgrade.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{hook} hooks failed: job failed: BackoffLimitExceeded'
     - 'failed {hook}: job failed: BackoffLimitExceeded'
@@ -1648,7 +1669,7 @@
   source: helm/helm pkg/action/upgrade.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version … no matches for kind "{kind}" in version "{version}"'
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version'
@@ -1669,7 +1690,7 @@
   source: helm/helm pkg/action/action.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'chart requires kubeVersion: {wanted...} which is incompatible with Kubernetes {have}'
   en:
     title: 'the chart does not support Kubernetes {have}'
@@ -1688,7 +1709,7 @@
   source: helm/helm pkg/engine/engine.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'execution error at ({file}): {value...}'
     - 'at <.Values.{value}>: nil pointer evaluating interface'
@@ -1719,7 +1740,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'template: {file}: executing "{template}" at <{value...}>: {reason...}'
   en:
@@ -1737,7 +1758,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '(lookup {wanted...}) … error calling index: index of untyped nil'
     - '(lookup {wanted...}) … nil pointer evaluating interface'
@@ -1756,7 +1777,7 @@
   source: helm/helm pkg/engine/engine.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'parse error at ({file}): {reason...}'
     - 'exit status 1: Error: parse error at ({file}): {reason...} Use --debug flag to render out'
@@ -1777,7 +1798,7 @@
   source: helm/helm pkg/release/v1/util/manifest_sorter.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'YAML parse error on {file}:'
     - 'YAML parse error on {file}: error converting YAML to JSON: yaml:'
@@ -1796,7 +1817,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed executing template expressions in release "{release}".{field} = "{value...}": {reason...}'
     - 'failed executing templates in release "{file}"."{release}": {reason...}'
@@ -1818,7 +1839,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'no releases found that matches specified selector({selector...}) and environment({environment})'
   en:
     title: 'helmfile found no release matching the selector in environment {environment}'
@@ -1858,7 +1879,7 @@
   source: https://github.com/goharbor/harbor/issues/12573
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to initialize configurations: http error: code 401'
     - 'Failed on load rest config err:http error: code 401'
@@ -1879,7 +1900,7 @@
   source: unconfirmed
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'does not exist. Installing it now'
     - '(Failed: 0, Cancelled 0)'
@@ -1890,7 +1911,7 @@
   source: helm/helm pkg/action/install.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'found in Chart.yaml, but missing in charts/ directory: {charts...}'
     - 'Error: repo {charts} not found'
@@ -1922,7 +1943,7 @@
   source: helm/helm pkg/downloader/manager.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [login-refused, access-refused]
   patterns:
     - 'could not download oci://{chart}: {reason...}'
@@ -1947,7 +1968,7 @@
   source: helm/helm pkg/engine/engine.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no template "{template}" associated with template'
   en:
@@ -1965,7 +1986,7 @@
   source: helm/helm pkg/chart/v2/loader/load.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Chart.yaml file is missing'
     - 'does not appear to be a gzipped archive'
@@ -1977,6 +1998,16 @@
     title: Helm 无法将该目录或文件作为 Chart 加载
     why: 该目录或其 charts/ 目录中的子 Chart 没有 Chart.yaml，或它被 .helmignore 排除。也可能该文件不是 Chart 归档，例如是仓库返回的登录页面。
     fix: 指定包含 Chart.yaml 的目录，并检查 charts/ 和 .helmignore。如果是归档文件，用 `helm pull` 重新下载。
+  variants:
+    - when: {facts: [typed=--repo]}
+      en:
+        title: 'Helm cannot load the directory or file as a chart'
+        why: 'If a local directory has the same name as the chart, some Helm versions load it in place of the chart from `--repo`. Otherwise the repository did not return a chart archive.'
+        fix: 'Run the command in another directory. If it still fails, check the repository URL and credentials with `helm pull`.'
+      zh:
+        title: 'Helm 无法将该目录或文件作为 Chart 加载'
+        why: '如果本地有与 Chart 同名的目录，某些 Helm 版本会加载该目录，而不是 `--repo` 中的 Chart。否则就是仓库返回的不是 Chart 归档。'
+        fix: '换一个目录执行该命令。如果仍然失败，用 `helm pull` 检查仓库地址和凭据。'
   samples:
     - 'Error: INSTALLATION FAILED: Chart.yaml file is missing'
 
@@ -1984,7 +2015,7 @@
   source: helm/helm pkg/downloader/manager.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'is out of sync with the dependencies file'
   en:
@@ -2002,7 +2033,7 @@
   source: helm/helm pkg/chart/common/util/coalesce.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'cannot overwrite table with non table for {value}'
@@ -2023,7 +2054,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error acquiring the state lock'
     - 'the stack is currently locked by'
@@ -2042,11 +2073,11 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Backend initialization required'
-    - 'Required plugins are not installed'
     - 'Inconsistent dependency lock file'
+    - 'Error: Required plugins are not installed'
   en:
     title: Terraform is not initialized for this configuration
     why: The working directory has not been initialized, or the providers or the backend have changed.
@@ -2082,7 +2113,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Provider produced inconsistent result after apply'
     - 'Provider produced inconsistent final plan'
@@ -2101,7 +2132,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Reference to undeclared'
     - 'No value for required variable'
@@ -2121,7 +2152,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'reported that it failed to fully initialize or become live: {reason...}'
     - 'Minimum number of live Pods was not attained'
@@ -2151,7 +2182,7 @@
   source: tektoncd/pipeline pkg/reconciler/pipelinerun/pipelinerun.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'can''t be Run; {reason...}'
     - 'is missing some parameters required by Pipeline {pipeline}: {reason...}'
@@ -2170,11 +2201,11 @@
   en:
     title: 'the pipeline or one of its tasks cannot start: {reason}'
     why: Usually a referenced Task, parameter or workspace is missing or invalid. The API server may also have rejected a pod or PVC.
-    fix: Fix the reported error, for example by correcting the PipelineRun or creating what is missing. Then start a new run.
+    fix: 'Correct the PipelineRun, or create what is missing. Then start a new run.'
   zh:
     title: '流水线或其中某个任务无法启动：{reason}'
     why: 通常是引用的 Task、参数或 workspace 缺失或无效。也可能是 API 服务器拒绝了 Pod 或 PVC。
-    fix: 修复报告的错误，例如修正 PipelineRun 或创建缺少的对象。然后重新运行。
+    fix: '修正 PipelineRun 或创建缺少的对象。然后重新运行。'
   next:
     - kubectl get pipelines,tasks -A
   samples:
@@ -2185,7 +2216,7 @@
   source: tektoncd/pipeline pkg/pod/status.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '"step-{step}" exited with code {code}'
     - 'Tasks Completed: {done} (Failed: 1'
@@ -2215,7 +2246,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to push image: {reason...}'
     - 'error checking push permissions … : checking push permission for "{image}": {reason...}'
@@ -2251,7 +2282,7 @@
   source: tektoncd/pipeline pkg/workspace/validate.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'more than one PersistentVolumeClaim is bound'
   en:
@@ -2269,7 +2300,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to launch: determine start command: {reason...}'
   en:
@@ -2289,7 +2320,7 @@
   source: kedacore/keda pkg/common/message/message.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'ScaledObject doesn''t have correct scaleTargetRef specification'
   en:
@@ -2309,7 +2340,7 @@
   source: kedacore/keda pkg/scaling/executor/scale_scaledobjects.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Triggers defined in ScaledObject are not working correctly'
     - 'Some triggers defined in ScaledObject are not working correctly'
@@ -2360,7 +2391,7 @@
   source: kedacore/keda pkg/scalers/kafka_scaler.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error parsing … metadata: {reason...}'
     - 'error parsing metadata. Details: {reason...}'
@@ -2383,7 +2414,7 @@
   source: kedacore/keda apis/keda/v1alpha1/scaledobject_webhook.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'the workload ''{workload}'' of type ''{type}'' is already managed by the {other...}'
   en:
     title: '{workload} is already scaled by the {other}'
@@ -2402,7 +2433,7 @@
   source: kedacore/keda pkg/provider/provider.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'timeout while waiting to establish gRPC connection to KEDA Metrics Service server'
   en:
@@ -2422,7 +2453,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/provisioning/scheduling/scheduler.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'node limits have been exhausted for nodepool'
     - 'all available instance types exceed limits for'
@@ -2443,7 +2474,7 @@
   source: kubernetes-sigs/karpenter pkg/scheduling/requirements.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'incompatible requirements, label "{label}" does not have known values'
   en:
     title: 'the NodePool does not define the label {label}, which the pod requires'
@@ -2462,7 +2493,7 @@
   source: kubernetes-sigs/karpenter pkg/scheduling/taints.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'did not tolerate taint (taint={taint})'
     - 'incompatible with nodepool … did not tolerate taint (taint={taint})'
@@ -2486,7 +2517,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'not in kubernetes.io/hostname In [{machine}]'
   en:
     title: 'the pod is pinned to node {machine}, which Karpenter cannot provision'
@@ -2505,7 +2536,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/provisioning/scheduling/events.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to schedule pod, {reason...}'
     - 'incompatible with nodepool {reason...}'
@@ -2533,7 +2564,7 @@
   source: aws/karpenter-provider-aws pkg/errors/errors.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'InsufficientInstanceCapacity'
     - 'UnfulfillableCapacity'
@@ -2560,7 +2591,7 @@
   source: aws/karpenter-provider-aws pkg/controllers/nodeclass/subnet.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'SubnetSelector did not match any {what}'
     - 'SecurityGroupSelector did not match any {what}'
@@ -2609,7 +2640,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/provisioning/provisioner.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'resolving ec2nodeclass, object is awaiting reconciliation'
     - 'NodeClassRef not ready'
@@ -2633,7 +2664,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/nodeclaim/lifecycle/registration.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Node not registered with cluster'
     - 'Failed to find readiness information for {group}'
@@ -2666,7 +2697,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/state/statenode.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'nodeclaim does not have an associated node'
     - 'state node doesn''t contain both a node and a nodeclaim'
@@ -2699,7 +2730,7 @@
   source: aws/karpenter-provider-aws pkg/errors/errors.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'to create the service-linked role for EC2 Spot'
     - 'ServiceLinkedRoleCreationNotPermitted'
@@ -2718,7 +2749,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/state/statenode.go
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present'
     - 'pod with local storage present'
@@ -2743,7 +2774,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/disruption/consolidation.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Can''t replace with a cheaper node'
     - 'SpotToSpotConsolidation is disabled, can''t replace a spot node with a spot node'
@@ -2757,7 +2788,7 @@
   source: https://github.com/actions/actions-runner-controller/issues/4370
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'RunnerScaleSetNotFoundException'
     - 'No runner scale set found with identifier'
@@ -2778,7 +2809,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'needs View permissions to perform the action'
   en:
     title: GitHub denied the runner access, probably because its registration was removed
@@ -2795,7 +2826,7 @@
   source: actions/actions-runner-controller controllers/actions.github.com/autoscalingrunnerset_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to get runner scale set from Actions service'
     - 'failed to create registration token: {reason...}'
@@ -2837,7 +2868,7 @@
   source: https://github.com/ansible/awx/issues/15421
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Socket path does not exist: /var/run/…receptor.sock'
   en:
@@ -2856,7 +2887,7 @@
   source: https://github.com/ansible/awx/issues/12881
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error opening pod stream: {reason...}'
     - 'Stream error running pod: {reason...}'
@@ -2875,7 +2906,7 @@
   source: jenkinsci/kubernetes-plugin src/main/java/org/csanchez/jenkins/plugins/kubernetes/pipeline/ContainerExecDecorator.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   tags: [grants]
   patterns:
     - 'Timed out waiting for websocket connection'
@@ -2898,7 +2929,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'process apparently never started in'
   en:
@@ -2916,7 +2947,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Timed out waiting for [{time}] milliseconds for [Pod] with name:[{pod}]'
   en:
@@ -2936,7 +2967,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/skippedreasons.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'pod didn''t trigger scale-up: … max node group size reached'
     - 'pod didn''t trigger scale-up (… max node group size reached'
@@ -2964,7 +2995,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/executor.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'Scale-up failed for group {group}: {reason...}'
@@ -2992,7 +3023,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Node group {group} is not ready for scaleup'
   en:
@@ -3014,7 +3045,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/cloudprovider/clusterapi/clusterapi_unstructured.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'size decrease too large - desired:{desired} min:'
     - 'size decrease too large, desired:{desired} min:'
@@ -3035,7 +3066,7 @@
   source: aws/karpenter-provider-aws pkg/errors/errors.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'associated with this pod failed: GCE quota exceeded'
     - 'VcpuLimitExceeded'
@@ -3058,7 +3089,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Cannot proceed with operation because resource {resource} used by resource {user} is not in Succeeded state. Resource is in {state} state'
   en:
     title: 'Azure rejected the change because {resource} is in the {state} state'
@@ -3075,7 +3106,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/FAQ.md
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: [sched-insufficient, sched-untolerated-taint, sched-node-selector-none, sched-volume-node-affinity, sched-topology-spread, sched-anti-affinity-replicas-gt-nodes, sched-request-exceeds-largest-node, extended-resource-missing]
   patterns:
     - 'pod didn''t trigger scale-up: {reason...}'
@@ -3099,7 +3130,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'No expansion options'
@@ -3120,7 +3151,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/static_autoscaler.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to fix node group sizes: {reason...}'
   en:
@@ -3140,7 +3171,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No node info for: {group}'
     - 'Unable to build proper template node for {group}: {reason...}'
@@ -3161,7 +3192,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/static_autoscaler.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'Cluster is not ready for autoscaling'
   en:
@@ -3179,7 +3210,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/cloudprovider/aws/aws_cloud_provider.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: aws-role-not-assumable
   patterns:
     - 'Failed to create {cloud} cloud provider: {reason...}'
@@ -3191,11 +3222,11 @@
   en:
     title: 'cluster-autoscaler cannot load the node groups from the cloud provider: {reason}'
     why: Usually its role lacks a permission, it has no credentials, or its pod cannot reach the cloud API.
-    fix: Fix the reported error. On AWS, the policy needs autoscaling:Describe*, and a private subnet needs a NAT gateway or VPC endpoint.
+    fix: 'Check the autoscaler''s cloud credentials and permissions. On AWS, the policy needs autoscaling:Describe*, and a private subnet needs a NAT gateway or VPC endpoint.'
   zh:
     title: 'cluster-autoscaler 无法从云厂商加载节点组：{reason}'
     why: 通常是其角色缺少权限、没有凭据，或其 Pod 无法访问云 API。
-    fix: 修复报告的错误。在 AWS 上，策略须包含 autoscaling:Describe*；私有子网需要 NAT 网关或 VPC 端点。
+    fix: '检查自动扩缩器的云凭据和权限。在 AWS 上，策略须包含 autoscaling:Describe*；私有子网需要 NAT 网关或 VPC 端点。'
   next:
     - kubectl get pods -n kube-system
   samples:
@@ -3205,7 +3236,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/podlistprocessor/filter_out_daemon_sets.go
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'Filtered out {count} daemon set pods'
   unless: 'Filtered out 0 '
@@ -3228,7 +3259,7 @@
   source: kubernetes-sigs/metrics-server pkg/server/server.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'no metrics to serve'
   en:
     title: metrics-server has no metrics yet
@@ -3247,7 +3278,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'for container "{container}" in pod {pod_read} on node "{node}", discarding data: no non-zero timestamp'
   en:
     title: 'the kubelet has no metrics for {pod_read} yet'
@@ -3265,7 +3296,7 @@
   source: kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   signal: metrics-server-kubelet-san
   patterns:
     - 'Failed to scrape node … x509: cannot validate certificate for {address} because it doesn''t contain any IP SANs'
@@ -3290,7 +3321,7 @@
   source: kubernetes-sigs/metrics-server pkg/scraper/scraper.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to scrape node, timeout to access kubelet'
     - 'Failed to scrape node … i/o timeout'
@@ -3315,7 +3346,7 @@
   source: kubernetes-sigs/metrics-server pkg/scraper/scraper.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to scrape node … no such host'
     - 'unable to fully scrape metrics … no such host'
@@ -3337,7 +3368,7 @@
   source: kubernetes-sigs/metrics-server pkg/scraper/client/resource/client.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Failed to scrape node" err="request failed, status: "403 Forbidden'
   en:
     title: the kubelet denies metrics-server access to its metrics (403)
@@ -3377,7 +3408,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{kind} {rule_name} was rejected due to invalid configuration: {reason...}'
     - 'skipping object: {reason...}'
@@ -3401,7 +3432,7 @@
   source: prometheus/prometheus promql/engine.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'found duplicate series for the match group'
     - 'many-to-many matching not allowed'
@@ -3422,7 +3453,7 @@
   source: prometheus/prometheus scrape/scrape.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'samples that are too old or are too far into the future'
     - 'Appending scrape report failed … out of bounds'
@@ -3441,7 +3472,7 @@
   source: prometheus/prometheus promql/engine.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'would load too many samples into memory'
     - 'exceeded maximum resolution of'
@@ -3483,7 +3514,7 @@
   source: thanos-io/thanos cmd/thanos/receive.go
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'no supported bucket was configured, uploads will be disabled'
   en:
@@ -3503,7 +3534,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no external labels configured on Prometheus server'
     - 'no external labels configured for receive'
@@ -3523,7 +3554,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [connection-refused]
   patterns:
     - 'Is Prometheus running? Retrying'
@@ -3544,7 +3575,7 @@
   source: thanos-io/thanos pkg/store/proxy.go
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No StoreAPIs matched for this query'
     - 'No StoreAPIs available'
@@ -3563,7 +3594,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
   en:
     title: the Thanos sidecar cannot upload while Prometheus compacts blocks locally
@@ -3599,7 +3630,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'provision alertmanager configuration: {reason...}'
     - 'undefined receiver "{receiver}" used in route'
@@ -3622,7 +3653,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [thing-missing, download-refused]
   patterns: 'notify retry canceled {when...}: {reason...}'
   en:
@@ -3642,7 +3673,7 @@
   source: unconfirmed
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'recreating StatefulSet because the update operation wasn''t possible'
     - 'recreating DaemonSet because the update operation wasn''t possible'
@@ -3661,7 +3692,7 @@
   source: grafana/grafana packaging/docker/run.sh
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'GF_PATHS_DATA=''{path}'' is not writable'
     - 'can''t create directory ''/var/lib/grafana/plugins'': Permission denied'
@@ -3682,7 +3713,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'migration failed (id = {step...}): database is locked'
     - 'failed to check table existence: database is locked'
@@ -3705,7 +3736,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'Database locked, sleeping then retrying'
   en:
@@ -3722,7 +3753,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Datasource provisioning error: {reason...}'
   en:
     title: 'Grafana cannot provision a data source: {reason}'
@@ -3741,7 +3772,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Datasource named {source} was not found'
     - 'Datasource {source} was not found'
@@ -3760,7 +3791,7 @@
   source: https://grafana.com/docs/loki/latest/operations/troubleshooting/troubleshoot-ingest/
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'ingestion rate limit exceeded for user {tenant}'
     - 'maximum active stream limit exceeded'
@@ -3794,7 +3825,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'ingestion rate limit ({limit}) exceeded while adding'
   en:
@@ -3812,7 +3843,7 @@
   source: https://grafana.com/docs/tempo/next/troubleshooting/max-trace-limit-reached/
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'TRACE_TOO_LARGE: {reason...}'
     - 'LIVE_TRACES_EXCEEDED: {reason...}'
@@ -3832,7 +3863,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'too many outstanding requests'
   en:
     title: the query queue of Loki, Mimir, Tempo or Cortex is full
@@ -3851,7 +3882,7 @@
   source: https://grafana.com/docs/tempo/next/troubleshooting/max-trace-limit-reached/
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'too many unhealthy instances in the ring'
     - 'at least {count} live replicas required, could only find {found}'
@@ -3877,7 +3908,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [file-missing]
   patterns:
     - 'error running loki: {reason...} error initialising module'
@@ -3901,7 +3932,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'Unable to find any logs to tail'
@@ -3923,7 +3954,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error sending batch, will retry'
     - 'Failed to send batch, retrying'
@@ -3969,7 +4000,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   tags: [grants]
   patterns:
     - 'could not get meta for POD'
@@ -3989,7 +4020,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'mapper_parsing_exception'
     - 'document_parsing_exception'
@@ -4009,7 +4040,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'config file ("{file}") must be owned by'
     - 'config file ("{file}") can only be writable by the owner'
@@ -4028,7 +4059,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to detect the kubelet URL automatically'
     - 'connection to kubelet failed: {reason...}'
@@ -4048,7 +4079,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'API Key invalid, dropping transaction'
   en:
@@ -4066,7 +4097,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'sending queue is full'
@@ -4094,7 +4125,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'references {part} "{component}" which is not configured'
     - 'unknown type: "{component}" for id'
@@ -4128,7 +4159,7 @@
   source: kubevirt/kubevirt pkg/virt-handler/vm.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot migrate VMI: PVC {claim} is not shared'
     - 'DisksNotLiveMigratable'
@@ -4149,7 +4180,7 @@
   source: kubevirt/kubevirt pkg/virt-handler/vm.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot migrate VMI with {reason...}'
     - 'cannot migrate VMI which {reason...}'
@@ -4169,18 +4200,18 @@
   source: kubevirt/kubevirt pkg/virt-handler/migration-target.go
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'VirtualMachineInstance migration uid {migration} failed. reason:{reason...}'
     - 'Migration failed because {reason...} during migration'
   en:
     title: the VM's live migration failed
     why: 'KubeVirt reports: {reason}.'
-    fix: Fix the reported error. If the migration timed out, retry when the VM is less busy, allow more migration bandwidth, or enable allowAutoConverge.
+    fix: 'If the migration timed out, retry when the VM is less busy, allow more migration bandwidth, or enable allowAutoConverge.'
   zh:
     title: 虚拟机热迁移失败
     why: 原因：{reason}。
-    fix: 修复报告的错误。如果是迁移超时，在虚拟机较空闲时重试、提高迁移带宽，或启用 allowAutoConverge。
+    fix: '如果是迁移超时，在虚拟机较空闲时重试、提高迁移带宽，或启用 allowAutoConverge。'
   samples:
     - 'VirtualMachineInstance migration uid 4711 failed. reason:Live migration stuck for 152 sec and has been aborted'
 
@@ -4188,7 +4219,7 @@
   source: kubevirt/kubevirt pkg/virt-controller/watch/node/node.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'virt-handler is not responsive, marking node as unresponsive'
     - 'virt-handler on node {machine} is not responsive, marking VMI as failed'
@@ -4209,7 +4240,7 @@
   source: kubevirt/kubevirt staging/src/kubevirt.io/api/core/v1/types.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'ErrorUnschedulable'
   en:
     title: the VM cannot be scheduled on any node
@@ -4228,7 +4259,7 @@
   source: kubevirt/kubevirt pkg/virt-handler/cmd-client/errors.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'server error. command SyncVMI failed: {reason...}'
     - 'server error. command Launcher.Sync failed: {reason...}'
@@ -4236,11 +4267,11 @@
   en:
     title: 'the VM cannot be started, run or updated: {reason}'
     why: 'Usually libvirt or QEMU rejected the VM definition, or the host lacks a required feature. "KVM: entry failed" comes from QEMU, with or without KubeVirt, and can also stop a running VM.'
-    fix: Fix the reported error. With KubeVirt, the log of the virt-launcher pod's compute container has the details.
+    fix: 'With KubeVirt, read the log of the virt-launcher pod''s compute container.'
   zh:
     title: '虚拟机无法启动、运行或更新：{reason}'
     why: '通常是 libvirt 或 QEMU 拒绝了虚拟机定义，或主机缺少所需的特性。"KVM: entry failed" 来自 QEMU（无论是否使用 KubeVirt），也可能使运行中的虚拟机停止。'
-    fix: 修复报告的错误。使用 KubeVirt 时，详情见 virt-launcher Pod 中 compute 容器的日志。
+    fix: '使用 KubeVirt 时，查看 virt-launcher Pod 中 compute 容器的日志。'
   next:
     - kubectl logs -n {namespace} -l kubevirt.io=virt-launcher -c compute --tail=50
   samples:
@@ -4250,7 +4281,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'virtual image size {size} is larger than the reported available storage {available}'
     - 'A larger PVC is required'
@@ -4271,7 +4302,7 @@
   source: kubevirt/kubevirt pkg/virt-controller/watch/vm/vm.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [thing-missing, download-refused]
   patterns:
     - 'DataVolume {volume_name} failed to import disk image'
@@ -4296,7 +4327,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   programs: [importer, cdi, virt-cdi]
   covers: [thing-missing, download-refused]
   patterns:
@@ -4304,11 +4335,11 @@
   en:
     title: 'the data could not be processed: {reason}'
     why: 'KubeVirt''s CDI importer reports this when it cannot download, convert or write a VM disk image.'
-    fix: 'Fix the reported error. For a DataVolume, check the importer pod''s log, the source URL and the size of the volume.'
+    fix: 'For a DataVolume, check the importer pod''s log, the source URL and the size of the volume.'
   zh:
     title: '无法处理数据：{reason}'
     why: 'KubeVirt 的 CDI importer 无法下载、转换或写入虚拟机磁盘镜像时会报告此错误。'
-    fix: '修复报告的错误。对于 DataVolume，检查 importer Pod 的日志、源 URL 和卷的大小。'
+    fix: '对于 DataVolume，检查 importer Pod 的日志、源 URL 和卷的大小。'
   next:
     - 'kubectl get datavolumes,pods{all}'
   samples:
@@ -4318,7 +4349,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No devices found. Waiting indefinitely'
     - 'could not load NVML library'
@@ -4345,7 +4376,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'waiting for nvidia container stack to be setup'
     - 'waiting for nvidia container toolkit to be setup'
@@ -4365,7 +4396,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not resolve Linux kernel version'
     - 'Unable to locate package linux-headers-'
@@ -4389,7 +4420,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'GPL-incompatible module nvidia'
     - 'An error occurred while performing the step: "Building kernel modules"'
@@ -4412,7 +4443,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to load the kernel module ''nvidia.ko'''
     - 'Unable to load the ''nvidia-drm'' kernel module'
@@ -4435,7 +4466,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not unload NVIDIA driver kernel modules, driver is in use'
   en:
@@ -4454,7 +4485,7 @@
   severity: critical
   site: [node]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'could not insert ''{module}'': Key was rejected by service'
     - 'could not insert {module}: Required key not available'
@@ -4475,7 +4506,7 @@
   source: https://github.com/NVIDIA/nvidia-docker/issues/1730
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to initialize NVML: Unknown Error'
   en:
@@ -4493,7 +4524,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no kernel image is available for execution on the device'
   en:
@@ -4511,7 +4542,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'unsatisfied condition: {condition}, please update your driver'
     - 'requirement error: unsatisfied condition: {condition}'
@@ -4530,7 +4561,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Waiting for a Node with spec.providerID {machine_id} to exist'
     - 'Waiting for Cluster status.infrastructureReady to be true'
@@ -4553,7 +4584,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [time-limit-passed]
   patterns:
     - 'failed to create cluster accessor: {reason...}'
@@ -4578,7 +4609,7 @@
   source: rancher/rancher pkg/controllers/management/clusterconnected/clusterconnected.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'Cluster agent is not connected'
@@ -4602,7 +4633,7 @@
   source: rancher/rancher pkg/controllers/managementuser/healthsyncer/healthsyncer.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [answer-too-late, time-limit-passed]
   patterns:
     - 'Failed to communicate with API server during namespace check: {reason...}'
@@ -4624,7 +4655,7 @@
   source: rancher/rancher pkg/api/norman/customization/clusterregistrationtokens/import.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to connect to proxy. Response status: 400 - 400 Bad Request. Response body: cluster not found'
     - 'cluster not found or invalid token'
@@ -4643,7 +4674,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'NotReady({count}) [{bundle...}]; {reason...}'
     - 'ErrApplied({count}) [{reason...}]'
@@ -4666,7 +4697,7 @@
   source: crossplane/crossplane internal/controller/pkg/manager/reconciler.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot unpack package: {reason...}'
     - 'cannot resolve package dependencies: {reason...}'
@@ -4689,7 +4720,7 @@
   source: crossplane/crossplane internal/controller/apiextensions/composite/api.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no compatible Compositions found'
     - 'no compatible CompositionRevisions found'
@@ -4711,7 +4742,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'connect failed: cannot {reason...}'
     - 'observe failed: {reason...}'
@@ -4740,7 +4771,7 @@
   source: https://github.com/crossplane/upjet/issues/681
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot determine creation result - remove the'
   en:
@@ -4760,7 +4791,7 @@
   source: crossplane/crossplane internal/controller/apiextensions/composite/reconciler.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot compose resources: {reason...}'
     - 'pipeline step "{step}" returned a fatal result: {reason...}'
@@ -4782,7 +4813,7 @@
   source: crossplane/crossplane internal/controller/apiextensions/composite/reconciler.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unready resources: {resources...}'
     - 'referenced field was empty (referenced {resources...} may not yet be ready)'
@@ -4803,7 +4834,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'ProviderConfig.{group} "{config}" not found'
   en:
     title: 'the provider cannot find the ProviderConfig {config}'
@@ -4825,7 +4856,7 @@
   source: external-secrets/external-secrets pkg/controllers/secretstore/client_manager.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'could not get SecretStore "{store}"'
     - 'could not get ClusterSecretStore "{store}"'
@@ -4852,7 +4883,7 @@
   source: external-secrets/external-secrets pkg/controllers/externalsecret/externalsecret_controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [named-object-missing]
   patterns:
     - 'could not get secret data from provider'
@@ -4882,7 +4913,7 @@
   source: external-secrets/external-secrets pkg/controllers/externalsecret/externalsecret_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'target is owned by another ExternalSecret'
   en:
@@ -4900,7 +4931,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'is not authorized to perform: {action}'
@@ -4947,7 +4978,7 @@
   source: aws/karpenter-provider-aws website/content/en/docs/troubleshooting.md
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: dns-no-answer
   patterns:
     - 'RequestCanceled: request context canceled'
@@ -4970,7 +5001,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'lookup {host}.amazonaws.com … no such host'
   unless: ['.rds.', '.ecr.', '.elb.', '.compute.', '.cache.', '.eks.', '.es.', '.efs.', '.kafka.']
   en:
@@ -5010,7 +5041,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'The role with name {role} cannot be found'
   en:
     title: 'the IAM role {role} does not exist'
@@ -5027,7 +5058,7 @@
   source: external-secrets/external-secrets pkg/controllers/secretstore/common.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'could not get provider client: {reason...}'
     - 'could not validate provider: {reason...}'
@@ -5052,7 +5083,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [time-limit-passed]
   patterns:
     - 'auth.handler: error authenticating: error="{reason...}" backoff'
@@ -5075,7 +5106,7 @@
   source: openbao/openbao internal/command/server.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to unseal core: {reason...}'
     - 'Error parsing Seal configuration: {reason...}'
@@ -5096,7 +5127,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to lock memory: cannot allocate memory'
   en:
@@ -5114,7 +5145,7 @@
   source: bitnami-labs/sealed-secrets pkg/crypto/crypto.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no key could decrypt secret'
     - 'unable to decrypt sealed secret'
@@ -5136,7 +5167,7 @@
   source: bitnami-labs/sealed-secrets pkg/kubeseal/kubeseal.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot fetch certificate: services "{service}" not found'
   en:
@@ -5156,7 +5187,7 @@
   source: bitnami-labs/sealed-secrets pkg/controller/controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'already exists and is not managed by SealedSecret'
   en:
     title: a Secret with this name already exists and is not managed by the SealedSecret
@@ -5177,7 +5208,7 @@
   source: operator-framework/operator-lifecycle-manager pkg/controller/registry/resolver/solver/solve.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'constraints not satisfiable: {reason...}'
     - 'no operators found in package'
@@ -5199,7 +5230,7 @@
   source: operator-framework/operator-lifecycle-manager pkg/controller/registry/resolver/variable_types.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'clusterserviceversion {csv} exists and is not referenced by a subscription'
   en:
@@ -5219,7 +5250,7 @@
   source: operator-framework/operator-lifecycle-manager pkg/controller/operators/catalog/operator.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Bundle unpacking failed. Reason: DeadlineExceeded, and Message: Job was active longer than specified deadline'
     - 'Bundle unpacking failed'
@@ -5246,7 +5277,7 @@
   source: operator-framework/operator-lifecycle-manager pkg/controller/operators/olm/operator.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'one or more requirements couldn''t be found'
     - 'RequirementsNotMet'
@@ -5267,7 +5298,7 @@
   source: helm/helm pkg/chart/common/util/coalesce.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'type mismatch on {key}: %!t('
   en:
     title: 'the chart value {key} has the wrong type'
@@ -5285,7 +5316,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to list *{type}: … expects {reason...}'
     - 'Failed to watch *{type}: … expects {reason...}'
@@ -5304,7 +5335,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Revision "{revision}" failed with message: {reason...}'
     - 'Unable to fetch image "{image}": {reason...}'
@@ -5328,7 +5359,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Ingress has not yet been reconciled'
     - 'IngressNotConfigured'
@@ -5352,7 +5383,7 @@
   source: https://github.com/kserve/kserve/pull/517
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not find base path {folder} for servable {model}'
     - 'No such file or directory: ''/mnt/models'''
@@ -5374,7 +5405,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'have not registered with {store}, so retrying. Have you run ''ray start'''
@@ -5398,7 +5429,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no raylets have registered yet'
     - 'have not registered within the timeout'
@@ -5419,7 +5450,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'from raylet because it is dead'
@@ -5441,7 +5472,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Version mismatch: The cluster was started with'
   en:
@@ -5459,7 +5490,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'No available node types can fulfill resource request {wanted...}. Add suitable'
@@ -5481,7 +5512,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Initial job has not accepted any resources'
   en:
@@ -5501,7 +5532,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to run spark-submit for SparkApplication {application}: {reason...}'
     - 'failed to run spark-submit: {reason...}'
@@ -5520,7 +5551,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'SparkException: External scheduler cannot be instantiated'
     - 'Executor cannot find driver pod'
@@ -5543,7 +5574,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [process-killed]
   patterns:
     - 'Lost executor {number} on {host}'
@@ -5565,7 +5596,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'SparkApplication {application} failed: {reason...}'
     - 'failed with ExitCode: {code}, Reason:'
@@ -5586,7 +5617,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'NoResourceAvailableException'
     - 'Heartbeat of TaskManager with id {id} timed out'
@@ -5608,7 +5639,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Pod took longer than {time} seconds to start'
     - 'AirflowException: Pod took too long to start'
@@ -5648,7 +5679,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [worker-killed]
   patterns:
     - 'Executor reports task instance {task...} although the task says'
@@ -5669,7 +5700,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unsupported Kafka.spec.kafka.version: {version}. Supported versions are: {supported...}'
     - 'Kafka version {version} is not supported. Supported versions are: {supported...}'
@@ -5690,7 +5721,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Exceeded timeout of {time} while waiting for … resource {part} in namespace {space} to be ready'
     - 'Exceeded timeout of {time} while waiting for {part...} to be ready'

@@ -328,7 +328,7 @@
     - 'x509: certificate signed by unknown authority'
     - 'certificate signed by unknown authority'
     - 'x509: "{authority...}" certificate is not trusted'
-    - 'x509: “{authority...}” certificate is not standards compliant'
+    - 'x509: "{authority...}" certificate is not standards compliant'
   unless: ['Unable to authenticate the request', 'calling webhook']
   en:
     title: the peer's certificate is signed by an untrusted CA
@@ -470,6 +470,23 @@
   samples:
     - 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate is valid for 10.96.0.1, 10.0.0.10, not 203.0.113.7'
     - 'Get "https://10.0.0.12:10250/metrics/resource": x509: cannot validate certificate for 10.0.0.12 because it doesn''t contain any IP SANs'
+
+- id: x509-name-malformed
+  source: golang/go src/crypto/x509/x509.go
+  severity: critical
+  role: cause
+  speakers: any
+  patterns: 'x509: cannot parse dnsName "{host}"'
+  en:
+    title: 'the certificate has the malformed name {host} among its SANs'
+    why: The client rejects the whole certificate, although it may not connect by that name. A trailing dot or an empty label is the usual mistake.
+    fix: Reissue the server's certificate without that entry, and restart the server.
+  zh:
+    title: '证书的 SAN 中有格式错误的名称 {host}'
+    why: 即使客户端不使用该名称连接，也会拒绝整张证书。常见的错误是名称以点结尾或含有空标签。
+    fix: 去掉该条目后重新签发服务器证书，并重启服务器。
+  samples:
+    - 'tls: failed to parse certificate from server: x509: cannot parse dnsName "api..example.com"'
 
 - id: x509-common-name
   source: golang/go src/crypto/x509/verify.go
@@ -672,6 +689,18 @@
     - run: 'kubectl auth can-i --list{in}'
       en: your permissions in the namespace
       zh: 你在该命名空间中的权限
+  variants:
+    - when: {contains: ['system:bootstrap']}
+      en:
+        title: 'the bootstrap token of a joining node is not allowed to {verb} {resource}'
+        why: 'The token was accepted, but its group lacks a role that joining needs. Usually the kubeadm on this node is of another minor version than the cluster, or the RBAC phase of `kubeadm init` did not finish.'
+        fix: 'Use the same kubeadm version as the control plane. If it is the same, check the RoleBindings in kube-system for the group system:bootstrappers.'
+      zh:
+        title: '正在加入的节点的引导令牌没有对 {resource} 执行 {verb} 的权限'
+        why: '令牌已被接受，但它所属的组缺少加入集群所需的角色。通常是该节点的 kubeadm 与集群的次版本不同，或 `kubeadm init` 的 RBAC 阶段没有完成。'
+        fix: '使用与控制平面相同版本的 kubeadm。如果版本相同，检查 kube-system 中 system:bootstrappers 组的 RoleBinding。'
+      next:
+        - {run: 'kubectl get rolebindings -n kube-system -o wide', en: 'the roles of system:bootstrappers', zh: 'system:bootstrappers 的角色'}
   samples:
     - 'Error from server (Forbidden): secrets is forbidden: User "jane" cannot list resource "secrets" in API group "" in the namespace "shop"'
 
@@ -731,13 +760,15 @@
   role: outcome
   speakers: any
   superseded_by: kubectl-unknown-command
-  patterns: 'getting credentials: exec: executable {plugin} failed with exit code {code}'
+  patterns:
+    - 'getting credentials: exec: executable {plugin} failed with exit code {code}'
+    - 'getting credentials: exec: exit status {code}'
   en:
-    title: 'the kubeconfig''s credential plugin {plugin} failed'
+    title: 'the kubeconfig''s credential plugin {plugin|command} failed'
     why: 'The plugin exited with code {code}. Usually its session has expired or the wrong profile is selected.'
     fix: Read the plugin's error above this line, then log in again, for example with `aws sso login`, `gcloud auth login` or `az login`.
   zh:
-    title: 'kubeconfig 的凭据插件 {plugin} 执行失败'
+    title: 'kubeconfig 的凭据插件 {plugin|命令} 执行失败'
     why: '插件的退出码为 {code}。通常是其会话已过期，或选错了 profile。'
     fix: 查看此行上方插件输出的错误，然后重新登录，例如 `aws sso login`、`gcloud auth login` 或 `az login`。
   next:
@@ -1205,6 +1236,18 @@
     title: '找不到名为 {found} 的 {kind}'
     why: 通常是名称写错，或者该对象尚未创建、已被删除或位于其他命名空间。控制器的缓存滞后或过滤掉了该对象时，也会这样报告。
     fix: '创建该 {kind}，或修正引用处的名称。如果它确实存在，请检查控制器监视哪些命名空间和标签。'
+  variants:
+    - when: {contains: [volumeattachments.storage.k8s.io]}
+      en:
+        title: 'the VolumeAttachment {found} is missing'
+        why: 'The kubelet expects the volume on its node, but the object that records the attachment does not exist. Only the attach-detach controller creates it.'
+        fix: 'Check the log of kube-controller-manager for this volume. If the pod belongs to a workload, delete the pod so that the volume is attached again.'
+      zh:
+        title: '缺少 VolumeAttachment {found}'
+        why: 'kubelet 认为该卷已挂接到本节点，但记录挂接状态的对象不存在。它只由 attach-detach 控制器创建。'
+        fix: '在 kube-controller-manager 的日志中查找该卷。如果 Pod 属于某个工作负载，删除该 Pod，使卷重新挂接。'
+      next:
+        - {run: 'kubectl get volumeattachments', en: 'which node each volume is attached to', zh: '每个卷挂接在哪个节点上'}
   samples:
     - 'GitRepository.source.toolkit.fluxcd.io "ops" not found'
 
@@ -1561,6 +1604,18 @@
     - run: 'kubectl get crd'
       en: which CRDs are installed
       zh: 已安装的 CRD
+  variants:
+    - when: {contains: [kubeadm.k8s.io]}
+      en:
+        title: 'this kubeadm does not support {version|the API version of its configuration}'
+        why: 'kubeadm reads only the recent versions of its configuration API. It is usually too new for the stored configuration, because a minor version was skipped.'
+        fix: 'Use the kubeadm of the cluster''s next minor version, and upgrade one minor version at a time. For a configuration file, run `kubeadm config migrate` with an older kubeadm.'
+      zh:
+        title: '该 kubeadm 不支持 {version|其配置的 API 版本}'
+        why: 'kubeadm 只能读取最近几个版本的配置 API。通常是跳过了次版本，导致 kubeadm 对于已保存的配置来说太新。'
+        fix: '使用集群下一个次版本的 kubeadm，每次只升级一个次版本。如果是配置文件，用较旧的 kubeadm 执行 `kubeadm config migrate`。'
+      next:
+        - {node: 'kubeadm version', en: 'whether it is more than one minor version ahead of the cluster', zh: '它是否比集群高出一个以上的次版本'}
   samples:
     - 'error: resource mapping not found for name: "web" namespace: "shop" from "monitor.yaml": no matches for kind "ServiceMonitor" in version "monitoring.coreos.com/v1"'
     - 'The Kubernetes API could not find monitoring.coreos.com/ServiceMonitor for requested resource shop/web. Make sure the "ServiceMonitor" CRD is installed on the destination cluster.'
@@ -1702,6 +1757,8 @@
     - 'unable to retrieve the complete list of server APIs: {group}:'
     - 'couldn''t get resource list for {group}:'
     - 'failed to discover some groups: {group...}'
+  unless:
+    - ': Unauthorized'
   en:
     title: 'API discovery failed for {group|an API group}'
     why: The usual cause is an unavailable aggregated API. Other APIs keep working, but namespace deletion can hang.
@@ -1890,7 +1947,7 @@
   patterns:
     - 'an error on the server ("{reason...}") has prevented the request from succeeding'
     - 'an error on the server ("") has prevented the request from succeeding'
-  unless: ['Request log error']
+  unless: ['Request log error', 'failed calling webhook']
   en:
     title: 'the request failed with a server error: {reason|no reason given}'
     why: The error came from the API server, a proxy in front of it, or a backend such as the kubelet (for logs and exec).
@@ -3116,6 +3173,16 @@
     fix: 查看 Pod 的事件。ContainerCreating 和 PodInitializing 往往一分钟内就会结束；InvalidImageName、CreateContainerError 等错误则需要修复。
   next:
     - 'kubectl describe pod {pod}'
+  variants:
+    - when: {contains: [PodInitializing]}
+      en:
+        title: 'the container {container} is waiting to start, so no logs are available'
+        why: 'The pod''s init containers have not finished, or the image is still being pulled after them.'
+        fix: 'Find the init container that is running or failing, and read its log with `kubectl logs -c`.'
+      zh:
+        title: '暂无日志：容器 {container} 正在等待启动'
+        why: 'Pod 的 init 容器尚未完成，或它们完成后镜像仍在拉取。'
+        fix: '找到仍在运行或失败的 init 容器，用 `kubectl logs -c` 查看它的日志。'
   samples:
     - 'Error from server (BadRequest): container "web" in pod "web-7d4b9c6f5-x2x4z" is waiting to start: ContainerCreating'
 
@@ -4096,11 +4163,11 @@
   en:
     title: the client cannot reach the API server
     why: Usually kube-apiserver is down or restarting, or the network path to it is broken. If the message names a conversion webhook, it is the API server that cannot reach that webhook.
-    fix: If only this client is affected, check the pod network and kube-proxy on its node. Otherwise check kube-apiserver. If the address is 127.0.0.1, also check any node-local load balancer and its backends on port 6443.
+    fix: Check that kube-apiserver is running. If it is, and only this pod is affected, check the pod network and kube-proxy on its node.
   zh:
     title: 客户端无法连接 API 服务器
     why: 通常是 kube-apiserver 已停止或正在重启，或者到它的网络中断。如果消息提到转换 webhook，则是 API 服务器无法连接该 webhook。
-    fix: 如果只有该客户端受影响，检查其所在节点的 Pod 网络和 kube-proxy；否则检查 kube-apiserver。如果地址是 127.0.0.1，还要检查节点本地的负载均衡器（如有）及其后端的 6443 端口。
+    fix: 确认 kube-apiserver 正在运行。如果它在运行且只有该 Pod 受影响，检查其节点上的 Pod 网络和 kube-proxy。
   next:
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether the API server is ready
@@ -4115,6 +4182,17 @@
         title: 'Calico 无法初始化其数据存储'
         why: '通常是 API 服务器（如果 Calico 直接使用 etcd，则是 etcd）不可达。凭据被拒绝、缺少权限或缺少 CRD 也会导致此错误。'
         fix: '查看此行或前几行日志中的错误。如果是超时或连接被拒绝，检查该节点上的 kube-proxy 和 Pod 网络，再检查 kube-apiserver。'
+    - when: {contains: ['//localhost', '//127.0.0.1', 'pkg/kubelet']}
+      en:
+        title: 'the client cannot reach the API server'
+        why: 'The client is on a node, and connects to a control-plane node or to a load balancer on its own host. Usually kube-apiserver is not running there, often because etcd is down.'
+        fix: 'On the control-plane node, read the logs of the kube-apiserver and etcd containers. If there are none, read the log of its kubelet. On a worker, also check any node-local load balancer and its backends.'
+      zh:
+        title: '客户端无法连接 API 服务器'
+        why: '该客户端位于节点上，连接的是控制平面节点或本机的负载均衡器。通常是那里的 kube-apiserver 没有运行，而这往往是因为 etcd 已停止。'
+        fix: '在控制平面节点上查看 kube-apiserver 和 etcd 容器的日志。如果没有这些容器，查看该节点 kubelet 的日志。在工作节点上，还要检查节点本地的负载均衡器及其后端。'
+      next:
+        - {node: 'crictl ps -a --name ''kube-apiserver|etcd''', en: 'on a control-plane node: which of the two has exited', zh: '在控制平面节点上：两者中哪个已退出'}
   samples:
     - 'k8s.io/client-go/informers/factory.go:134: Failed to watch *v1.Node: failed to list *v1.Node: Get "https://10.0.0.10:6443/api/v1/nodes?limit=500&resourceVersion=0": dial tcp 10.0.0.10:6443: connect: connection refused'
 
@@ -4897,7 +4975,16 @@
     - 'dial tcp {server}:6443: connect: connection timed out'
     - 'dial tcp {server}:6443: connect: network is unreachable'
     - 'https://{server}:6443/{path}: EOF'
-  unless: ['ensure lease', 'node status', 'get CA certs', 'validate connection', 'register node', 'failed to list', 'agent config']
+  unless:
+    - 'ensure lease'
+    - 'node status'
+    - 'get CA certs'
+    - 'validate connection'
+    - 'register node'
+    - 'failed to list'
+    - 'agent config'
+    - 'failing or missing response'
+    - 'error trying to reach service'
   en:
     title: 'the API server at {server}:6443 is unreachable'
     why: '`connection refused` usually means that kube-apiserver is not running. A timeout or routing error points to a host that is down, a firewall or a missing route; `EOF` to a restart or a load balancer without backends.'

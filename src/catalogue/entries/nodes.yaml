@@ -530,11 +530,11 @@
   en:
     title: 'the kubelet cannot start: {reason}'
     why: Until the kubelet runs, the node is NotReady and cannot start pods.
-    fix: Fix the reported error, then restart the kubelet.
+    fix: 'Check the flag, file or socket that the error names in /var/lib/kubelet/config.yaml and `systemctl cat kubelet`, then restart the kubelet.'
   zh:
     title: kubelet 无法启动：{reason}
     why: 在它运行之前，节点处于 NotReady 状态，不会启动任何 Pod。
-    fix: 修复报告的错误，然后重启 kubelet。
+    fix: '在 /var/lib/kubelet/config.yaml 和 `systemctl cat kubelet` 中检查报错提到的参数、文件或套接字，然后重启 kubelet。'
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: the last error before the exit
@@ -849,8 +849,8 @@
   speakers: cluster
   fatal: true
   patterns:
-    - 'cannot create certificate signing request: User "{user}'
-    - 'cannot create certificate signing request: certificatesigningrequests.certificates.k8s.io is forbidden: User "{user}" cannot create'
+    - 'failed to run Kubelet: cannot create certificate signing request: … User "{user}" cannot create'
+    - 'Failed while requesting a signed certificate from the … cannot create certificate signing request: … User "{user}" cannot create'
   en:
     title: the bootstrap user is forbidden from requesting the kubelet's certificate
     why: Usually the binding to system:node-bootstrapper is missing, as is common in manually built clusters. If the user is system:anonymous, the kubelet was not authenticated at all.
@@ -1041,7 +1041,7 @@
   site: [kubelet, network]
   role: cause
   speakers: cluster
-  tags: [no-pod-network]
+  tags: [symptom, no-pod-network]
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast]
   patterns:
@@ -1122,7 +1122,6 @@
     - 'Unable to fetch pod log stats'
     - 'Failed to create existing container'
     - 'du and find on following dirs took'
-    - 'Using dockershim is deprecated'
     - 'Flag {flag} has been deprecated, This parameter should be set via the config file'
     - 'Failed to remove cgroup (will retry)'
     - 'RemoveStaleState: removing container'
@@ -2109,11 +2108,11 @@
   en:
     title: 'Docker cannot start: {reason}'
     why: Common causes are a firewall tool that removed Docker's iptables chains, a corrupt storage directory, and a stale docker.pid.
-    fix: Fix the reported error, then restart the docker service.
+    fix: 'Check the setting that the error names in /etc/docker/daemon.json and `systemctl cat docker`, then restart the docker service.'
   zh:
     title: Docker 无法启动：{reason}
     why: 常见原因：防火墙工具清除了它的 iptables 链、存储目录损坏，或遗留了旧的 docker.pid。
-    fix: 修复报告的错误，然后重启 docker 服务。
+    fix: '在 /etc/docker/daemon.json 和 `systemctl cat docker` 中检查报错提到的设置，然后重启 docker 服务。'
   next:
     - node: 'journalctl -u docker -n 50 --no-pager'
       en: the last error before the exit
@@ -2236,11 +2235,11 @@
   site: [node]
   role: cause
   speakers: cluster
-  superseded_by: node-service-ends
   patterns:
     - 'Failed at step EXEC spawning {program}: No such file or directory'
     - 'Failed to locate executable {program}: No such file or directory'
     - 'status=203/EXEC'
+    - 'Main process exited, code=exited, status=203/EXEC'
   en:
     title: 'the service cannot start: its binary is missing or cannot be executed'
     why: Usually the file in `ExecStart` does not exist, is not executable, or was built for another CPU architecture. SELinux, a noexec mount or a script's missing interpreter has the same effect.
@@ -2251,6 +2250,7 @@
     fix: 安装对应的软件包，或修正单元中的路径，然后执行 `systemctl daemon-reload` 并重启服务。
   samples:
     - 'kubelet.service: Failed at step EXEC spawning /usr/bin/kubelet: No such file or directory'
+    - 'kubelet.service: Main process exited, code=exited, status=203/EXEC'
 
 - id: systemd-unit-missing
   source: unconfirmed
@@ -3228,7 +3228,7 @@
     - '{unit}: Failed with result ''exit-code'''
     - '{unit}: Failed with result ''signal'''
     - '{unit}: Failed with result ''core-dump'''
-  unless: ['status=15/TERM', 'status=0/SUCCESS']
+  unless: ['status=15/TERM', 'status=0/SUCCESS', 'status=203/EXEC']
   en:
     title: 'the service {unit} exited with an error or was killed'
     why: systemd reports only the exit status or the signal that killed the service. The reason is usually in the service's log; after SIGKILL, also check for an OOM kill. Some services also report this when they are stopped on purpose.
@@ -3383,6 +3383,7 @@
   source: Mirantis/cri-dockerd core/docker_service.go
   severity: critical
   role: cause
+  tags: [symptom]
   speakers: cluster
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast, api-asked-at-localhost]
@@ -3573,11 +3574,11 @@
   en:
     title: 'the kubelet cannot start its container manager: {reason|the pod cgroups could not be created}'
     why: Common causes are mismatched cgroup drivers, cgroups left over from an earlier run, and resource reservations that exceed the node's capacity.
-    fix: Fix the reported error. For cgroup errors, check that the kubelet and the runtime use the same cgroup driver (systemd on hosts that run it), and reboot the node if the error persists.
+    fix: 'For cgroup errors, check that the kubelet and the runtime use the same cgroup driver (systemd on hosts that run it), and reboot the node if the error persists.'
   zh:
     title: 'kubelet 无法启动容器管理器：{reason|无法创建 Pod 的 cgroup}'
     why: 常见原因是 cgroup 驱动不一致、之前运行残留的 cgroup，以及预留资源超过节点容量。
-    fix: 修复报告的错误。如果是 cgroup 错误，请确认 kubelet 和运行时使用相同的 cgroup 驱动（运行 systemd 的主机应使用 systemd）；如果错误仍然存在，请重启节点。
+    fix: '如果是 cgroup 错误，请确认 kubelet 和运行时使用相同的 cgroup 驱动（运行 systemd 的主机应使用 systemd）；如果错误仍然存在，请重启节点。'
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: the last error before the exit

@@ -927,12 +927,13 @@
     - 'Failed to create pod sandbox: … fork/exec /opt/cni/bin/{plugin}: {reason...}'
     - 'fork/exec /opt/cni/bin/{plugin}: {reason...}'
     - 'netplugin failed with no error message: {reason...}'
+    - 'netplugin failed with no error message'
   en:
-    title: 'the CNI plugin {plugin|on this node} failed to run: {reason}'
+    title: 'the CNI plugin {plugin|on this node} failed to run: {reason|it printed no error}'
     why: '"exec format error" indicates a corrupt binary or the wrong CPU architecture. "permission denied" indicates a noexec mount or wrong file mode. "signal: killed" usually indicates a timeout or an OOM kill.'
     fix: Restart the network's agent pod on this node to reinstall the plugin. Check the node's memory and the mount options of /opt.
   zh:
-    title: 'CNI 插件 {plugin|在该节点上} 运行失败：{reason}'
+    title: 'CNI 插件 {plugin|在该节点上} 运行失败：{reason|它没有输出错误}'
     why: '“exec format error”表示二进制文件损坏或 CPU 架构不符。“permission denied”表示以 noexec 挂载或文件权限不对。“signal: killed”通常表示超时或因内存不足被杀死。'
     fix: 重启该节点上网络插件的 Pod，使其重新安装插件，并检查节点的内存和 /opt 的挂载选项。
   next:
@@ -942,6 +943,28 @@
   samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": fork/exec /opt/cni/bin/calico: exec format error'
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): netplugin failed with no error message: signal: killed'
+
+- id: cni-cache-damaged
+  source: containernetworking/cni libcni/api.go
+  severity: warning
+  site: [network]
+  role: cause
+  speakers: any
+  patterns: 'cached result: … unexpected end of JSON input'
+  en:
+    title: the sandbox cannot be removed, because its CNI cache file is empty or truncated
+    why: The runtime keeps one file for each sandbox in /var/lib/cni/results. A power failure or a full disk can leave it empty.
+    fix: On the node, move the empty files out of /var/lib/cni/results. The kubelet retries automatically.
+  zh:
+    title: 沙箱的 CNI 缓存文件为空或不完整，无法删除沙箱
+    why: 运行时在 /var/lib/cni/results 中为每个沙箱保存一个文件。断电或磁盘写满可能使该文件变空。
+    fix: 在节点上把空文件移出 /var/lib/cni/results。kubelet 会自动重试。
+  next:
+    - node: ls -lS /var/lib/cni/results
+      en: files of size 0
+      zh: 大小为 0 的文件
+  samples:
+    - 'failed to destroy network for sandbox "8d5e": failed to get network "cbr0" cached result: decoding version from network config: unexpected end of JSON input'
 
 - id: cni-version-unsupported
   source: containernetworking/cni pkg/version/reconcile.go; containernetworking/cni pkg/skel/skel.go
@@ -1138,7 +1161,6 @@
     - 'neither iptables nor ip6tables is usable'
     - 'neither iptables nor ip6tables usable'
     - 'unable to create chain CNI-HOSTPORT-{chain}: {reason...}'
-    - "can't initialize iptables table `{table}': Table does not exist"
     - 'iptables-restore: unable to initialize table ''{table}'''
   en:
     title: iptables rules cannot be configured on this node
@@ -1565,11 +1587,11 @@
   en:
     title: the node cannot create the pod's sandbox
     why: 'Reported error: {reason|not included here, so check the pod''s events}.'
-    fix: Fix the reported error. If it mentions a CNI plugin, check that plugin's agent pod on this node.
+    fix: 'If the error mentions a CNI plugin, read the log of that plugin''s agent pod on this node. Otherwise read the journal of the container runtime there.'
   zh:
     title: 节点无法创建 Pod 的沙箱
     why: '报告的错误：{reason|此处未包含，请查看 Pod 的事件}。'
-    fix: 修复报告的错误。如果其中提到 CNI 插件，请检查该节点上此插件的代理 Pod。
+    fix: '如果报错提到 CNI 插件，查看该节点上此插件代理 Pod 的日志。否则查看该节点上容器运行时的日志。'
   next:
     - kubectl describe {object}
     - kubectl get pods -A -o wide

@@ -19,6 +19,54 @@
   next:
     - kubectl describe {object}
 
+- id: helm-release-state
+  source: helm/helm pkg/release/status.go
+  severity: warning
+  role: state
+  speakers: any
+  stated: [said]
+  en:
+    title: 'the last Helm operation did not succeed: {said}'
+    why: The status is that of the release's last install, upgrade or rollback. Its resources may be only partly updated.
+    fix: Read the error in the history of the release. Then upgrade it with corrected values, or roll back to the last deployed revision.
+  zh:
+    title: '最近一次 Helm 操作没有成功：{said}'
+    why: 该状态属于此 release 最近一次安装、升级或回滚。它的资源可能只更新了一部分。
+    fix: 在该 release 的历史中查看错误。然后用修正后的 values 升级，或回滚到最近部署成功的修订版本。
+  next:
+    - run: helm history {name}{in}
+      en: the error of the failed revision, under DESCRIPTION
+      zh: DESCRIPTION 列中失败修订版本的错误
+
+- id: stop-signal
+  source: kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle
+  severity: info
+  role: outcome
+  speakers: [pod, controller, tool, installer]
+  matches_info: true
+  patterns:
+    - 'Signal received" signal=terminated'
+    - 'Signal received: terminated'
+    - 'Received signal: terminated'
+    - 'Received signal terminated'
+    - 'Got signal: terminated'
+    - 'Caught signal: terminated'
+    - 'signal 15 (SIGTERM) received'
+    - 'to signal" signal=terminated'
+    - 'to signal: terminated'
+  en:
+    title: the program was stopped from outside with SIGTERM
+    why: The program did not crash, and errors after this line come from its shutdown. In a pod, the kubelet sends this signal after a failed liveness or startup probe, an eviction, a rollout or a lost sandbox.
+    fix: Check the pod's events for `Killing`, and for the reason just before it.
+  zh:
+    title: 程序被外部发来的 SIGTERM 信号停止
+    why: 程序并没有崩溃，这一行之后的错误是关闭过程产生的。在 Pod 中，存活或启动探针失败、驱逐、滚动更新或沙箱丢失后，kubelet 都会发送该信号。
+    fix: 在 Pod 的事件中查找 `Killing`，以及紧挨在它之前的原因。
+  next:
+    - kubectl describe pod {pod}
+  samples:
+    - '2026/03/02 10:15:07 [notice] 1#1: signal 15 (SIGTERM) received, exiting'
+
 - id: program-gives-up
   source: unconfirmed
   severity: warning
@@ -28,11 +76,11 @@
   en:
     title: 'fatal error: {said}'
     why: The program logged this error as fatal.
-    fix: Fix the reported error. The preceding log lines often have more detail.
+    fix: 'Check the setting, file or address that this line names. The lines before it often have more detail.'
   zh:
     title: '致命错误：{said}'
     why: 程序将此错误记录为致命错误。
-    fix: 修复报告的错误。前面几行日志往往有更多信息。
+    fix: '检查这一行提到的设置、文件或地址。它前面的几行往往有更多信息。'
   next:
     - kubectl logs {pod} --previous --tail=50
 
@@ -46,11 +94,11 @@
   en:
     title: 'the command failed: {said}'
     why: This error is the command's last output. Porthole does not recognize it.
-    fix: Fix the reported error, or rerun the command with verbose output.
+    fix: 'Check the argument, file or address that the error names. If it names none, rerun the command with verbose output.'
   zh:
     title: '命令执行失败：{said}'
     why: 这条报错是该命令最后的输出。Porthole 无法识别它。
-    fix: 修复报告的错误，或开启详细输出后重新执行该命令。
+    fix: '检查报错提到的参数、文件或地址。如果没有提到，开启详细输出后重新执行该命令。'
 
 - id: log-keeps-repeating
   source: unconfirmed
@@ -75,7 +123,7 @@
   role: generic
   speakers: any
   pull_failure: name
-  superseded_by: sts-service-name
+  superseded_by: [sts-service-name, dns-every-lookup-fails]
   patterns:
     - 'getaddrinfo(host=''{host}'', err=4): Domain name not found'
     - 'could not resolve address ''{host}'''
@@ -134,6 +182,16 @@
     - run: kubectl get svc -A
       en: whether the Service exists, and in which namespace
       zh: Service 是否存在，以及位于哪个命名空间
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'cannot resolve {host|a host name}'
+        why: 'This host''s DNS server has no record for the name, or is unreachable. The names of Services resolve only inside pods.'
+        fix: 'Check the spelling of the name, then this host''s `/etc/resolv.conf` and `/etc/hosts`. A private name may need a VPN.'
+      zh:
+        title: '无法解析 {host|主机名}'
+        why: '本机的 DNS 服务器没有该名称的记录，或无法访问。Service 的名称只能在 Pod 内解析。'
+        fix: '检查名称的拼写，再检查本机的 `/etc/resolv.conf` 和 `/etc/hosts`。内网域名可能需要 VPN。'
   samples:
     - 'dial tcp: lookup db.shop on 10.96.0.10:53: no such host'
     - 'java.net.UnknownHostException: db: Name or service not known'
@@ -149,7 +207,7 @@
   severity: warning
   site: [pod, dns]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'UnknownHostException: {peer}.{headless}.{namespace}.svc.cluster.local'
     - 'lookup {peer}.{headless}.{namespace}.svc.cluster.local on … no such host'
@@ -305,6 +363,16 @@
     - run: kubectl get pods,svc,endpoints{all}
       en: whether the server is running and its Service has endpoints
       zh: 服务器是否在运行，其 Service 是否有端点
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'the connection to {address|the server} was refused'
+        why: 'Usually nothing is listening on that port or socket: the server is down or still starting, or the address is wrong.'
+        fix: 'Check that the server is running, and that it listens on that address and port.'
+      zh:
+        title: '到 {address|服务器} 的连接被拒绝'
+        why: '通常是该端口或套接字上没有程序监听：服务器已停止或仍在启动，或地址有误。'
+        fix: '确认服务器正在运行，并且监听的是该地址和端口。'
   samples:
     - 'dial tcp 10.96.0.20:5432: connect: connection refused'
     - 'Error: connect ECONNREFUSED 10.96.0.20:6379'
@@ -320,10 +388,9 @@
   severity: warning
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing]
   patterns:
-    - 'no upstream connections available to {address}'
     - 'Could not connect to the endpoint URL: "{address}"'
     - 'Failed to connect to {address...} after … ms: Couldn''t connect to server'
     - 'Failed to connect to {address...} after … ms: Could not connect to server'
@@ -354,6 +421,7 @@
     - 'A network-related or instance-specific error occurred while establishing a connection to SQL Server'
   unless:
     - 'in URL'
+    - 'getting credentials:'
     - 'to the cluster'
   en:
     title: 'cannot connect to {address|the server}'
@@ -377,6 +445,15 @@
         title: '无法连接 {address|数据库}'
         why: '立即失败通常说明该端口上没有程序监听，或域名解析、TLS、认证失败；超时则可能是防火墙或 NetworkPolicy 丢弃了数据包。'
         fix: '检查地址和端口，确认服务器正在运行。如果是超时，检查 NetworkPolicy 和防火墙。'
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'cannot connect to {address|the server}'
+        why: 'An immediate failure usually means that nothing is listening on the port, or that name resolution, TLS or authentication failed. A timeout suggests a firewall.'
+        fix: 'Check the address and port, that the server is running, and any firewall or proxy between this host and the server.'
+      zh:
+        title: '无法连接 {address|服务器}'
+        why: '立即失败通常说明该端口上没有程序监听，或域名解析、TLS、认证失败；超时则可能是防火墙所致。'
+        fix: '检查地址和端口，确认服务器正在运行，并检查本机与服务器之间的防火墙或代理。'
   samples:
     - 'curl: (7) Failed to connect to api port 8080 after 2 ms: Couldn''t connect to server'
     - 'wordpress 10:43:37.84 ERROR ==> Could not connect to the database'
@@ -387,7 +464,7 @@
   source: grpc/grpc-go codes/codes.go
   severity: warning
   role: generic
-  tags: [callee-failed]
+  tags: [status, callee-failed]
   speakers: any
   superseded_by: service-registry-silent
   patterns:
@@ -412,6 +489,16 @@
     fix: 确认服务器的 Pod 已就绪，且地址与其 Service 一致。
   next:
     - kubectl get pods,svc,endpoints{all}
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'the gRPC server is unreachable or temporarily unavailable'
+        why: 'The server may be down or still starting, the address or port may be wrong, or the connection or TLS handshake may have failed. A running server or proxy can also return this status, for example when it is overloaded.'
+        fix: 'Check the endpoint that the client is configured with: its address and port, that the server is running there, and that no firewall or proxy blocks it.'
+      zh:
+        title: 'gRPC 服务器无法访问或暂时不可用'
+        why: '可能是服务器已停止或仍在启动、地址或端口有误，或连接、TLS 握手失败。运行中的服务器或代理也可能返回此状态，例如在过载时。'
+        fix: '检查客户端配置的端点：地址和端口是否正确、服务器是否在那里运行，以及是否被防火墙或代理拦截。'
   samples:
     - 'io.grpc.StatusRuntimeException: UNAVAILABLE: io exception'
 
@@ -554,6 +641,16 @@
     - run: kubectl get networkpolicy -A
       en: which policies could block the connection
       zh: 哪些策略可能拦截该连接
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'the connection to {address|the server} timed out'
+        why: 'A firewall may be dropping packets, the server may be down, or this host may have no path to that network.'
+        fix: 'Check the address, any firewalls or security groups on the way, and whether this host needs a VPN or a proxy.'
+      zh:
+        title: '连接 {address|服务器} 超时'
+        why: '可能是防火墙丢弃了数据包、服务器已宕机，或本机无法到达该网络。'
+        fix: '检查地址、途中的防火墙和安全组，以及本机是否需要 VPN 或代理。'
   samples:
     - 'dial tcp 10.0.0.40:5432: i/o timeout'
     - 'Error: connect ETIMEDOUT 10.0.0.40:443'
@@ -563,7 +660,7 @@
   source: unconfirmed
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: '100% packet loss'
   en:
     title: ping received no replies
@@ -714,7 +811,7 @@
   source: oauth2-proxy/oauth2-proxy oauthproxy.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'No valid authentication in request'
@@ -735,7 +832,7 @@
   source: oauth2-proxy/oauth2-proxy oauthproxy.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to find a valid CSRF token'
     - 'Error while loading CSRF cookie'
@@ -869,7 +966,6 @@
     - 'lock is held by'
     - 'could not obtain lock'
     - 'is locked by'
-    - 'lock DB directory: resource temporarily unavailable'
   en:
     title: cannot acquire a lock
     why: Usually another replica or an old pod is still using the same data, or a crash left a stale lock. The storage that holds the lock may also be unreachable.
@@ -954,7 +1050,6 @@
     - '404 Not Found'
     - 'status code 404'
     - 'code = NotFound'
-    - 'bucket "{missing}" does not exist'
   en:
     title: a requested resource was not found
     why: The name or URL is wrong, or the resource was deleted or has not been created yet. Some servers also return 404 when access is denied.
@@ -1037,6 +1132,16 @@
     - run: kubectl get pods -A -o wide
       en: whether a pod still has that address
       zh: 是否还有 Pod 使用该地址
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: 'no route to {address|the server}'
+        why: 'The host with that address may be down, or its firewall may be rejecting the traffic. "Network is unreachable" means that a route is missing, often for IPv6.'
+        fix: 'Check that the address is current and its host is up. Then check that host''s firewall, and the routes of this host.'
+      zh:
+        title: '没有到 {address|服务器} 的路由'
+        why: '可能是该地址对应的主机已宕机，或其防火墙拒绝了流量。“Network is unreachable”表示缺少路由，常见于 IPv6。'
+        fix: '确认地址仍有效且对应的主机在运行。然后检查该主机的防火墙和本机的路由。'
   samples:
     - 'dial tcp 10.244.2.9:8080: connect: no route to host'
     - 'java.net.NoRouteToHostException: No route to host (Host unreachable)'
@@ -1093,7 +1198,7 @@
   source: grpc/grpc-go server.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'unknown method {method} for service {api}'
   en:
     title: 'the gRPC server does not implement {method}'
@@ -1249,7 +1354,9 @@
     - 'The server does not support SSL'
     - 'server does not support SSL, but SSL was required'
     - 'SSL is not enabled on the server'
-    - 'wrong version number'
+    - 'SSL … wrong version number'
+    - 'TLS … wrong version number'
+    - 'wrong version number (SSL routines'
   unless:
     - 'webhook'
     - 'pull image'
@@ -1308,6 +1415,7 @@
     - 'dh key too small'
     - 'no shared cipher'
     - 'unsafe legacy renegotiation disabled'
+    - 'SSL routines:{function}:unsupported protocol'
   unless: 'failed to do request'
   en:
     title: the client and server cannot agree on TLS parameters
@@ -1325,7 +1433,7 @@
   severity: warning
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'SSL handshake failed'
     - 'TLS handshake failed'
@@ -1348,7 +1456,7 @@
   source: openjdk/jdk src/java.base/share/classes/java/security/cert/PKIXParameters.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error setting certificate verify locations'
     - 'error adding trust anchors from file: {file}'
@@ -1371,7 +1479,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'proxyconnect tcp: … {reason...}'
     - 'Received HTTP code {code} from proxy after CONNECT'
@@ -1534,7 +1642,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'An attempt was made to access a socket in a way forbidden by its access permissions'
   en:
     title: Windows denied access to the port
@@ -1629,7 +1737,7 @@
   source: nodejs/node lib/internal/errors.js; https://github.com/fluent/fluent-bit/issues/1777; https://github.com/fluent/fluent-bit/issues/2474
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: inotify-limit
   patterns:
     - 'System limit for number of file watchers reached, watch ''{file}'''
@@ -1709,7 +1817,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to create CoreCLR, HRESULT: {code}'
     - 'Starting the CLR failed with HRESULT {code}.'
@@ -1797,7 +1905,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - "UnauthorizedAccessException: Access to the path '/proc/{path}' is denied"
   en:
@@ -1846,7 +1954,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'su: must be suid to work properly'
     - 'sudo: effective uid is not 0'
@@ -1871,7 +1979,7 @@
   source: just-containers/s6-overlay README.md
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'fatal: can only run as pid 1'
   en:
@@ -1891,7 +1999,7 @@
   source: ansible-collections/kubernetes.core plugins/module_utils/k8s/runner.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Failed to load resource definition: {reason...}'
   en:
     title: 'Ansible cannot read the manifest: {reason}'
@@ -1970,6 +2078,16 @@
     fix: 核对路径、镜像内容和 volumeMounts：把 ConfigMap 或 Secret 挂载到目录上，会遮住镜像中该目录的内容。
   next:
     - kubectl describe {object}
+  variants:
+    - when: {facts: [outside_pods]}
+      en:
+        title: '{file|a required file} was not found'
+        why: 'The path is misspelled or relative to a different directory, or the step that creates the file has not run on this host.'
+        fix: 'Check the path on this host, and which step should have created it.'
+      zh:
+        title: '找不到 {file|所需的文件}'
+        why: '路径拼写有误、是相对于其他目录的路径，或创建该文件的步骤没有在本机执行。'
+        fix: '检查本机上的该路径，并确认它应由哪个步骤创建。'
   samples:
     - 'open /etc/app/config.yaml: no such file or directory'
     - 'FileNotFoundError: [Errno 2] No such file or directory: ''config.yaml'''
@@ -1980,7 +2098,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'open /tmp/k8s-webhook-server/serving-certs/tls.crt: … such file'
     - 'stat /tmp/certs/tls.crt: … such file'
@@ -2032,7 +2150,7 @@
   source: redis/redis src/bio.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'unable to create new native thread'
     - 'unable to create native thread'
@@ -2155,10 +2273,9 @@
   severity: critical
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to get config: {reason...}'
-    - 'Datasource provisioning error: {reason...}'
     - 'yaml: line {line}: {reason...}'
     - 'yaml: unmarshal errors'
     - 'mapping values are not allowed here'
@@ -2241,7 +2358,7 @@
   source: thanos-io/objstore providers/gcs/gcs.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to create credentials from JSON'
   en:
@@ -2320,7 +2437,7 @@
   source: kubernetes/kubernetes pkg/kubelet/envvars/envvars.go; openjdk/jdk src/java.base/share/classes/java/lang/NumberFormatException.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'invalid literal for int() with base 10: ''tcp://{value}'''
     - 'parsing "tcp://{value}": invalid syntax'
@@ -2419,7 +2536,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'env: can''t execute ''{command}'': No such file or directory'
     - 'line {line}: {command}: command not found'
@@ -2450,7 +2567,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '$''\r'': command not found'
     - '/bin/bash^M: bad interpreter'
@@ -2476,7 +2593,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'syntax error: unexpected {token...}'
     - 'syntax error near unexpected token {token...}'
@@ -2507,7 +2624,7 @@
   source: openjdk/jdk src/java.base/share/classes/java/lang/System.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error while loading shared libraries: {library}: cannot open shared object file'
     - 'Error loading shared library {library}: No such file'
@@ -2532,7 +2649,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'version ''GLIBC_{version}'' not found'
     - 'version `GLIBC_{version}'' not found'
@@ -2544,6 +2661,8 @@
     - 'was compiled against a different Node.js version'
     - 'rosetta error: failed to open elf'
     - 'Could not load the "{module}" module using the {platform} runtime'
+  unless:
+    - 'cannot be preloaded'
   en:
     title: a binary or native module cannot be loaded, usually because it was built for a different platform
     why: It may have been built for a newer distribution, another CPU architecture or another Node.js version, built for glibc but run on Alpine, or copied from a laptop with node_modules.
@@ -2563,7 +2682,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'OutOfMemoryError: Java heap space'
     - 'OutOfMemoryError: GC overhead limit exceeded'
@@ -2587,7 +2706,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'os::commit_memory({size}, … failed; error=''Cannot allocate memory'''
     - 'os::commit_memory({size}, … failed; error=''Not enough space'''
@@ -2617,7 +2736,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unrecognized VM option ''{option}'''
     - 'Unrecognized option: {option} … Could not create the Java Virtual Machine'
@@ -2644,7 +2763,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to access jarfile {file}'
     - 'no main manifest attribute, in {file}'
@@ -2667,7 +2786,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not find or load main class {class}'
     - 'ClassNotFoundException: {class}'
@@ -2694,7 +2813,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'has been compiled by a more recent version of the Java Runtime (class file version {version}), this'
     - 'has been compiled by a more recent version of the Java Runtime'
@@ -2716,7 +2835,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'InaccessibleObjectException: Unable to make … module {module} does not "opens {package}"'
     - 'IllegalAccessError: … module {module} does not export {package} to'
@@ -2736,7 +2855,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to configure a DataSource'
     - 'Failed to determine a suitable driver class'
@@ -2758,7 +2877,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not resolve placeholder ''{property}'' in value'
     - 'Failed to bind properties under ''{property}'' to'
@@ -2784,7 +2903,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'required a bean of type ''{type}'' that could not be found'
     - 'required a bean named ''{type}'' that could not be found'
@@ -2805,7 +2924,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'beans in the application context form a cycle'
   en:
@@ -2849,7 +2968,7 @@
   severity: info
   site: [pod]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'ReadinessState changed to REFUSING_TRAFFIC'
@@ -2873,7 +2992,7 @@
   severity: critical
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Server check fail, please check server {server}'
     - 'NacosException: Client not connected'
@@ -2898,7 +3017,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No provider available from registry … for service {service} on consumer'
     - 'No provider available for the service {service}'
@@ -2925,7 +3044,7 @@
   severity: warning
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   tags: [grants]
   patterns:
     - 'KubernetesClientException: Operation: [{verb}] for kind: [{kind}]'
@@ -2948,7 +3067,7 @@
   source: smallrye/smallrye-config implementation/src/main/java/io/smallrye/config/_private/ConfigMessages.java
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The config property {property} is required but it could not be found'
     - 'SRCFG00011: Could not expand value {property} in property'
@@ -2970,7 +3089,7 @@
   source: unconfirmed
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to determine Dialect without JDBC metadata'
     - 'Access to DialectResolutionInfo cannot be null when ''hibernate.dialect'' not set'
@@ -3019,7 +3138,7 @@
   severity: critical
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Migration checksum mismatch for migration version {version}'
     - 'Validate failed: Migrations have failed validation'
@@ -3053,7 +3172,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not acquire change log lock'
     - 'Waiting for changelog lock'
@@ -3076,7 +3195,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{database} {needed} or later is required (found {have})'
     - 'Unsupported Database: {database} {have}'
@@ -3097,7 +3216,7 @@
   source: nextcloud/docker docker-entrypoint.sh
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Can''t start Nextcloud because upgrading from {old} to {new} is not supported'
     - 'Can''t start Nextcloud because the version of the data ({old}) is higher than the docker image version ({new})'
@@ -3117,7 +3236,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot find module ''{module}'''
     - 'Cannot find package ''{module}'' imported from'
@@ -3143,7 +3262,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'JavaScript heap out of memory'
     - 'Ineffective mark-compacts near heap limit'
@@ -3165,7 +3284,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot use import statement outside a module'
     - 'Error [ERR_REQUIRE_ESM]: require() of ES Module {file}'
@@ -3190,7 +3309,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not find a production build in the ''{directory}'' directory'
     - 'Could not read package.json: {reason...}'
@@ -3215,7 +3334,7 @@
   source: npm/cli lib/commands/ci.js
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'npm ERR! code ERESOLVE'
     - 'npm error code ERESOLVE'
@@ -3240,7 +3359,7 @@
   source: pypa/pip src/pip/_internal/index/package_finder.py; Debian/apt apt-pkg/cacheset.cc
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{package} is not in this registry'
     - 'No matching version found for {package}'
@@ -3264,7 +3383,7 @@
   source: https://github.com/kubernetes/release/issues/3485
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - '{host}.kubernetes.io kubernetes-xenial'
@@ -3290,7 +3409,7 @@
   source: Debian/apt methods/gpgv.cc
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'the public key is not available: NO_PUBKEY {key}'
@@ -3310,7 +3429,7 @@
   source: Debian/apt apt-pkg/acquire-item.cc
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'does not have a Release file'
     - 'no longer has a Release file'
@@ -3332,7 +3451,7 @@
   severity: info
   site: [pod]
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   tags: [exit]
   patterns:
     - 'npm ERR! code ELIFECYCLE'
@@ -3384,7 +3503,7 @@
   source: moby/moby daemon/builder/dockerfile/dispatchers.go
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to solve: process {command...} did not complete successfully: exit code: {code}'
     - 'executor failed running {command...}: exit code: {code}'
@@ -3405,7 +3524,7 @@
   source: moby/moby daemon/builder/dockerfile/copy.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to read dockerfile: open {file}: no such file'
     - 'failed to compute cache key: … "{file}": not found'
@@ -3427,7 +3546,7 @@
   source: pypa/pip src/pip/_internal/operations/build/wheel.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not build wheels for {package}'
     - 'Failed building wheel for {package}'
@@ -3449,7 +3568,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'go.mod requires go >= {version}'
     - 'invalid target release: {version}'
@@ -3531,7 +3650,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error:0308010C:digital envelope routines'
     - 'ERR_OSSL_EVP_UNSUPPORTED'
@@ -3551,7 +3670,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'notsup Unsupported engine'
     - 'engine Unsupported engine'
@@ -3573,7 +3692,7 @@
   severity: info
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'npm warn EBADENGINE Unsupported engine'
     - 'npm warn EBADENGINE'
@@ -3593,7 +3712,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Prisma Client could not locate the Query Engine for runtime "{runtime}"'
     - '@prisma/client did not initialize yet'
@@ -3639,7 +3758,7 @@
   source: unconfirmed
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Exception when importing ''{class}'' from ''{package}'' package'
   samples:
     - 'WARNING - Exception when importing ''airflow.providers.example.hooks.store.StoreHook'' from ''apache-airflow-providers-example'' package: No module named ''store'''
@@ -3649,7 +3768,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No module named ''{module}'''
     - 'No module named {module}'
@@ -3671,7 +3790,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot import name ''{name}'' from ''{module}'''
     - 'module ''{module}'' has no attribute ''{name}'''
@@ -3691,7 +3810,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'validation error for {class}'
     - 'validation errors for {class}'
@@ -3719,7 +3838,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The SECRET_KEY setting must not be empty'
     - 'settings are not configured. You must either define the environment variable {variable}'
@@ -3746,7 +3865,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Invalid HTTP_HOST header: ''{host}'''
     - 'DisallowedHost'
@@ -3768,7 +3887,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'You need to initialize the database'
     - 'unapplied migration(s)'
@@ -3793,7 +3912,7 @@
   source: benoitc/gunicorn gunicorn/arbiter.py
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'WORKER TIMEOUT (pid:{pid})'
     - 'Timeout reached for worker, killing it'
@@ -3816,7 +3935,7 @@
   source: https://github.com/apache/airflow/issues/10964
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'No response from gunicorn master within {seconds} seconds'
   en:
     title: 'the Airflow webserver did not respond within {seconds} seconds'
@@ -3834,7 +3953,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Dag ''{dag}'' could not be found; either it does not exist or it failed to parse'
     - 'dag_id could not be found: {dag}'
@@ -3853,7 +3972,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'The scheduler does not appear to be running'
   en:
     title: the Airflow scheduler has stopped sending heartbeats
@@ -3871,7 +3990,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not read served logs'
     - 'Failed to fetch log file from worker'
@@ -3889,7 +4008,7 @@
   source: pyca/cryptography src/cryptography/fernet.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Fernet key must be 32 url-safe base64-encoded bytes'
     - 'fernet.InvalidToken'
@@ -3932,7 +4051,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Worker {worker} pid {pid} died, exit code: {code}'
   en:
@@ -3953,7 +4072,7 @@
   severity: critical
   site: [pod]
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: [python-module-missing, python-name-missing, python-settings-invalid, python-key-missing]
   patterns:
     - 'Failed to find attribute ''{name}'' in ''{module}'''
@@ -3986,7 +4105,7 @@
   severity: warning
   site: [pod, external]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'consumer: Cannot connect to {broker}: … Trying again in … seconds'
     - 'consumer: Cannot connect to {broker}: … Connection refused.. Trying again'
@@ -4009,7 +4128,7 @@
   source: celery/celery celery/worker/consumer/consumer.py
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Received unregistered task of type ''{task}'''
   en:
     title: 'the task {task} is not registered on the Celery worker'
@@ -4026,7 +4145,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The conn_id `{connection}` isn''t defined'
   en:
@@ -4044,7 +4163,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'CUDA out of memory'
     - 'CUDA error: out of memory'
@@ -4072,7 +4191,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'CUDA error: {reason...}'
     - 'CUDA runtime error: {reason...}'
@@ -4092,7 +4211,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No CUDA GPUs are available'
     - 'Found no NVIDIA driver on your system'
@@ -4117,8 +4236,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
-  superseded_by: crashloop
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'exec: "nvidia-smi": executable file not found'
     - 'nvidia-smi: command not found'
@@ -4140,7 +4258,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'system not yet initialized'
     - 'CUDA_ERROR_SYSTEM_NOT_READY'
@@ -4166,7 +4284,7 @@
   source: huggingface/huggingface_hub src/huggingface_hub/utils/_http.py
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot access gated repo'
     - 'trying to access a gated repo'
@@ -4214,7 +4332,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'a compatible .NET SDK is not installed'
     - 'The command could not be loaded, possibly because'
@@ -4244,7 +4362,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to resolve service for type ''{type}'' while attempting to activate ''{user}'''
     - 'No service for type ''{type}'' has been registered'
@@ -4265,7 +4383,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The ConnectionString property has not been initialized'
     - 'Value cannot be null. (Parameter ''{name}'')'
@@ -4289,7 +4407,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Couldn''t find a valid ICU package installed on the system'
     - 'Only the invariant culture is supported in globalization-invariant mode'
@@ -4309,7 +4427,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Unable to configure HTTPS endpoint. No server certificate was specified'
   en:
     title: ASP.NET Core is configured for HTTPS but has no certificate
@@ -4327,7 +4445,7 @@
   severity: info
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to determine the https port for redirect'
     - 'No XML encryptor configured'
@@ -4349,7 +4467,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Allowed memory size of {size} bytes exhausted'
   en:
     title: a PHP script exceeded memory_limit
@@ -4367,7 +4485,7 @@
   severity: critical
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Call to undefined function {name}()'
     - 'Uncaught Error: Class "{name}" not found'
@@ -4392,7 +4510,7 @@
   severity: warning
   site: [pod]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'reached pm.max_children setting ({number})'
     - 'server reached pm.max_children'
@@ -4411,7 +4529,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'An error occurred while installing {gem} ('
     - 'bundler: command not found: {gem}'
@@ -4437,7 +4555,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'A server is already running. Check {file}'
     - 'A server is already running (pid: {pid}, file: {file})'
@@ -4457,7 +4575,7 @@
   severity: critical
   site: [pod]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'thread ''{thread}'' panicked at ''{reason...}'', src'
     - 'thread ''{thread}'' panicked at'
@@ -4482,7 +4600,7 @@
   severity: critical
   site: [pod, dns]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'host not found in upstream "{host}"'
     - '{host} could not be resolved (3: Host not found)'
@@ -4503,7 +4621,7 @@
   source: nginx/nginx src/core/ngx_conf_file.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '[emerg] no "{what}" is defined for'
     - '[emerg] invalid host in upstream "{what}"'
@@ -4533,7 +4651,7 @@
   source: nginx/nginx src/event/ngx_event_openssl.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot load certificate "{file}"'
     - 'cannot load certificate key "{file}"'
@@ -4563,7 +4681,7 @@
   site: [entry, service]
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: log-refused-joined
   patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: connection failure'
@@ -4619,7 +4737,7 @@
   site: [entry, service]
   role: state
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Server {upstream} is DOWN, reason: Layer7 wrong status'
     - 'no live upstreams while connecting to upstream … upstream: "{upstream}"'
@@ -4651,7 +4769,7 @@
   site: [entry, service]
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream connect error or disconnect/reset before headers. reset reason: connection timeout'
     - 'Server {upstream} is DOWN, reason: Layer4 timeout'
@@ -4671,7 +4789,7 @@
     why: 后端可能过载、卡住或在等待数据库。如果是建立连接时超时，则可能是数据包被丢弃。
     fix: 检查后端的负载和日志；如果是连接超时，检查 NetworkPolicy。只有请求确实耗时较长时，才调高代理的超时（nginx 中为 proxy_read_timeout）。
   variants:
-    - when: {contains: ['(104)Connection reset', '(70014)', '(20014)']}
+    - when: {contains: ['(104)Connection reset', '(103)Software caused', '(70014)', '(20014)']}
       en:
         title: 'the proxy received no valid response from {upstream|the backend}'
         why: 'Usually the backend closed the connection: it crashed, restarted, or closes idle connections sooner than the proxy.'
@@ -4693,7 +4811,7 @@
   source: nginx/nginx src/event/ngx_event.c
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'worker_connections are not enough'
     - 'server reached MaxRequestWorkers setting'
@@ -4714,7 +4832,7 @@
   site: [entry, service]
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream prematurely closed connection while reading response header from upstream … upstream: "{upstream}"'
     - 'upstream prematurely closed connection'
@@ -4779,7 +4897,7 @@
   source: nginx/nginx src/http/ngx_http_core_module.c
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'open() "{file}" failed (2: No such file or directory), client'
     - 'directory index of "{file}" is forbidden'
@@ -4801,7 +4919,7 @@
   source: nginx/nginx src/core/nginx.c; nginx/nginx src/http/ngx_http_request_body.c
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'the "user" directive makes sense only if the master process runs with super-user privileges'
     - 'Could not reliably determine the server''s fully qualified domain name'
@@ -4823,7 +4941,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'AH00526: Syntax error on line {line} of {file}'
     - 'Invalid command ''{directive}'', perhaps misspelled or defined by a module not included'
@@ -4850,7 +4968,7 @@
   source: git/git remote-curl.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'could not read Username for ''{repository}'''
     - 'could not read Password for ''{repository}'''
@@ -4877,7 +4995,7 @@
   source: argoproj/argo-cd util/git/ssh.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Host key verification failed'
     - 'No ECDSA host key is known for {host}'
@@ -4900,7 +5018,7 @@
   source: git/git setup.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'detected dubious ownership in repository at ''{directory}'''
     - 'unsafe repository (''{directory}'' is owned by someone else)'
@@ -4919,7 +5037,7 @@
   source: git/git remote-curl.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'repository ''{repository}'' not found'
     - 'Remote branch {repository} not found in upstream origin'
@@ -4963,7 +5081,7 @@
   source: gitlabhq/gitlab-runner executors/kubernetes/kubernetes.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'prepare environment: waiting for pod running: {reason...}'
     - 'timed out waiting for pod to start'
@@ -4989,18 +5107,18 @@
   source: gitlabhq/gitlab-runner common/build.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'ERROR: Preparation failed: {reason...}'
     - 'Preparation failed: failed to pull image {image}: {reason...}'
   en:
     title: 'the GitLab runner could not prepare the job: {reason}'
     why: The job's script has not started yet.
-    fix: Fix the reported error in the runner's config.toml, on its host or in the job's image settings.
+    fix: 'Correct what the error names in the runner''s config.toml, on its host or in the job''s image settings.'
   zh:
     title: GitLab Runner 无法准备作业环境：{reason}
     why: 作业自身的脚本尚未执行。
-    fix: 在 Runner 的 config.toml、其主机或作业的镜像设置中修复报告的错误。
+    fix: '在 Runner 的 config.toml、其主机或作业的镜像设置中修正报错中提到的内容。'
   samples:
     - 'ERROR: Preparation failed: adding cache volume: set volume permissions: running permission container'
 
@@ -5008,7 +5126,7 @@
   source: actions/runner-container-hooks packages/k8s/src/hooks/prepare-job.ts
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'pod failed to come online with error: {reason...}'
     - 'Executing the custom container implementation failed'
@@ -5030,7 +5148,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Pod has terminated containers: {pod} ({container...})'
   en:
     title: 'container {container} of the Jenkins agent exited before the build started'
@@ -5047,7 +5165,7 @@
   source: jenkinsci/kubernetes-plugin src/main/java/org/csanchez/jenkins/plugins/kubernetes/KubernetesLauncher.java
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Still waiting to schedule task'
     - 'doesn''t have label ''{label}'''
@@ -5070,7 +5188,7 @@
   source: jenkinsci/script-security-plugin src/main/java/org/jenkinsci/plugins/scriptsecurity/sandbox/RejectedAccessException.java
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Scripts not permitted to use {method...}'
   en:
@@ -5088,7 +5206,7 @@
   source: jupyterhub/kubespawner kubespawner/spawner.py
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'pod/{pod} did not start in {seconds} seconds'
     - 'pod {pod} did not start in {seconds} seconds'
@@ -5113,7 +5231,7 @@
   source: gitlabhq/gitlab-runner commands/register.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'is deprecated and cannot receive messages'
     - 'A session for this runner already exists'
@@ -5137,7 +5255,7 @@
   source: gitlabhq/gitlab-runner common/build.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Job failed: execution took longer than {time}'
     - 'has exceeded the maximum execution time of {time}'
@@ -5156,7 +5274,7 @@
   source: unconfirmed
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'doesn''t have any runners online assigned to it'
     - 'No runner matching the specified labels was found'
@@ -5178,7 +5296,7 @@
   source: gitlabhq/gitlab-runner executors/kubernetes/kubernetes.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'runner: {runner} lost communication with the server'
     - 'The channel is closing down or has closed down'
@@ -5202,7 +5320,7 @@
   source: https://github.com/actions/actions-runner-controller/issues/4285
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'already has an active session for owner {owner}'
   en:
@@ -5253,6 +5371,8 @@
     - 'for stream'
     - 'limit exceeded'
     - 'pull image'
+    - 'proto=ESMTP'
+    - 'proto=SMTP'
   en:
     title: 'the server responded with {code|an HTTP error}'
     why: 401 and 403 indicate missing credentials or permissions, 404 usually a wrong path, 429 rate limiting, and 5xx an error in the server or a proxy in front of it.
@@ -5263,6 +5383,27 @@
     fix: 4xx：检查地址、凭据和请求频率；5xx：查看该服务器的日志。
   samples:
     - 'curl: (22) The requested URL returned error: 404'
+
+- id: google-resource-missing
+  source: googleapis/google-api-go-client googleapi/googleapi.go
+  severity: warning
+  site: [external]
+  role: cause
+  speakers: [pod, controller, tool, installer]
+  patterns:
+    - 'googleapi: Error 404: Not found: {path}'
+    - 'googleapi: Error 404: The resource ''{path}'' was not found'
+    - 'ResponseError: code=404, message=Not found: {path}'
+  en:
+    title: 'Google Cloud cannot find {path}'
+    why: The resource does not exist in that project and location. A zonal resource is not found under its region, nor a regional one under a zone.
+    fix: Compare the project, the location and the name in this path with those of the resource. If it is created in the same run, make this step depend on it.
+  zh:
+    title: 'Google Cloud 找不到 {path}'
+    why: 该项目和位置中没有此资源。可用区级资源在所属区域下找不到，区域级资源在可用区下也找不到。
+    fix: 把该路径中的项目、位置和名称与实际资源核对。如果资源是在同一次运行中创建的，让这一步依赖它。
+  samples:
+    - 'Error: googleapi: Error 404: Not found: projects/shop/locations/us-east1/clusters/prod., notFound'
 
 - id: memory-refused
   source: torvalds/linux include/uapi/asm-generic/errno-base.h
@@ -5368,7 +5509,7 @@
   severity: harmless
   site: [pod]
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Configurations based on environment variables will not be applied'
     - 'Using a password on the command line interface can be insecure'

@@ -185,11 +185,11 @@
   en:
     title: 'Longhorn failed to reconcile a resource: {reason}'
     why: Longhorn retries, but volumes that depend on the resource may be unavailable.
-    fix: Fix the reported error. Start by checking the Longhorn pods on the affected node.
+    fix: 'Start by checking the Longhorn pods on the affected node.'
   zh:
     title: 'Longhorn 调谐资源失败：{reason}'
     why: Longhorn 会重试，但依赖该资源的卷可能不可用。
-    fix: 修复报告的错误，先检查相关节点上的 Longhorn Pod。
+    fix: '先检查相关节点上的 Longhorn Pod。'
   next:
     - kubectl get pods -n longhorn-system -o wide
   samples:
@@ -653,11 +653,11 @@
   en:
     title: 'the node cannot map the volume''s RBD image: {reason|see the kernel log}'
     why: The preceding lines and the node's kernel log usually show why Ceph or the kernel rejected the request.
-    fix: Fix the reported error. The mount is retried automatically.
+    fix: 'Read the node''s kernel log with `dmesg`, which says why the image was not mapped. The mount is retried automatically.'
   zh:
     title: '节点无法映射该卷的 RBD 镜像：{reason|见内核日志}'
     why: 前面几行和节点的内核日志通常会说明 Ceph 或内核拒绝请求的原因。
-    fix: 修复报告的错误，挂载会自动重试。
+    fix: '用 `dmesg` 查看节点的内核日志，其中有映射失败的原因。挂载会自动重试。'
   next:
     - node: dmesg
       en: rbd and libceph errors from the kernel client
@@ -913,13 +913,13 @@
   en:
     title: Rook failed to provision an OSD
     why: 'Common causes are old data on the disk, a disk in use, or unreachable Ceph monitors. The prepare job reports: {reason}'
-    fix: Fix the reported error, then restart the operator.
+    fix: 'Read the log of the rook-ceph-osd-prepare pod on that node, which says why each disk was skipped or failed. Restart the operator to retry.'
   zh:
     title: Rook 制备 OSD 失败
     why: '常见原因是磁盘上有旧数据、磁盘正在使用，或 Ceph 监视器不可达。prepare Job 报告：{reason}'
-    fix: 修复报告的错误，然后重启 Operator。
+    fix: '查看该节点上 rook-ceph-osd-prepare Pod 的日志，其中有每块磁盘被跳过或失败的原因。重启 Operator 可以重试。'
   next:
-    - kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare
+    - kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare --tail=-1
   samples:
     - 'rookcmd: failed to configure devices: failed to generate osd keyring: failed to get or create auth key for client.bootstrap-osd: exit status 1'
 
@@ -2297,11 +2297,11 @@
   en:
     title: the vSphere driver cannot determine the shared datastores
     why: Usually the datastore is not accessible to all nodes, or the driver cannot find a node's VM, for example because it was deleted or the node has no providerID. A failed vCenter call has the same effect.
-    fix: Fix the reported error. Check that the datastore is mounted on all hosts, and delete Node objects whose VM no longer exists.
+    fix: 'Check that the datastore is mounted on all hosts, and delete Node objects whose VM no longer exists.'
   zh:
     title: vSphere 驱动无法确定共享的数据存储
     why: 通常是并非所有节点都能访问该数据存储，或驱动找不到某个节点的虚拟机（例如已被删除，或节点没有 providerID）。vCenter 调用失败也会导致此错误。
-    fix: 修复报告的错误。确认数据存储已挂载到所有主机，并删除虚拟机已不存在的 Node 对象。
+    fix: '确认数据存储已挂载到所有主机，并删除虚拟机已不存在的 Node 对象。'
   next:
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
       en: which nodes have no providerID
@@ -2687,7 +2687,6 @@
     - 'Waiting for a minimum of {count} drives to come online (elapsed'
     - 'Waiting for a minimum of {count} disks to come online (elapsed'
     - 'Storage resources are insufficient for the read operation .minio.sys'
-    - 'Storage resources are insufficient for the write operation'
     - 'Unable to use the drive {drive}: {reason...}'
     - 'InsufficientReadQuorum'
     - 'InsufficientWriteQuorum'
@@ -2927,11 +2926,11 @@
   en:
     title: 'Velero failed to back up or restore a volume: {reason|a file or directory was not found}'
     why: The backup or restore is incomplete. In backups, one common cause is a file that is deleted while it is being read.
-    fix: Fix the reported error; the node-agent log has details. If files change during the backup, pause the application with a backup hook, or use snapshots.
+    fix: 'Read the node-agent log on that node. If files change during the backup, pause the application with a backup hook, or use snapshots.'
   zh:
     title: 'Velero 备份或恢复卷失败：{reason|找不到文件或目录}'
     why: 备份或恢复不完整。备份时的一个常见原因是文件在读取过程中被删除。
-    fix: 修复报告的错误，详情见 node-agent 的日志。如果文件在备份期间变化，用备份钩子暂停应用，或改用快照。
+    fix: '查看该节点上 node-agent 的日志。如果文件在备份期间变化，用备份钩子暂停应用，或改用快照。'
   samples:
     - 'pod volume backup failed: error running restic backup, stderr={"message_type":"error","error":{"Op":"lstat"}}: exit status 3'
 
@@ -3068,11 +3067,11 @@
   en:
     title: 'Velero failed to back up or restore a resource or volume: {reason}'
     why: Velero continues with the other items, but the result is incomplete.
-    fix: Fix the reported error, then rerun the backup or restore.
+    fix: 'Run `velero backup logs` or `velero restore logs` to see which item failed and why, then rerun the backup or restore.'
   zh:
     title: 'Velero 备份或恢复某个资源或卷失败：{reason}'
     why: Velero 会继续处理其他项，但结果不完整。
-    fix: 修复报告的错误，然后重新执行备份或恢复。
+    fix: '用 `velero backup logs` 或 `velero restore logs` 查看哪一项失败及其原因，然后重新执行备份或恢复。'
   samples:
     - 'error restoring services/shop/web: Service "web" is invalid: spec.ports[0].nodePort: provided port is already allocated'
     - 'error executing custom action (groupResource=persistentvolumeclaims, namespace=shop, name=data): rpc error: code = Unknown desc = failed to get volumesnapshot shop/velero-data-1'

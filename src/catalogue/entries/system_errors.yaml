@@ -235,12 +235,13 @@
     - 'server misbehaving'
     - 'Temporary failure in name resolution'
     - '域名解析暂时失败'
+    - 'lookup {host} on {server}:53: '
   en:
-    title: the DNS lookup failed
+    title: 'the DNS lookup of {host|a name} failed'
     why: The DNS server returned an error or did not respond. The name itself may be correct.
     fix: Check that the nameservers in `/etc/resolv.conf` are correct and reachable from the failing pod or host.
   zh:
-    title: DNS 查询失败
+    title: '{host|某个名称} 的 DNS 查询失败'
     why: DNS 服务器返回了错误或没有应答。名称本身可能是正确的。
     fix: 确认 `/etc/resolv.conf` 中的 DNS 服务器正确，且能从出错的 Pod 或主机访问。
   samples:
@@ -308,6 +309,7 @@
   source: https://grpc.io/docs/guides/status-codes
   severity: warning
   role: generic
+  tags: [status]
   speakers: any
   fallback: true
   patterns:
@@ -327,6 +329,7 @@
   source: https://grpc.io/docs/guides/status-codes
   severity: warning
   role: generic
+  tags: [status]
   speakers: any
   fallback: true
   patterns:

@@ -8,7 +8,7 @@
   severity: critical
   site: [entry, service]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   signal: svc-no-endpoints
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns: 'Service "{namespace}/{service}" does not have any active Endpoint'
@@ -34,6 +34,7 @@
   severity: critical
   site: [service, pod]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns:
@@ -57,7 +58,7 @@
   severity: critical
   site: [entry, service]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'backend services are in UNHEALTHY state'
     - 'ingress.kubernetes.io/backends: … "UNHEALTHY"'
@@ -78,7 +79,7 @@
   source: unconfirmed
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'is not ready, resourceNotReady'
     - 'Invalid fingerprint., conditionNotMet'
@@ -102,7 +103,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'connect() failed (111: Connection refused) while connecting to upstream … upstream: "http://127.0.0.1:8181'
     - 'upstream: "http://127.0.0.1:8181'
@@ -127,7 +128,7 @@
   severity: info
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'default backend - 404'
@@ -152,6 +153,7 @@
   severity: critical
   site: [entry]
   role: generic
+  tags: [symptom]
   speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns:
@@ -220,7 +222,7 @@
   severity: critical
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: ingress-backend-missing
   patterns:
     - 'error getting service {namespace}/{service} from the cache'
@@ -269,7 +271,7 @@
   severity: critical
   site: [entry, config]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: [ingress-tls-missing, certmanager-not-ready]
   patterns:
     - 'Error getting SSL certificate "{namespace}/{secret}": local SSL certificate'
@@ -298,7 +300,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: certmanager-not-ready
   patterns: 'SSL certificate for server "{host}" expired'
   en:
@@ -319,7 +321,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'SSL certificate for server "{host}" is about to expire'
   en:
     title: 'the TLS certificate for {host} expires soon'
@@ -339,7 +341,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'SSL certificate "{namespace}/{secret}" does not contain a Common Name or Subject Alternative Name for server "{host}"'
     - 'SSL certificate "{namespace}/{secret}" does not contain a valid SSL certificate for server "{host}"'
@@ -362,7 +364,7 @@
   site: [entry, service]
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream timed out (110: Connection timed out) while connecting to upstream'
     - 'upstream timed out (110: Operation timed out) while connecting to upstream'
@@ -390,12 +392,14 @@
   severity: warning
   site: [pod, dns]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
+  superseded_by: dns-every-lookup-fails
   patterns:
     - 'server can''t find kubernetes: NXDOMAIN'
     - 'server can''t find kubernetes.default: NXDOMAIN'
     - 'server can''t find kubernetes.default.svc.cluster.local: NXDOMAIN'
     - 'can''t resolve ''kubernetes'''
+    - 'nslookup: can''t resolve ''kubernetes'''
     - 'can''t resolve ''kubernetes.default'''
     - 'can''t resolve ''kubernetes.default.svc.cluster.local'''
   en:
@@ -450,7 +454,7 @@
   severity: critical
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream sent no valid HTTP/1.0 header while reading response header from upstream'
     - 'SSL_do_handshake() failed … wrong version number … while SSL handshaking to upstream'
@@ -474,7 +478,7 @@
   source: nginx/nginx src/http/ngx_http_request.c; nginx/nginx src/core/ngx_proxy_protocol.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'while reading PROXY protocol'
   en:
@@ -494,7 +498,7 @@
   source: nginx/nginx src/http/modules/ngx_http_auth_request_module.c
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'auth request unexpected status: {code}'
   en:
@@ -514,7 +518,7 @@
   source: nginx/nginx src/http/modules/ngx_http_access_module.c
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'access forbidden by rule'
   en:
     title: an nginx access rule denied the request (403)
@@ -532,7 +536,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
   en:
     title: the Ingress {ingress} already serves {host}{path}
@@ -552,7 +556,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{annotation} annotation cannot be used. Snippet directives are disabled by the Ingress administrator'
     - 'annotation group {annotation} contains risky annotation based on ingress configuration'
@@ -577,7 +581,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error reading Ingress annotation" err="{reason...}" name'
     - 'Error parsing annotations: {reason...}'
@@ -607,7 +611,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'path {path} cannot be used with pathType {type}'
   en:
     title: 'the path {path} is not valid for pathType {type}'
@@ -626,7 +630,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'validate.nginx.ingress.kubernetes.io" denied the request: … Error: signal: killed'
   en:
     title: the ingress-nginx configuration test was killed, so the Ingress was rejected
@@ -645,7 +649,7 @@
   source: https://github.com/absmach/supermq-devops/issues/83; https://github.com/nginx/kubernetes-ingress/issues/1243
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'All hosts are taken by other resources'
   en:
     title: another Ingress or VirtualServer already owns this host, so this one is not served
@@ -665,7 +669,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unexpected failure reloading the backend'
     - 'exit status 1 … nginx: [emerg] {reason...}'
@@ -692,7 +696,7 @@
   severity: harmless
   site: [entry]
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Ignoring ingress because of error while validating ingress class'
     - 'ingress does not contain a valid IngressClass'
@@ -713,7 +717,7 @@
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'cannot merge alternative backend {backend} into hostname {host} that does not exist'
   en:
     title: 'ingress-nginx found no primary Ingress for {host}, so the canary receives no traffic'
@@ -732,7 +736,7 @@
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go; kubernetes/ingress-nginx internal/admission/controller/main.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Configuration changes detected, backend reload required'
     - 'Backend successfully reloaded'
@@ -748,7 +752,7 @@
   severity: critical
   site: [entry, service]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: svc-no-endpoints
   patterns:
     - 'Skipping service: no endpoints found'
@@ -778,7 +782,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'middleware "{middleware}" does not exist'
     - 'invalid middleware "{middleware}" configuration'
@@ -800,7 +804,7 @@
   severity: critical
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'the service "{backend}@{provider}" does not exist'
     - 'the service "{backend}@{provider}" does not have any type defined'
@@ -822,7 +826,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{what} not in the parent resource namespace {namespace}'
     - '{what} is not in the IngressRoute namespace {namespace}'
@@ -844,7 +848,7 @@
   severity: critical
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot create service … service port not found'
     - 'service port not found: {port}'
@@ -874,7 +878,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unable to obtain ACME certificate for domain'
     - 'Error renewing ACME certificate'
@@ -897,7 +901,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - "EntryPoint doesn't exist"
     - 'Router uses a nonexistent certificate resolver'
@@ -917,7 +921,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'error while adding rule {matcher}: unexpected number of parameters; {reason...}'
     - 'error while parsing rule {rule...}: {reason...}'
@@ -939,7 +943,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'permissions {mode} for {file} are too open, please use 600'
   en:
     title: 'Traefik cannot request certificates because the permissions on {file} are too open'
@@ -957,7 +961,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'externalName services not allowed: {namespace}/{service}'
     - 'Service "{namespace}/{service}" of type ExternalName not allowed due to Ingress configuration'
@@ -977,7 +981,7 @@
   severity: warning
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: ingress-service-missing
   patterns:
     - 'unable to find required default_backend: ''{backend}'''
@@ -1000,7 +1004,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'no Route matched with those values'
   en:
     title: Kong has no route that matches the request (404)
@@ -1020,7 +1024,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'KongConfigurationApplyFailed … "message": "{reason...}", "error"'
     - 'KongConfigurationTranslationFailed … "message": "{reason...}", "error"'
@@ -1044,7 +1048,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'has no healthy etcd endpoint available'
   en:
     title: APISIX cannot reach a healthy etcd endpoint
@@ -1064,7 +1068,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Spec.Routes unresolved service reference: {reason...}'
     - 'Spec.VirtualHost.TLS Secret "{secret}" is invalid: {reason...}'
@@ -1087,7 +1091,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
   en:
     title: 'multiple HTTPProxies claim {host}, so Contour serves none of them: {proxies}'
@@ -1107,7 +1111,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
   en:
     title: the HTTPProxy is orphaned and receives no traffic
@@ -1128,7 +1132,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'NR route_not_found'
     - 'NR filter_chain_not_found'
@@ -1149,7 +1153,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'NC cluster_not_found'
     - '503 NC'
@@ -1170,7 +1174,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '403 UAEX'
     - '401 UAEX'
@@ -1189,7 +1193,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'RL request_rate_limited'
     - '429 RL'
@@ -1209,7 +1213,7 @@
   severity: critical
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream_reset_before_response_started{{connection_termination'
     - 'upstream_reset_before_response_started{{remote_reset'
@@ -1237,7 +1241,7 @@
   severity: critical
   role: cause
   tags: [callee-failed]
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream_reset_before_response_started{{connection_failure'
     - 'upstream_reset_before_response_started{{remote_connection_failure'
@@ -1265,7 +1269,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'UT response_timeout'
     - 'upstream_response_timeout'
@@ -1289,7 +1293,7 @@
   source: https://www.kancloud.cn/linimbus/envoyproxy/498788
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream_reset_before_response_started{{overflow'
     - 'UO upstream_overflow'
@@ -1312,7 +1316,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream_reset_before_response_started{{protocol_error'
     - 'reset reason: protocol error'
@@ -1339,7 +1343,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'downstream_remote_disconnect'
   en:
     title: the client disconnected before the response was complete
@@ -1356,7 +1360,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: warning
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '500 - via_upstream'
     - '502 - via_upstream'
@@ -1377,7 +1381,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure, transport failure reason: TLS_error'
     - 'upstream connect error or disconnect/reset before headers. reset reason: remote connection failure, transport failure reason: TLS_error'
@@ -1405,7 +1409,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: gateway-certificate-missing
   patterns: 'Secret is not supplied by SDS'
   en:
@@ -1428,7 +1432,7 @@
   severity: critical
   site: [entry]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Waiting for controller'
   unless: [controller to, controller-manager, controller manager, controllers, controller pod]
   event_reasons: [Pending]
@@ -1450,7 +1454,7 @@
   severity: critical
   site: [entry]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Envoy replicas unavailable'
     - 'Deployment replicas unavailable'
@@ -1475,7 +1479,7 @@
   severity: warning
   site: [entry]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'No addresses have been assigned to the Gateway'
   en:
     title: the Gateway has no address yet
@@ -1495,7 +1499,7 @@
   severity: critical
   site: [entry, service]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: ingress-backend-missing
   patterns:
     - 'Failed to process route rule … service {namespace}/{service} not found'
@@ -1524,7 +1528,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to process route rule {rule} backendRef {index}: {reason...}'
     - 'Failed to process route rule {rule}: {reason...}'
@@ -1537,11 +1541,11 @@
   en:
     title: 'the gateway or ingress controller cannot process part of the route: {reason}'
     why: Affected requests fail, typically with 500, 503 or 404.
-    fix: Fix the reported error in the route, or in the Service, Secret or policy that it uses.
+    fix: 'Correct what the error names in the route, or in the Service, Secret or policy that it uses.'
   zh:
     title: '网关或 Ingress 控制器无法处理路由的一部分：{reason}'
     why: 受影响的请求会失败，通常返回 500、503 或 404。
-    fix: 在路由或其使用的 Service、Secret 或策略中修复报告的错误。
+    fix: '在路由或其使用的 Service、Secret 或策略中修正报错中提到的内容。'
   next:
     - kubectl get httproutes,ingresses -A
   samples:
@@ -1553,7 +1557,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'not permitted by any ReferenceGrant'
     - '(missing a ReferenceGrant?)'
@@ -1577,7 +1581,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No listeners included by this parent ref allowed this attachment'
     - 'hostnames matched parent hostname {host} but namespace "{namespace}" is not allowed by the parent'
@@ -1602,7 +1606,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'There were no hostname intersections between'
     - 'no hostnames matched parent hostname "{host}"'
@@ -1627,7 +1631,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'No listeners match this parent ref'
     - 'NoMatchingParent'
@@ -1649,7 +1653,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'All listeners for a given port must use a unique hostname'
     - 'All listeners for a given port must use a compatible protocol'
@@ -1672,7 +1676,7 @@
   severity: critical
   site: [entry, config]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'invalid certificate reference {reference}, secret {secret} not found'
     - 'certificate refs … Secret {secret} does not exist'
@@ -1703,7 +1707,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/http/http.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'wrong status code ''{code}'', expected ''200'''
   en:
     title: 'the HTTP-01 self check got status {code} instead of the challenge token'
@@ -1723,7 +1727,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/http/http.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [connection-timed-out]
   patterns:
     - 'Waiting for HTTP-01 challenge propagation: failed to perform self check GET request'
@@ -1745,7 +1749,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/http/http.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'did not get expected response … when querying endpoint'
   en:
     title: the HTTP-01 self check got an unexpected response instead of the challenge token
@@ -1764,7 +1768,7 @@
   source: unconfirmed
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: [certificate-http-check-status, certificate-http-check-unreachable, certificate-http-check-other-answer]
   patterns: 'http-01 self check failed for domain "{domain}"'
   en:
@@ -1784,7 +1788,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/dns/util/cache.go; cert-manager/cert-manager pkg/issuer/acme/dns/dns.go
   severity: warning
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'DNS record for "{host}" not yet propagated'
     - 'Could not determine authoritative nameservers for "_acme-challenge.{host}."'
@@ -1810,7 +1814,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Waiting for DNS-01 challenge propagation: dial tcp {server}:53: {reason...}'
     - 'Waiting for DNS-01 challenge propagation: read udp {from}->{server}:53: {reason...}'
@@ -1836,7 +1840,7 @@
   source: letsencrypt/boulder bdns/problem.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'urn:ietf:params:acme:error:dns: … looking up {type} for {host}'
     - 'urn:ietf:params:acme:error:dns'
@@ -1859,7 +1863,7 @@
   source: letsencrypt/boulder bdns/problem.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'networking error looking up {type} for {host}'
     - 'DNS problem: query timed out … looking up {type} for {host}'
@@ -1883,7 +1887,7 @@
   source: letsencrypt/boulder va/va.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'urn:ietf:params:acme:error:connection: {address}: Fetching {url}: {reason...}'
     - 'urn:ietf:params:acme:error:connection'
@@ -1906,7 +1910,7 @@
   source: letsencrypt/boulder va/http.go; letsencrypt/boulder wfe2/wfe.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'urn:ietf:params:acme:error:unauthorized: {address}: Invalid response from {url}: {reason...}'
     - 'urn:ietf:params:acme:error:unauthorized'
@@ -1927,7 +1931,7 @@
   source: letsencrypt/boulder ratelimits/limiter.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'urn:ietf:params:acme:error:rateLimited: {reason...}'
   en:
     title: the certificate authority's rate limit was exceeded
@@ -1946,7 +1950,7 @@
   source: letsencrypt/boulder policy/pa.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'urn:ietf:params:acme:error:rejectedIdentifier: {reason...}'
     - 'urn:ietf:params:acme:error:caa'
@@ -1968,7 +1972,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/setup.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to register ACME account: {reason...}'
     - 'Failed to verify ACME account: {reason...}'
@@ -1989,7 +1993,7 @@
   source: cert-manager/cert-manager pkg/controller/certificates/issuing/issuing_controller.go; cert-manager/cert-manager pkg/controller/certificatesigningrequests/acme/acme.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The certificate request has failed to complete and will be retried: Failed to wait for order resource "{order}" to become ready: order is in'
     - 'order is in "invalid" state'
@@ -2012,7 +2016,7 @@
   source: cert-manager/cert-manager pkg/controller/certificates/issuing/issuing_controller.go; cert-manager/cert-manager pkg/controller/acmechallenges/sync.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The certificate request has failed to complete and will be retried: {reason...}'
     - 'Error accepting challenge: {reason...}'
@@ -2021,11 +2025,11 @@
   en:
     title: 'certificate issuance failed: {reason}'
     why: Once an issuance has failed, cert-manager retries with exponential backoff, starting at one hour by default. It retries temporary ACME errors sooner. Other ACME clients have their own schedules.
-    fix: Fix the reported error. With cert-manager, then retry with `cmctl renew`.
+    fix: 'Read the events of the request and its issuer. With cert-manager, then retry with `cmctl renew`.'
   zh:
     title: 证书未能签发：{reason}
     why: 签发失败后，cert-manager 按指数退避重试，默认首次间隔一小时；临时的 ACME 错误会更快重试。其他 ACME 客户端有各自的重试间隔。
-    fix: 修复报告的错误。如果使用 cert-manager，再用 `cmctl renew` 重试。
+    fix: '查看该请求及其签发者的事件。如果使用 cert-manager，再用 `cmctl renew` 重试。'
   next:
     - kubectl describe certificaterequests -A
   samples:
@@ -2036,7 +2040,7 @@
   source: cert-manager/cert-manager pkg/controller/certificaterequests/sync.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Referenced "{kind}" not found: … "{issuer}" not found'
     - 'Referenced Issuer {issuer} not found'
@@ -2060,7 +2064,7 @@
   source: cert-manager/cert-manager pkg/controller/certificaterequests/sync.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Referenced issuer does not have a Ready status condition'
     - 'does not have a Ready status condition'
@@ -2081,7 +2085,7 @@
   source: cert-manager/cert-manager pkg/controller/certificaterequests/ca/ca.go; cert-manager/cert-manager pkg/issuer/ca/setup.go; cert-manager/cert-manager pkg/controller/certificaterequests/selfsigned/selfsigned.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Referenced secret {secret} not found'
     - 'Error getting keypair for CA issuer: secret "{secret}" not found'
@@ -2104,7 +2108,7 @@
   source: cert-manager/cert-manager pkg/issuer/ca/setup.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error getting keypair for CA issuer: certificate is not a CA'
     - 'signing certificate is not a CA'
@@ -2125,7 +2129,7 @@
   source: cert-manager/cert-manager pkg/issuer/ca/setup.go; cert-manager/cert-manager pkg/controller/issuers/sync.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error getting keypair for CA issuer: {reason...}'
     - 'Error initializing issuer: {reason...}'
@@ -2133,11 +2137,11 @@
   en:
     title: 'the issuer failed to initialize: {reason}'
     why: The issuer cannot issue or renew certificates until this is fixed.
-    fix: Fix the reported error in the issuer or its Secret.
+    fix: 'Correct what the error names in the issuer or its Secret.'
   zh:
     title: '签发者初始化失败：{reason}'
     why: 修复之前，该签发者无法签发或续期证书。
-    fix: 在签发者或其 Secret 中修复报告的错误。
+    fix: '在签发者或其 Secret 中修正报错中提到的内容。'
   next:
     - kubectl describe issuers,clusterissuers -A
   samples:
@@ -2147,7 +2151,7 @@
   source: cert-manager/cert-manager pkg/controller/acmeorders/sync.go; cert-manager/cert-manager pkg/controller/acmeorders/util.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no configured challenge solvers can be used for this challenge'
     - 'Failed to determine a valid solver configuration for the set of domains'
@@ -2170,7 +2174,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'requires permission ''com.cloudflare.api.{right}'''
   en:
     title: 'the Cloudflare API token lacks the permission {right}'
@@ -2188,7 +2192,7 @@
   severity: critical
   site: [api-server]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Forbidden'
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Service Unavailable'
@@ -2213,7 +2217,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/dns/route53/route53.go; cert-manager/cert-manager pkg/issuer/acme/dns/cloudflare/cloudflare.go; cert-manager/cert-manager pkg/controller/acmechallenges/sync.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   unless: [is not authorized to perform, InvalidClientTokenId]
   superseded_by: cloudflare-token-right
   patterns:
@@ -2225,11 +2229,11 @@
   en:
     title: 'cert-manager cannot present the ACME challenge: {reason}'
     why: For DNS-01, credentials are often missing or lack permissions. For HTTP-01, the solver's pod or Ingress may have been rejected.
-    fix: Fix the reported error. By default, Secrets referenced by a ClusterIssuer must be in cert-manager's namespace.
+    fix: 'Check the solver''s settings and credentials in the issuer. By default, Secrets referenced by a ClusterIssuer must be in cert-manager''s namespace.'
   zh:
     title: 'cert-manager 无法部署 ACME 质询：{reason}'
     why: DNS-01：常见原因是凭据缺失或权限不足；HTTP-01：求解器的 Pod 或 Ingress 可能被拒绝。
-    fix: 修复报告的错误。默认情况下，ClusterIssuer 引用的 Secret 必须位于 cert-manager 所在的命名空间。
+    fix: '检查签发者中求解器的设置和凭据。默认情况下，ClusterIssuer 引用的 Secret 必须位于 cert-manager 所在的命名空间。'
   next:
     - kubectl describe challenges -A
   samples:
@@ -2240,7 +2244,7 @@
   source: cert-manager/cert-manager pkg/issuer/acme/dns/util/cache.go; cert-manager/cert-manager pkg/issuer/acme/dns/route53/route53.go; cert-manager/cert-manager pkg/issuer/acme/dns/cloudflare/cloudflare.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'zone {zone} not found in Route 53 for domain {host}'
     - 'Zone {zone} not found for domain {host}'
@@ -2264,7 +2268,7 @@
   source: cert-manager/cert-manager internal/controller/certificates/policies/checks.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Secret was issued for "{certificate_name}". If this message is not transient'
   en:
     title: 'the Secret was issued for a different Certificate, {certificate_name}'
@@ -2283,7 +2287,7 @@
   source: cert-manager/cert-manager internal/controller/certificates/policies/checks.go; cert-manager/cert-manager pkg/controller/certificatesigningrequests/acme/acme.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   superseded_by: certmanager-not-ready
   patterns:
     - 'Issuing certificate as Secret does not exist'
@@ -2309,7 +2313,7 @@
   severity: info
   site: [api-server, service]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'secret is not well-formed, cannot update webhook configurations'
   en:
@@ -2327,7 +2331,7 @@
   source: cert-manager/cert-manager pkg/controller/certificates/keymanager/keymanager_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'User intervention required: existing private key in Secret "{secret}" does not match requirements'
   en:
     title: the existing private key does not match the Certificate, and cert-manager is not allowed to rotate it
@@ -2346,7 +2350,7 @@
   source: cert-manager/cert-manager pkg/controller/certificate-shim/sync.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not determine issuer for ingress due to bad annotations: {reason...}'
     - 'Skipped a TLS block: {reason...}'
@@ -2368,7 +2372,7 @@
   source: cert-manager/cert-manager pkg/issuer/vault/setup.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to initialize Vault client'
     - 'Failed to verify Vault is initialized and unsealed'
@@ -2389,7 +2393,7 @@
   source: cert-manager/cert-manager pkg/controller/controller.go; cert-manager/cert-manager pkg/controller/certificaterequests/sync.go; cert-manager/cert-manager internal/controller/certificates/policies/checks.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 're-queuing item due to optimistic locking on resource'
     - 'Not signing CertificateRequest until it is Approved'
@@ -2401,7 +2405,7 @@
   source: cert-manager/cert-manager pkg/server/tls/dynamic_source.go
   severity: info
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to generate serving certificate, retrying'
   en:
@@ -2421,7 +2425,7 @@
   source: kubernetes-sigs/external-dns controller/controller.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'All records are already up to date'
   en:
@@ -2439,7 +2443,7 @@
   source: kubernetes-sigs/external-dns provider/azure/azure_private_dns.go
   severity: harmless
   role: noise
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Failed to extract targets for ''{record}'' with type ''{type}'''
   en:
     title: 'harmless: external-dns skipped the {type} record {record} because it cannot read its targets'
@@ -2456,7 +2460,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'is not authorized to perform: route53:{action}'
   en:
     title: 'the AWS identity is not authorized to perform route53:{action}'
@@ -2477,7 +2481,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Invalid request headers (6003)'
     - '6003: Invalid request headers'
@@ -2498,7 +2502,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Throttling: Rate exceeded'
     - 'ThrottlingException: Rate exceeded'
@@ -2518,7 +2522,7 @@
   source: kubernetes-sigs/external-dns provider/aws/aws.go; kubernetes-sigs/external-dns provider/cloudflare/cloudflare_batch.go; kubernetes-sigs/external-dns controller/controller.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to do run once: {reason...}'
     - 'records retrieval failed: {reason...}'
@@ -2530,11 +2534,11 @@
   en:
     title: 'DNS records failed to sync: {reason|the record to change was not found}'
     why: The message usually comes from external-dns, which retries on its next sync, every minute by default, or exits if the error is fatal. The affected records stay out of date until a sync succeeds. Any Route 53 client can report InvalidChangeBatch.
-    fix: Fix the reported error. Check the credentials, permissions and connectivity to the DNS provider.
+    fix: 'Check the credentials, permissions and connectivity to the DNS provider.'
   zh:
     title: 'DNS 记录同步失败：{reason|找不到要修改的记录}'
     why: 该消息通常来自 external-dns，它会在下次同步时重试（默认每分钟一次），遇到致命错误则退出。同步成功之前，受影响的记录不会更新。任何 Route 53 客户端都可能报告 InvalidChangeBatch。
-    fix: 修复报告的错误。检查凭据、权限以及与 DNS 服务商的连接。
+    fix: '检查凭据、权限以及与 DNS 服务商的连接。'
   next:
     - run: kubectl get pods -A
       en: the name of the external-dns pod, to read its logs
@@ -2546,7 +2550,7 @@
   source: kubernetes-sigs/external-dns provider/awssd/aws_sd.go; kubernetes-sigs/external-dns endpoint/endpoint.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'because owner id does not match, found: "{found}", required: "{required}"'
   en:
@@ -2566,7 +2570,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: "Tried to create resource record set [name='{record}', type='{type}'] but it already exists"
   en:
     title: 'Route 53 cannot create the record {record} because it already exists'
@@ -2583,7 +2587,7 @@
   source: kubernetes-sigs/external-dns provider/ns1/ns1.go; kubernetes-sigs/external-dns provider/azure/azure_private_dns.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'Skipping record {record} because no hosted zone matching record DNS Name was detected'
@@ -2606,7 +2610,7 @@
   source: kubernetes-sigs/external-dns provider/pihole/client.go; kubernetes-sigs/external-dns docs/tutorials/pihole.md
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'unsupported endpoint {record} TXT'
   en:
@@ -2624,7 +2628,7 @@
   source: kubernetes-sigs/external-dns source/informers/informers.go; kubernetes-sigs/external-dns docs/faq.md
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to sync *v1.{kind}: context deadline exceeded'
     - 'failed to sync *v1.{kind} after'
@@ -2645,7 +2649,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to allocate IP for "{service}": no available IPs'
     - 'Failed to allocate IP for "{service}": no available IPs in pool {pool}'
@@ -2671,7 +2675,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   programs: [metallb, controller, speaker]
   patterns:
     - 'Failed to allocate IP for "{service}": {reason...}'
@@ -2697,7 +2701,7 @@
   severity: info
   site: [entry]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'controller not synced yet, cannot allocate IP'
   en:
@@ -2716,7 +2720,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to allocate IP for "{service}": ["{address}"] is not allowed in config'
     - '"{address}" is not allowed in config'
@@ -2740,7 +2744,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'can''t change sharing key for "{service}", address also in use by {others...}'
   en:
     title: 'the requested IP address is already used by {others}'
@@ -2760,7 +2764,7 @@
   severity: critical
   site: [entry]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to create BGP session'
     - 'BGP session down'
@@ -2780,7 +2784,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
   en:
     title: 'two MetalLB address ranges overlap in {other}'
@@ -2798,7 +2802,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'speaker''s node has labeled ''node.kubernetes.io/exclude-from-external-load-balancers'''
   en:
@@ -2819,7 +2823,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'skipping should announce … no available nodes'
   en:
@@ -2840,7 +2844,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'couldn''t auto-discover subnets: {reason...}'
     - 'unable to resolve at least one subnet'
@@ -2867,7 +2871,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'subnets count less than minimal required count: {found} < {wanted}'
   en:
     title: 'the AWS load balancer needs subnets in {wanted} Availability Zones but has {found}'
@@ -2887,7 +2891,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed build model due to couldn''t find all security groups: {reason...}'
     - 'Failed build model due to couldn''t find all subnets, {reason...}'
@@ -2909,7 +2913,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Failed build model due to conflicting {what...}: …'
   unless: 'IngressClassParams'
   en:
@@ -2930,7 +2934,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'A load balancer with the same name ''{balancer}'' exists, but with different settings'
   en:
     title: 'the AWS account already has a different load balancer named {balancer}'
@@ -2950,7 +2954,7 @@
   severity: warning
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'deletion_protection is enabled, cannot delete the ingress: {balanced}'
     - 'deletion_protection is enabled, cannot delete the service: {balanced}'
@@ -2972,7 +2976,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'invalid ingress class: {resource} "{class}" not found'
   en:
     title: 'the IngressClass or its parameters were not found: {class}'
@@ -2991,7 +2995,7 @@
   source: kubernetes-sigs/external-dns provider/aws/aws.go; kubernetes-sigs/aws-load-balancer-controller controllers/ingress/group_controller.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed build model due to NoCredentialProviders: no valid providers in chain'
     - 'Failed build model due to … no EC2 IMDS role found'
@@ -3016,7 +3020,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'no certificate found for host: {host}'
     - 'couldn''t find certificate with matching hostnames: {host...}'
@@ -3039,7 +3043,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'expected exactly one securityGroup tagged with {tag} for eni {eni}'
     - 'failed to ensure load balancer: Multiple tagged security groups found for instance {machine}; ensure only the k8s security group is tagged'
@@ -3063,7 +3067,7 @@
   severity: warning
   site: [entry, service]
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Target.FailedHealthChecks'
     - 'Target.Timeout'
@@ -3084,7 +3088,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'cannot resolve pod ENI for pods: {pods...}'
   en:
     title: the AWS Load Balancer Controller cannot find the network interface (ENI) for some pods
@@ -3101,7 +3105,7 @@
   source: kubernetes-sigs/aws-load-balancer-controller pkg/k8s/node_utils.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'missing prefix hcloud://'
     - 'providerID {id} is invalid for EC2 instances'
@@ -3128,7 +3132,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'minimum field value of 1, CreateTargetGroupInput.Port'
     - 'TargetGroup port is empty. When using Instance targets, your service'
@@ -3149,7 +3153,7 @@
   source: https://github.com/cert-manager/cert-manager/issues/3645; https://github.com/cert-manager/cert-manager/pull/3113
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'failed calling webhook "{webhook}": … Address is not allowed'
   en:
     title: 'the EKS control plane cannot reach the webhook {webhook}'
@@ -3167,7 +3171,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'is not authorized to perform: elasticloadbalancing:{action}'
   en:
     title: 'the AWS identity is not authorized to perform elasticloadbalancing:{action}'
@@ -3186,7 +3190,7 @@
   source: aws/amazon-vpc-cni-k8s pkg/awsutils/awsutils.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'UnauthorizedOperation: You are not'
   en:
@@ -3205,7 +3209,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [not-supported]
   superseded_by: aws-lb-no-node-port
   patterns:
@@ -3214,11 +3218,11 @@
   en:
     title: 'the controller failed to reconcile the AWS load balancer: {reason}'
     why: The controller retries automatically.
-    fix: Fix the reported error, which usually concerns an annotation, a Service or an IAM permission.
+    fix: 'Correct what the error names, which is usually an annotation, a Service or an IAM permission.'
   zh:
     title: '控制器未能调谐 AWS 负载均衡器：{reason}'
     why: 控制器会自动重试。
-    fix: 修复报告的错误，它通常与注解、Service 或 IAM 权限有关。
+    fix: '修正报错中提到的内容，它通常与注解、Service 或 IAM 权限有关。'
   next:
     - kubectl describe {object}
   samples:
@@ -3229,7 +3233,7 @@
   severity: critical
   site: [entry]
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Translation failed: invalid ingress spec: {reason...}'
     - 'Error syncing to GCP: error running load balancer syncing routine: {reason...}'
@@ -3238,11 +3242,11 @@
   en:
     title: 'the controller failed to sync the Google Cloud load balancer: {reason}'
     why: The controller retries automatically.
-    fix: Fix the reported error, which usually concerns a Service, an annotation or a quota.
+    fix: 'Correct what the error names, which is usually a Service, an annotation or a quota.'
   zh:
     title: '控制器未能同步 Google Cloud 负载均衡器：{reason}'
     why: 控制器会自动重试。
-    fix: 修复报告的错误，它通常与 Service、注解或配额有关。
+    fix: '修正报错中提到的内容，它通常与 Service、注解或配额有关。'
   next:
     - kubectl describe {object}
   samples:
@@ -3254,7 +3258,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
   en:
     title: 'the Google Cloud load balancer cannot use the Service {service} of type {type}'
@@ -3274,7 +3278,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
   en:
     title: the Ingress has both HTTP and HTTPS disabled, so its load balancer cannot be configured
@@ -3294,7 +3298,7 @@
   severity: critical
   site: [entry]
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … An active proxy-only subnetwork is required in the same region and VPC'
     - 'An active proxy-only subnetwork is required in the same region and VPC'
@@ -3313,7 +3317,7 @@
   source: kubernetes/ingress-gce pkg/loadbalancers/forwarding_rules.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … the given static IP name {address} doesn''t translate to an existing static IP'
     - 'failed to ensure load balancer: requested ip "{address}" is neither static nor assigned to the LB'
@@ -3337,7 +3341,7 @@
   source: kubernetes/ingress-gce pkg/l4/resources/forwarding_rules.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'Error syncing to GCP: error running load balancer syncing routine: … ''{address}''. Specified IP address is in-use and would result in a conflict'
   en:
     title: 'the IP address {address} is already in use by another resource'
@@ -3356,7 +3360,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have authorization to perform action ''{action}'''
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have permission to perform action ''{action}'''
@@ -3379,7 +3383,7 @@
   source: istio/istio pilot/cmd/pilot-agent/status/ready/probe.go; istio/istio pilot/cmd/pilot-agent/status/server.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
     - 'config not received from XDS server (is Istiod running?)'
@@ -3399,11 +3403,36 @@
   samples:
     - 'Envoy proxy is NOT ready: config not received from XDS server (is Istiod running?): cds updates: 0 successful, 0 rejected; lds updates: 0 successful, 0 rejected'
 
+- id: istio-no-listeners
+  source: istio/istio pilot/cmd/pilot-agent/status/ready/probe.go
+  severity: critical
+  role: state
+  speakers: [pod, controller, tool, installer]
+  matches_info: true
+  patterns:
+    - 'config not received from XDS server (is Istiod running?): cds updates: {count} successful, 0 rejected; lds updates: 0 successful'
+    - 'config not received from Pilot (is Pilot running?): cds updates: {count} successful, 0 rejected; lds updates: 0 successful'
+  unless: 'cds updates: 0 successful'
+  en:
+    title: the proxy is connected to istiod, but has accepted no listeners
+    why: The proxy has received its clusters (CDS), so the connection works. Either istiod has sent no listeners (LDS), or Envoy has rejected them.
+    fix: If `rejected` is above 0, the proxy's log names the invalid listener; correct the EnvoyFilter or Gateway behind it. Otherwise, search the istiod log for this pod's name.
+  zh:
+    title: 代理已连接 istiod，但没有接受任何监听器
+    why: 代理已收到集群配置（CDS），说明连接正常。可能是 istiod 没有下发监听器（LDS），或 Envoy 拒绝了它们。
+    fix: 如果 `rejected` 大于 0，代理日志会指出无效的监听器；请修正对应的 EnvoyFilter 或 Gateway。否则，在 istiod 日志中搜索该 Pod 的名称。
+  next:
+    - run: kubectl logs -n istio-system deploy/istiod --tail=200
+      en: errors about this proxy
+      zh: 与该代理有关的错误
+  samples:
+    - 'Envoy proxy is NOT ready: config not received from XDS server (is Istiod running?): cds updates: 1 successful, 0 rejected; lds updates: 0 successful, 1 rejected'
+
 - id: envoy-no-control-plane
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'gRPC config stream closed: 14, {reason...}'
   en:
@@ -3423,7 +3452,7 @@
   source: istio/istio pkg/security/authentication.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'code = Unauthenticated desc = authentication failure'
     - 'Failed to authenticate client from {address}: {reason...}'
@@ -3444,7 +3473,7 @@
   source: istio/istio pilot/cmd/pilot-agent/status/ready/probe.go; istio/istio pilot/cmd/pilot-agent/status/server.go
   severity: info
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Envoy proxy is NOT ready: failed to get readiness stats'
     - 'Envoy proxy is NOT ready: failed retrieving Envoy stats'
@@ -3465,7 +3494,7 @@
   source: istio/istio operator/pkg/install/install.go; istio/istio operator/pkg/install/wait.go
   severity: critical
   role: outcome
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: '✘ {part...} encountered an error: failed to wait for resource: resources not ready after {time}'
   en:
     title: 'an Istio component did not become ready: {part}'
@@ -3483,7 +3512,7 @@
   source: istio/istio pilot/cmd/pilot-agent/status/ready/probe.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'config received from XDS server, but was rejected'
     - 'ACK ERROR {proxy}'
@@ -3508,7 +3537,7 @@
   source: istio/istio security/pkg/nodeagent/cache/secretcache.go; istio/istio pkg/security/retry.go; istio/istio security/pkg/nodeagent/sds/sdsservice.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   covers: [connection-refused]
   patterns:
     - 'failed to warm certificate: {reason...}'
@@ -3532,7 +3561,7 @@
   source: istio/istio tools/istio-iptables/pkg/cmd/root.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'iptables validation failed; workload is not ready for Istio'
   en:
     title: Istio traffic redirection is not set up for the pod
@@ -3549,7 +3578,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'RBAC: access denied'
     - 'rbac_access_denied_matched_policy['
@@ -3570,7 +3599,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'maybe a NetworkPolicy is blocking HBONE port 15008'
   en:
     title: a NetworkPolicy or firewall may be blocking HBONE port 15008, which ambient mode requires
@@ -3589,7 +3618,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Jwt is missing'
     - 'Jwt is expired'
@@ -3614,7 +3643,7 @@
   source: istio/istio pkg/config/analysis/msg/messages.gen.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: '[IST0101] ({what...}) Referenced {kind} not found: "{reference}"'
   en:
     title: 'the mesh configuration references {reference}, which was not found'
@@ -3633,7 +3662,7 @@
   source: istio/istio pkg/config/analysis/msg/messages.gen.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error [IST{code}] ({thing...}) {finding...}'
     - 'Warning [IST{code}] ({thing...}) {finding...}'
@@ -3652,7 +3681,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to obtain identity error='
     - 'linkerd_proxy_identity_client::certify: Failed to obtain identity'
@@ -3677,7 +3706,7 @@
   source: linkerd/linkerd2 pkg/issuercerts/issuercerts.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - '{certificate} not valid anymore. Expired on {date}'
     - 'issuer certificate is not valid anymore. Expired on {date}'
@@ -3697,7 +3726,7 @@
   source: unconfirmed
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'unauthorized request on route'
     - 'linkerd_app_inbound::policy::http: Request denied'
@@ -3719,7 +3748,7 @@
   source: unconfirmed
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'service in fail-fast'
   en:
     title: the Linkerd proxy has no available endpoints and is failing requests immediately
@@ -3736,7 +3765,7 @@
   source: linkerd/linkerd2 pkg/healthcheck/healthcheck.go
   severity: critical
   role: state
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'The "{pod}" pod''s "{container}" container is not ready'
     - 'pod/{pod} container {container} is not ready'
@@ -3761,7 +3790,7 @@
   source: oauth2-proxy/oauth2-proxy pkg/validation/cookie.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns: 'must be 16, 24, or 32 bytes to create an AES cipher, but is {length} bytes'
   en:
     title: 'the oauth2-proxy cookie secret is {length} bytes long instead of 16, 24 or 32'
@@ -3780,7 +3809,7 @@
   source: oauth2-proxy/oauth2-proxy pkg/providers/oidc/provider.go
   severity: critical
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'issuer did not match the issuer returned by provider, expected "{expected}" got "{got}"'
     - 'issuer URL provided to client ("{expected}") did not match the issuer URL returned by provider ("{got}")'
@@ -3801,7 +3830,7 @@
   source: oauth2-proxy/oauth2-proxy oauthproxy.go
   severity: critical
   role: wrapper
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error redeeming code during OAuth2 callback: {reason...}'
     - '"error":"invalid_client"'
@@ -3824,7 +3853,7 @@
   source: oauth2-proxy/oauth2-proxy oauthproxy.go; oauth2-proxy/oauth2-proxy pkg/apis/middleware/session.go
   severity: warning
   role: cause
-  speakers: any
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'Invalid authentication via OAuth2: unauthorized'
     - 'email in id_token ({email}) isn''t verified'

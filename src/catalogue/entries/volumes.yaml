@@ -667,11 +667,11 @@
   en:
     title: the PVC's volume cannot be provisioned
     why: 'The provisioner reports: {reason|provisioning failed}.'
-    fix: Fix the reported error. The provisioner retries automatically.
+    fix: 'Check the parameters of the StorageClass and the free space or quota of the storage system, then the log of the CSI controller pod. The provisioner retries automatically.'
   zh:
     title: 无法为 PVC 制备卷
     why: '制备器报告：{reason|制备失败}。'
-    fix: 修复报告的错误，制备器会自动重试。
+    fix: '检查 StorageClass 的参数和存储系统的剩余空间或配额，再查看 CSI 控制器 Pod 的日志。制备器会自动重试。'
   next:
     - kubectl describe pvc{in}
     - run: kubectl get pods -A
@@ -1016,11 +1016,11 @@
   en:
     title: 'the disk {volume} cannot be detached from {machine}: {reason}'
     why: A single-node volume cannot be attached elsewhere until it is detached.
-    fix: Fix the reported error. Kubernetes retries automatically.
+    fix: 'Check the state of the disk and the machine in the storage system, then the log of the CSI controller pod. Kubernetes retries automatically.'
   zh:
     title: 磁盘 {volume} 无法从 {machine} 分离：{reason}
     why: 单节点卷在分离之前无法挂接到其他节点。
-    fix: 修复报告的错误，Kubernetes 会自动重试。
+    fix: '在存储系统中检查该磁盘和机器的状态，再查看 CSI 控制器 Pod 的日志。Kubernetes 会自动重试。'
   next:
     - kubectl get volumeattachments
   samples:
@@ -1409,6 +1409,30 @@
     - 'Error: stat /var/snap/microk8s/common/var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b1c9e/mount: no such file or directory'
     - 'mount: special device /var/lib/k0s/kubelet/plugins/kubernetes.io/csi/pv/pvc-3f6b1c9e/globalmount does not exist.'
 
+- id: mount-left-over
+  source: kubernetes/kubernetes pkg/volume/csi/csi_attacher.go
+  severity: critical
+  site: [kubelet, storage]
+  role: cause
+  speakers: any
+  patterns:
+    - 'failed to create dir … mkdir {path}/globalmount: file exists'
+    - 'failed to create dir … mkdir {path}/mount: file exists'
+  en:
+    title: a stale mount on the node blocks the volume
+    why: The mount point exists, but the kubelet cannot read it. Usually its storage connection or FUSE process was lost while the volume was mounted.
+    fix: On the pod's node, stop what still uses that path and unmount it with `umount`. The kubelet then mounts the volume again. Do not delete files below it.
+  zh:
+    title: 节点上失效的挂载阻止了卷的挂载
+    why: 挂载点存在，但 kubelet 无法读取。通常是卷挂载期间，存储连接或 FUSE 进程中断了。
+    fix: 在 Pod 所在节点上，停止仍在使用该路径的进程，并用 `umount` 卸载它。kubelet 随后会重新挂载该卷。不要删除其下的文件。
+  next:
+    - node: 'findmnt | grep -F {path}'
+      en: the stale mount and its source
+      zh: 失效的挂载及其来源
+  samples:
+    - 'attacher.MountDevice failed to create dir "/var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-52d1/globalmount": mkdir /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-52d1/globalmount: file exists'
+
 - id: fuse-not-allowed
   source: unconfirmed
   severity: critical
@@ -1667,11 +1691,11 @@
   en:
     title: the volume {volume} cannot be attached or mounted
     why: 'The reported error is: {reason}.'
-    fix: Fix the reported error. Kubernetes retries automatically.
+    fix: 'For a failed mount, read the log of the CSI node plugin on the pod''s node; for a failed attach, that of the CSI controller. Kubernetes retries automatically.'
   zh:
     title: 卷 {volume} 无法挂接或挂载
     why: '报告的错误：{reason}。'
-    fix: 修复报告的错误，Kubernetes 会自动重试。
+    fix: '挂载失败时，查看 Pod 所在节点上 CSI 节点插件的日志；挂接失败时，查看 CSI 控制器的日志。Kubernetes 会自动重试。'
   next:
     - kubectl describe {object}
     - kubectl get pv {volume}
@@ -1789,11 +1813,11 @@
   en:
     title: '{driver|the storage driver} cannot expand the volume {volume}'
     why: 'The resize failed: {reason}.'
-    fix: Fix the reported error. Common causes are a quota, the disk type's maximum size and missing permissions.
+    fix: 'Check for a quota, the disk type''s maximum size and missing permissions.'
   zh:
     title: '{driver|存储驱动} 无法扩容 {volume}'
     why: '扩容失败：{reason}。'
-    fix: 修复报告的错误。常见原因是配额、磁盘类型的最大容量和权限不足。
+    fix: '检查以下常见原因：配额、磁盘类型的最大容量和权限不足。'
   next:
     - kubectl describe pvc{in}
   samples:
@@ -1961,11 +1985,11 @@
   en:
     title: 'an attempt to create or update the snapshot failed: {reason}'
     why: The snapshot cannot be restored until it is ready. The source volume is not affected.
-    fix: Fix the reported error. The controller retries automatically, so a conflict ("the object has been modified") usually needs no action.
+    fix: 'Read the log of the csi-snapshotter container in the CSI controller pod. The controller retries automatically, so a conflict ("the object has been modified") usually needs no action.'
   zh:
     title: '创建或更新快照的一次尝试失败：{reason}'
     why: 快照就绪之前无法用于恢复。源卷不受影响。
-    fix: 修复报告的错误。控制器会自动重试，因此冲突（“the object has been modified”）通常无需处理。
+    fix: '查看 CSI 控制器 Pod 中 csi-snapshotter 容器的日志。控制器会自动重试，因此冲突（“the object has been modified”）通常无需处理。'
   next:
     - kubectl get volumesnapshot{all}
     - kubectl get volumesnapshotclass

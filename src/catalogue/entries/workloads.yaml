@@ -247,7 +247,6 @@
   speakers: any
   patterns:
     - 'object is being deleted: pods "{pod}" already exists'
-    - 'object is being deleted: {kind} "{pod}" already exists'
   en:
     title: '{pod} cannot be recreated until the old object is deleted'
     why: The old object is still terminating or waiting on a finalizer.
@@ -564,11 +563,11 @@
   en:
     title: the controller cannot create the workload's pods
     why: 'Usually the API server rejected the pod. The error is: {reason}.'
-    fix: Fix the reported error, usually in the pod template. The controller retries automatically with backoff.
+    fix: 'Correct what the error names, usually in the pod template. The controller retries automatically with backoff.'
   zh:
     title: 控制器无法为工作负载创建 Pod
     why: 常见原因是 API 服务器拒绝了该 Pod。错误为：{reason}。
-    fix: 修复报告的错误（通常在 Pod 模板中）。控制器会按退避间隔自动重试。
+    fix: '修正报错中提到的内容（通常在 Pod 模板中）。控制器会按退避间隔自动重试。'
   next:
     - kubectl get events{all} --field-selector reason=FailedCreate
   samples:
@@ -653,6 +652,7 @@
   source: kubernetes/kubernetes pkg/controller/deployment/sync.go
   severity: warning
   role: state
+  tags: [symptom]
   speakers: any
   superseded_by: [workload-unavailable, deploy-rollout-stuck]
   patterns: 'Deployment does not have minimum availability'
@@ -700,11 +700,11 @@
   en:
     title: the Deployment cannot create its new ReplicaSet
     why: 'The rollout cannot start, usually because the API server rejected the ReplicaSet. The error is: {reason}.'
-    fix: Fix the reported error. Common causes are an exceeded ReplicaSet quota and an unavailable webhook.
+    fix: 'Check for an exceeded ReplicaSet quota or an unavailable webhook.'
   zh:
     title: Deployment 无法创建新的 ReplicaSet
     why: 发布无法开始，通常是因为 API 服务器拒绝了该 ReplicaSet。错误为：{reason}。
-    fix: 修复报告的错误。常见原因是 ReplicaSet 配额超限或 Webhook 不可用。
+    fix: '检查以下常见原因：ReplicaSet 配额超限或 Webhook 不可用。'
   next:
     - kubectl describe deployments{all}
   samples:
@@ -748,11 +748,11 @@
   en:
     title: 'the PVC {claim} cannot be created, so {pod} cannot start'
     why: 'The error is: {reason}.'
-    fix: Fix the reported error, usually an exceeded storage quota or an invalid value in volumeClaimTemplates.
+    fix: 'Correct what the error names, usually an exceeded storage quota or an invalid value in volumeClaimTemplates.'
   zh:
     title: '无法创建 PVC {claim}，因此 {pod} 无法启动'
     why: '错误为：{reason}。'
-    fix: 修复报告的错误，通常是存储配额超限，或 volumeClaimTemplates 中的值无效。
+    fix: '修正报错中提到的内容，通常是存储配额超限，或 volumeClaimTemplates 中的值无效。'
   next:
     - kubectl describe quota{in}
     - kubectl describe statefulsets{all}
@@ -935,6 +935,7 @@
     - 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
     - 'too many missed start time (> 100). Set or decrease .spec.startingDeadlineSeconds or check clock skew'
     - 'too many missed start time'
+    - 'Cannot determine if {namespace}/{cronjob} needs to be started: too many missed start time (> 100). Set or decrease .spec.startingDeadlineSeconds'
   en:
     title: the CronJob missed more than 100 scheduled runs
     why: Usually the CronJob was suspended or blocked by a long-running Job, the control plane was down, or the clock was wrong.
@@ -1002,11 +1003,11 @@
   en:
     title: 'the CronJob could not create its Job'
     why: 'The error is: {reason}.'
-    fix: Fix the reported error, usually an exceeded quota or a jobTemplate that an admission policy rejects.
+    fix: 'Correct what the error names, usually an exceeded quota or a jobTemplate that an admission policy rejects.'
   zh:
     title: 'CronJob 无法创建 Job'
     why: '错误为：{reason}。'
-    fix: 修复报告的错误，通常是配额超限，或 jobTemplate 被准入策略拒绝。
+    fix: '修正报错中提到的内容，通常是配额超限，或 jobTemplate 被准入策略拒绝。'
   next:
     - kubectl describe cronjobs{all}
   samples:
@@ -1904,11 +1905,11 @@
   en:
     title: 'the endpoints of Service {service} could not be updated'
     why: 'The error is: {reason}. Until an update succeeds, traffic may go to pods that no longer exist.'
-    fix: Fix the reported error if it recurs; the controller retries. Ignore it if the namespace is being deleted.
+    fix: 'If it recurs, check the health of the API server and any admission webhook for endpoints; the controller retries. Ignore it if the namespace is being deleted.'
   zh:
     title: '无法更新 Service {service} 的端点'
     why: '错误为：{reason}。更新成功之前，流量可能会发往已不存在的 Pod。'
-    fix: 控制器会重试；如果反复出现，请修复报告的错误。命名空间正在删除时可以忽略。
+    fix: '控制器会重试；如果反复出现，请检查 API 服务器的健康状况和针对端点的准入 Webhook。命名空间正在删除时可以忽略。'
   next:
     - kubectl get endpointslices{all}
   samples:

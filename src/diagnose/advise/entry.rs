@@ -1,13 +1,13 @@
 //! The title, reason, fix and commands of a candidate that the catalogue explains.
 
-use crate::base::time::age;
 use crate::catalogue::Meaning;
-use crate::catalogue::chain::Chain;
+use crate::catalogue::chain::{Chain, Fit};
 use crate::catalogue::entry::{Harm, fill_slots};
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::mentioned;
 use crate::diagnose::advise::steps::Advice;
 use crate::diagnose::candidate::{Reading, workload_key};
+use crate::diagnose::duration::duration;
 use crate::diagnose::entry_fix::{fix, hazards};
 use crate::diagnose::entry_title;
 use crate::diagnose::prelude::*;
@@ -24,7 +24,11 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     let caller = message.statement.object.as_ref().filter(|id| candidate.subject.kind == Kind::Service && candidate.also.contains(id));
     let subject = &caller.unwrap_or(&candidate.subject).clone();
     // The wrapper's own advice is better than a generic one if it was written for this cause.
-    let advisor = if chain.outer.entry.covers(chain.cause().entry) { &chain.outer } else { chain.cause() };
+    let advisor = if chain.outer.entry.covers(chain.cause().entry) || chain.cause().entry.has_tag(Tag::Status) {
+        &chain.outer
+    } else {
+        chain.cause()
+    };
     let wording = |name: &str| {
         let of_subject = || match name {
             "name" => Some(Wording::name(&subject.name)).filter(|_| subject.kind != Kind::Cluster),
@@ -55,17 +59,21 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     {
         candidate.why = candidate.why.then(&say!(why_error_starts, action));
     }
+    if chain.fit == Fit::Similar {
+        candidate.title = say!(title_possibly, title = candidate.title);
+        candidate.why = say!(why_similar).then(&candidate.why);
+    }
     if let Some(secs) = reading.overdue_secs {
         candidate.hazards.clear();
-        candidate.title = say!(title_overdue, title = candidate.title, n = secs / 60);
-        candidate.why = say!(why_overdue, age = age(secs));
+        candidate.title = say!(title_overdue, title = candidate.title, age = duration(secs));
+        candidate.why = say!(why_overdue, age = duration(secs));
         candidate.fix = say!(fix_overdue);
     }
     if let Some((sentence, span)) = value("address").and_then(|it| mentioned::holder(cluster, &it)) {
         candidate.why = candidate.why.then(&sentence);
         candidate.evidence.add(span, say!(note_has_address));
     } else if advisor.entry.is_generic()
-        && advisor.entry.has_tag(Tag::Unreachable)
+        && (advisor.entry.has_tag(Tag::Unreachable) || advisor.entry.has_tag(Tag::Symptom))
         && let Some(sentence) = value("address").and_then(|it| mentioned::usual_server(&it))
     {
         candidate.why = candidate.why.then(&sentence);

@@ -7,7 +7,7 @@ use crate::diagnose::texts::advise_mentioned as texts;
 use crate::model::query::pods as queries;
 
 /// Ports that are assigned to one server, or that nearly all of its installations use.
-const PORTS: [(&str, &str); 12] = [
+const PORTS: [(&str, &str); 13] = [
     ("53", "DNS"),
     ("2379", "etcd"),
     ("3306", "MySQL"),
@@ -19,6 +19,7 @@ const PORTS: [(&str, &str); 12] = [
     ("9200", "Elasticsearch"),
     ("10250", "kubelet"),
     ("15012", "istiod"),
+    ("15021", "istio-proxy"),
     ("27017", "MongoDB"),
 ];
 

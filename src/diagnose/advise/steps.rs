@@ -7,7 +7,7 @@ use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::{Call, Program};
 use crate::diagnose::finding::Place;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Message;
+use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::advise_steps as texts;
 use crate::model::object_ref::NODE;
 use crate::model::statement::Carrier;
@@ -153,6 +153,8 @@ pub(crate) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<
             Some(command!("journalctl {filter} -n 100 --no-pager", filter).suggest_on(node, say!(shows_earlier_errors)))
         }
         (Kind::Cluster, Some(Speaker::Tool | Speaker::Installer), _) | (Kind::Cluster, _, Carrier::Answer) => None,
+        // A line without a time may come from any tool, on any machine.
+        (Kind::Cluster, None, Carrier::Log) if !is_from_cluster(message) => None,
         (Kind::Cluster, ..) => Some(command!("kubectl get pods -A -o wide").suggest(say!(shows_pods_failing))),
         // There may be no cluster to ask yet.
         (Kind::Node, Some(Speaker::Installer), _) => None,
@@ -162,6 +164,12 @@ pub(crate) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<
         (kind, ..) if kind.name().is_empty() || kind.name().contains(' ') => None,
         (kind, ..) => Some(describe(kind.plural())),
     }
+}
+
+fn is_from_cluster(message: &Message<'_>) -> bool {
+    let text = message.statement.text.to_ascii_lowercase();
+    matches!(message.record, Record::Log(fact) if fact.last.is_some())
+        || text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| matches!(word, "pod" | "pods" | "container" | "namespace" | "svc"))
 }
 
 /// The purpose of a command, if the entry does not give one.

@@ -1,6 +1,6 @@
 //! An open message with a meaning → a candidate, with the severity and confidence that the text supports.
 
-use crate::catalogue::chain::Chain;
+use crate::catalogue::chain::{Chain, Fit};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Speaker};
@@ -75,11 +75,11 @@ fn confidence(message: &Message<'_>, chain: &Chain) -> Confidence {
     let statement = &message.statement;
     let is_bare_line = statement.carrier == Carrier::Log && statement.level == Level::Unknown && statement.program.is_none();
     match Depth::from(chain.cause().entry.role()) {
-        _ if chain.is_for_other_speaker => Confidence::Possible,
+        _ if chain.is_for_other_speaker || chain.fit == Fit::Similar => Confidence::Possible,
         Depth::Hearsay => Confidence::Possible,
         _ if is_bare_line || message.speaker == Some(Speaker::Person) || message.standing == Standing::Recurring => Confidence::Likely,
         _ if message.standing == Standing::Unknown && message.is_collected() => Confidence::Likely,
-        Depth::Cause if !chain.is_vague() => Confidence::Certain,
+        Depth::Cause if !chain.is_vague() && chain.fit == Fit::Exact => Confidence::Certain,
         _ => Confidence::Likely,
     }
 }
@@ -96,7 +96,13 @@ fn subject(message: &Message<'_>, chain: &Chain) -> Option<ObjectRef> {
         let namespace = namespace.or(statement.namespace).filter(|_| kind.namespaced() != Some(false)).map(str::to_owned);
         Some(ObjectRef { kind, namespace, name: name.to_owned() })
     };
-    statement.object.clone().filter(|it| !it.is_stand_in()).or_else(in_slot).or_else(|| statement.object.clone())
+    // A controller logs about other objects, and names them with their namespace.
+    let is_reconciled = |id: &ObjectRef| {
+        let path = ObjectRef::path(id.namespace.as_deref(), &id.name);
+        statement.carrier == Carrier::Log && path != id.name && statement.text.contains(&path)
+    };
+    let reconciled = in_slot().filter(is_reconciled);
+    reconciled.or_else(|| statement.object.clone().filter(|it| !it.is_stand_in())).or_else(in_slot).or_else(|| statement.object.clone())
 }
 
 fn note(carrier: Carrier) -> Wording {

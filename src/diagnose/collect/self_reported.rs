@@ -33,7 +33,8 @@ pub(super) fn chain(cluster: &Cluster, message: &Message<'_>) -> Option<Chain> {
                 return Some(Chain::of(known));
             }
             let why = if statement.text == value { String::new() } else { [": ", statement.text].concat() };
-            ("own-state", vec![quote(&[name, " is ", value, &why].concat())])
+            let is_release = statement.object.as_ref().is_some_and(|id| id.kind.name().to_ascii_lowercase().starts_with("helm release"));
+            (if is_release { "helm-release-state" } else { "own-state" }, vec![quote(&[name, " is ", value, &why].concat())])
         }
         None if statement.carrier == Carrier::Log && statement.level == Level::Fatal => ("program-gives-up", vec![quote(statement.text)]),
         None if matches!(message.record, Record::Log(_)) && message.standing != Standing::Recurring && !works_despite(cluster, message) => {

@@ -34,6 +34,7 @@ static PROGRAMS: &[(&[&str], Reads)] = &[
             "diff",
             "events",
             "explain",
+            "kustomize",
             "get",
             "logs",
             "options",

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::strings::truncate;
+use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_log_findings as texts;
@@ -64,7 +65,9 @@ pub fn is_from_pod(fact: &LogFact, pod: &ObjectRef) -> bool {
 /// The worst line in the log of a pod, if that was pasted. Warnings and lines without a level count if the catalogue knows them.
 pub fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
     let bad = |it: &LogFact| it.is_error() || matches!(it.level, Level::Unknown | Level::Warning) && !it.signature.is_empty();
-    let own = input.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && bad(it) && !is_noise(it));
+    // The user chose this log to show why the pod fails.
+    let is_chosen = |it: &LogFact| it.level == Level::Warning && !input.provenance.is_collected(it.span) && tells_of_failure(&it.message);
+    let own = input.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && (bad(it) || is_chosen(it)) && !is_noise(it));
     own.max_by_key(|it| (it.level != Level::Warning, !it.signature.is_empty(), it.level, it.last_span))
 }
 

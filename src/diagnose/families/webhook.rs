@@ -35,6 +35,8 @@ pub struct Failing<'a> {
     pub ignored: bool,
     /// Whether there is no route to it.
     pub unreachable: bool,
+    /// Whether the API server says that its Service does not exist.
+    pub is_removed: bool,
 }
 
 /// The kind of failure in an error. Certificates come first: their errors may have a timeout in the URL.
@@ -84,6 +86,7 @@ pub fn failing_webhooks<'a>(input: &'a Input<'_>, wanted: Failure) -> Vec<Failin
             spans: Vec::new(),
             ignored,
             unreachable: rest.contains("no route to host"),
+            is_removed: rest.contains("service \"") && rest.contains("\" not found"),
         });
         slot.service = slot.service.take().or_else(|| called_service(&call));
         slot.ignored &= ignored;

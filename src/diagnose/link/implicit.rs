@@ -5,18 +5,21 @@ use std::collections::BTreeSet;
 use crate::base::span::Seen;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::Speaker;
+use crate::diagnose::families::service_log::last_word;
 use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::link::Edge;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::Input;
+use crate::diagnose::read::{Input, Record};
 use crate::diagnose::texts::link_implicit as texts;
 use crate::model::query::pods::pod_status;
 
 pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
     let cluster = input.cluster;
     // These can be explained by something about another object.
-    let reaches_out = |it: &Candidate| it.has_tag(Tag::WaitsForClaim) || is_unnamed_outcome(it) || is_state_in_log(input, it);
+    let reaches_out = |it: &Candidate| {
+        it.has_tag(Tag::WaitsForClaim) || is_unnamed_outcome(it) || is_state_in_log(input, it) || is_of_service(it) || is_custom_state(it)
+    };
     let open: Vec<usize> = candidates.iter().enumerate().filter(|(_, it)| reaches_out(it)).map(|(at, _)| at).collect();
     let mut edges = Vec::new();
     for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
@@ -38,7 +41,8 @@ pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) 
 fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Wording> {
     let cluster = input.cluster;
     if cause.has_tag(Tag::WaitsForClaim) || effect.has_tag(Tag::WaitsForClaim) {
-        let is_near = cause.subject.namespace == effect.subject.namespace || effect.subject.kind == Kind::Cluster;
+        let is_near =
+            cause.subject.namespace == effect.subject.namespace || effect.subject.kind == Kind::Cluster || effect.subject.is_stand_in();
         let of_claim = cause.objects().any(|id| id.kind == Kind::PersistentVolumeClaim);
         return (effect.has_tag(Tag::WaitsForClaim) && of_claim && is_near).then(|| say!(pod_waiting_unbound));
     }
@@ -60,6 +64,12 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
     if effect.reading.is_none() && cause.messages.iter().any(|at| effect.messages.contains(at)) {
         return Some(say!(same_line_gives));
     }
+    if is_of_service(effect) && is_logged_by_service(input, cause, effect) {
+        return Some(say!(own_messages_report));
+    }
+    if is_custom_state(effect) && cause.depth > Depth::State && is_named_in_spec(cluster, &cause.subject, &effect.subject) {
+        return Some(say!(resource_depends, kind = cause.subject.kind.name(), name = cause.subject.name));
+    }
     if cause.has_tag(Tag::BlocksSandboxes) && lacks_sandbox(cluster, cause, effect) {
         return Some(say!(pod_networking_down));
     }
@@ -77,6 +87,35 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         _ => shares_workload && !cause.is_vague() && cause.severity >= effect.severity,
     };
     (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then(|| say!(own_messages_report))
+}
+
+fn is_custom_state(it: &Candidate) -> bool {
+    it.depth == Depth::State && matches!(it.subject.kind, Kind::Other(_))
+}
+
+/// Whether one custom resource is there to set up another, as an `InstallPlan` is for its operator.
+fn is_named_in_spec(cluster: &Cluster, holder: &ObjectRef, named: &ObjectRef) -> bool {
+    let is_beside = matches!(holder.kind, Kind::Other(_)) && holder.kind != named.kind && holder.namespace == named.namespace;
+    is_beside && cluster.others.get(holder).is_some_and(|it| it.below("spec").any(|(_, field)| field.value == named.name))
+}
+
+/// A service of a node has exited, or a kubelet waits for an API server that it may have to start itself.
+fn is_of_service(it: &Candidate) -> bool {
+    matches!(it.id, "node-service-ends" | "kubelet-api-unreachable")
+}
+
+/// Whether the service itself has logged the cause, whichever object the line is about.
+fn is_logged_by_service(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> bool {
+    let Some(Record::Log(fact)) = cause.reading.as_ref().and_then(|it| input.message(it.message)).map(|it| it.record) else { return false };
+    if cause.depth < Depth::Cause || cause.severity < effect.severity || input.provenance.is_collected(fact.span) {
+        return false;
+    }
+    if effect.id == "kubelet-api-unreachable" {
+        return fact.node(input) == effect.subject && (cause.has_tag(Tag::BlocksSandboxes) || fact.message.contains("RunPodSandbox"));
+    }
+    let is_quoted = |line| effect.evidence.iter().any(|it| it.span == line);
+    // A program that has given its reason did not exit because of an earlier error.
+    input.provenance.units.iter().any(|unit| unit.lines().any(is_quoted) && unit.wrote(fact) && last_word(input, unit).is_none())
 }
 
 /// A probe sees only a status or a refused connection from outside, so an error in the container's own log is the deeper reason.

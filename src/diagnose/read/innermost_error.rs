@@ -45,6 +45,8 @@ fn whole_reason(message: &str) -> Option<&str> {
     let inner = inner.trim().split(['\n', '\r']).next()?.split("\\n").next()?;
     // The scheduler appends why preemption does not help, which is not why the pod fits no node.
     let inner = inner.split(". preemption: ").next()?;
+    // nginx appends the client and its request.
+    let inner = inner.split(", client: ").next()?;
     // Log fields come after the message.
     let inner = inner.get(..fields(inner))?.trim_end();
     // Cloud SDKs append the request ID.
@@ -134,8 +136,8 @@ fn fields(text: &str) -> usize {
     let name = |at: usize| {
         let (before, name) = text.get(..at)?.rsplit_once('"')?;
         // Quoted IDs have digits: `sandbox "4f2c9a": plugin …`.
-        let plain = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'_');
-        (plain && before.len() >= MIN_REASON_LEN && before.ends_with([' ', '\t'])).then_some(before.len())
+        let plain = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphabetic() || matches!(byte, b'_' | b'.'));
+        (plain && before.len() >= MIN_REASON_LEN && before.ends_with([' ', '\t', '{'])).then(|| before.trim_end_matches('{').len())
     };
     text.match_indices("\": ").find_map(|(at, _)| name(at)).unwrap_or(text.len())
 }

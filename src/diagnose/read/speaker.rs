@@ -32,6 +32,21 @@ const RELAYS: [&str; 15] =
 /// Verbs of kubectl whose output is that of other programs.
 const RELAYING_VERBS: [&str; 8] = ["get", "describe", "events", "cluster-info", "logs", "exec", "run", "debug"];
 
+const OF_KUBECTL: [&str; 2] = ["Unable to connect to the server", "The connection to the server"];
+/// Programs that people also run inside a pod, to test a Service.
+const CLIENTS: [&str; 13] =
+    ["curl", "wget", "nc", "telnet", "ping", "nslookup", "dig", "grpcurl", "psql", "mysql", "mongosh", "redis-cli", "openssl"];
+
+/// Whether the speaker runs on a host, where advice about pods, Services and `NetworkPolicies` does not apply.
+pub(super) fn is_outside_pods(speaker: Option<Speaker>, carrier: Carrier, origin: Option<&Origin>) -> bool {
+    match speaker {
+        Some(Speaker::Installer) => true,
+        Some(Speaker::Node) => carrier == Carrier::Log,
+        Some(Speaker::Tool) => origin.is_some_and(|it| !CLIENTS.contains(&&*it.program)),
+        _ => false,
+    }
+}
+
 /// The speaker of a statement; `None` if the text does not show it.
 pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record<'_>, origin: Option<&Origin>) -> Option<Speaker> {
     let kind = statement.object.as_ref().map(|it| &it.kind);
@@ -46,6 +61,12 @@ pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record
         (Carrier::Status, _) if kind == Some(&Kind::Pod) => Some(Speaker::Node).filter(|_| statement.reason != Some("Error")),
         (Carrier::Status, _) => Some(if kind == Some(&Kind::Node) { Speaker::Node } else { Speaker::Controller }),
         (Carrier::Log, Record::Log(fact)) => of_log(cluster, fact, origin),
+        // kubectl prints its own errors in place of the log or the output that it was asked for.
+        (Carrier::Answer, _)
+            if origin.is_some_and(|it| it.verb == "logs") && OF_KUBECTL.iter().any(|it| statement.text.starts_with(it)) =>
+        {
+            Some(Speaker::Tool)
+        }
         // Any program can start a line with `error:`.
         (Carrier::Answer | Carrier::Log, _) => origin.and_then(of_command),
     }

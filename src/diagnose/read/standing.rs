@@ -73,6 +73,8 @@ pub(crate) enum Resolution {
     Unchosen,
     /// It is part of the normal replacement of a pod.
     Rollout,
+    /// The program was told to stop just before it.
+    Shutdown,
 }
 
 /// Whether something that last happened this many seconds ago, such as an exit or an eviction, is over.

@@ -1,5 +1,7 @@
 //! The errors that are in no finding, as the report lists them.
 
+use crate::catalogue::PEOPLE;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::ask_speaker;
 use crate::diagnose::diagnosis::Resolved;
 use crate::diagnose::finding::Evidence;
@@ -8,12 +10,19 @@ use crate::diagnose::read::standing::Standing;
 use crate::diagnose::render::reasoning::why_resolved;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::object_ref::ObjectRef;
+use crate::model::statement::Carrier;
 use crate::phrase;
 
 pub(super) fn unexplained(group: &ErrorGroup<'_>) -> Unexplained {
     let subject = subject(group);
+    let statement = &group.message.statement;
+    let typed = group.message.origin.map(|it| it.program.as_str()).filter(|_| group.message.speaker == Some(Speaker::Tool));
+    let writer = statement.program.filter(|it| statement.carrier == Carrier::Log && *it != PEOPLE).or(typed);
+    let summary = group.summary();
     Unexplained {
-        message: group.summary(),
+        message: writer
+            .filter(|it| !it.is_empty() && !summary.contains(it))
+            .map_or_else(|| summary.clone(), |it| format!("{it}: {summary}")),
         next: ask_speaker(group.message, &subject).map(|it| it.step()).into_iter().collect(),
         evidence: Evidence { span: group.message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
         subject,

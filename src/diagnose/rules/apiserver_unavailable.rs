@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "any kubectl command",
     depth: Depth::State,
+    restates: &["kube-service-unavailable"],
     site: &[Site::ApiServer],
     tags: &[Tag::BlocksApi],
     check,

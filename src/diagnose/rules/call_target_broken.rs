@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::families::broken_names::{meant_port, misnamed, printed_ports};
+use crate::diagnose::families::init_wait::running_init_container;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, list};
 use crate::diagnose::prelude::*;
@@ -56,10 +57,18 @@ fn failed_lookup<'a>(cluster: &Cluster, link: &Reference, failed: &[&'a LogFact]
     failed.iter().copied().filter(is_own).find(|fact| hosts(fact).any(|host| host.split('.').next() == Some(&link.wanted.name)))
 }
 
+/// Whether the address is a setting of an init container that is still running. Such a container usually waits for it.
+fn is_awaited(cluster: &Cluster, caller: &Spec, link: &Reference) -> bool {
+    let running = cluster.graph.pods_of(cluster, caller).find_map(running_init_container);
+    let declared = caller.pod_spec().map(|pod| pod.select("initContainers.*")).unwrap_or_default();
+    let container = declared.into_iter().find(|it| running.is_some_and(|running| it.text_at("name") == Some(&running.name)));
+    container.is_some_and(|it| it.select("env.*.value").into_iter().chain(it.select("command|args.*")).any(|it| it.span == link.field.span))
+}
+
 fn of_link(cluster: &Cluster, link: &Reference, error: Option<&LogFact>) -> Option<Candidate> {
     let (why_broken, caller) = (link.broken()?, cluster.graph.spec(&link.from)?);
     // Applications often name optional Services that are not installed.
-    if error.is_none() && (matches!(why_broken, Break::Missing(_)) || is_unchosen(cluster, caller)) {
+    if error.is_none() && !is_awaited(cluster, caller, link) && (matches!(why_broken, Break::Missing(_)) || is_unchosen(cluster, caller)) {
         return None;
     }
     let mut finding = if *why_broken == Break::NoPort { of_port(cluster, caller, link)? } else { of_name(cluster, caller, link)? };

@@ -17,7 +17,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let mut facts: Vec<_> = input.logs_meaning("client-cert-expired").collect();
+    // The API server that logs this is healthy. The harm shows on the node of the client.
+    let mut facts: Vec<_> = input.log_history().filter(|it| it.signature == "client-cert-expired").collect();
     facts.retain(|it| log_findings::is_from_program(it, "kube-apiserver"));
     let Some(first) = facts.first() else { return Vec::new() };
     let until = first.message.split_once("is after ").and_then(|(_, rest)| rest.split([' ', ',', ']', '"']).next()).unwrap_or("?");

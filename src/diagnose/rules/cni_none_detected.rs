@@ -1,10 +1,14 @@
 //! Nodes lack a pod network, and the list of all pods shows no network plugin: one cause for all of them.
 
+use std::collections::BTreeSet;
+
+use crate::base::span::Span;
 use crate::diagnose::families::pod_network::is_absent;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_cni_none_detected as texts;
 use crate::model::query::pods::list_names;
+use crate::model::query::workload::workload_name;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -17,19 +21,52 @@ pub(super) const RULE: Rule = Rule {
         Link::new("coredns-pending-no-cni", NETWORK),
         Link::new("coredns-not-ready", NETWORK),
         Link::new("pod-sandbox-failed", NETWORK),
+        Link::new("pod-held-up", OWN_PODS),
+        Link::new("crashloop", OWN_PODS),
     ],
     ..Rule::DEFAULT
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A kubelet is Ready only with a pod network. Some plugins run without pods.
-    if is_absent(input) && input.nodes.values().all(|node| node.is_ready() != Some(true)) {
-        finding(input).into_iter().collect()
-    } else {
-        Vec::new()
-    }
+    let is_new = is_absent(input) && input.nodes.values().all(|node| node.is_ready() != Some(true));
+    is_new.then(|| finding(input)).flatten().or_else(|| removed(input)).into_iter().collect()
 }
 
+/// A plugin that was uninstalled leaves its configuration behind, so the nodes stay Ready. Only the pods on the host network have a sandbox.
+fn removed(cluster: &Cluster) -> Option<Candidate> {
+    let sandbox = |pod: &Pod| pod.conditions.get("PodReadyToStartContainers").filter(|it| it.value.status == "False").map(|it| it.span);
+    let needs_network =
+        |pod: &&Pod| pod.node.is_some() && !pod.has_finished() && pod.fields.get("hostNetwork").is_none_or(|it| it.value != "true");
+    if !is_absent(cluster) {
+        return None;
+    }
+    let pods: Vec<(&Pod, Span)> =
+        cluster.pods.values().filter(needs_network).map(|pod| Some((pod, sandbox(pod)?))).collect::<Option<_>>()?;
+    let workloads: BTreeSet<&str> = pods.iter().map(|(pod, _)| workload_name(pod)).collect();
+    let ((_, first), rest) = pods.split_first().filter(|_| workloads.len() >= MIN_WORKLOADS)?;
+    let proof =
+        rest.iter().take(3).fold(Proof::new(*first, say!(note_no_sandbox)), |proof, (_, span)| proof.and(*span, say!(note_same_here)));
+    Some(
+        Candidate::critical(say!(title_removed, n = pods.len()))
+            .likely()
+            .also(pods.iter().map(|(pod, _)| pod.id.clone()).collect())
+            .why(say!(why_removed))
+            .fix(say!(fix))
+            .run(cluster_range())
+            .proof(proof),
+    )
+}
+
+/// The `podCIDR` of a node is only its slice of this range.
+fn cluster_range() -> Suggestion {
+    command!("kubectl get pods -n kube-system -l component=kube-controller-manager -o yaml | grep cluster-cidr").suggest(say!(shows))
+}
+
+/// Fewer workloads may lack a sandbox for reasons of their own.
+const MIN_WORKLOADS: usize = 3;
+
+const OWN_PODS: Because = |_, cause, effect| cause.also.contains(&effect.subject).then(|| say!(pods_get_no));
 const NETWORK: Because = |_, _, _| Some(say!(pods_get_no));
 
 fn finding(cluster: &Cluster) -> Option<Candidate> {
@@ -50,12 +87,7 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
             .also(all.iter().map(|(node, _)| node.id.clone()).collect())
             .why(say!(why))
             .fix(say!(fix))
-            .run(
-                command!(
-                    "kubectl get nodes -o jsonpath='{{range .items[*]}}{{.metadata.name}}{{\"\\t\"}}{{.spec.podCIDR}}{{\"\\n\"}}{{end}}'"
-                )
-                .suggest(say!(shows)),
-            )
+            .run(cluster_range())
             .proof(evidence),
     )
 }

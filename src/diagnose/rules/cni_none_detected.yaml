@@ -7,7 +7,13 @@ en:
   why: The kubelets are waiting for a pod network, and the full pod list shows no known network plugin. Kubernetes does not ship with one, so this is expected right after `kubeadm init`.
   fix: Install a network plugin, such as Calico, Cilium or Flannel, and configure it with the cluster's pod CIDR.
   shows: the pod CIDR that the plugin must use
+  title_removed: 'The pod network is missing: none of its {n} pods has a sandbox'
+  why_removed: Only pods on the host network are running, and the full pod list shows no known network plugin. It was probably uninstalled.
+  note_no_sandbox: the pod has no sandbox
 zh:
+  title_removed: 'Pod 网络缺失：使用它的 {n} 个 Pod 都没有沙箱'
+  why_removed: 只有使用主机网络的 Pod 在运行，而所有 Pod 的列表中没有已知的网络插件。插件很可能已被卸载。
+  note_no_sandbox: 该 Pod 没有沙箱
   summary: 没有安装网络插件。
   pods_get_no: 没有 Pod 网络，Pod 就得不到地址
   note_kubelet_reports: kubelet 报告没有网络

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::thousands;
 use crate::base::span::Seen;
+use crate::base::strings::truncate;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::last_run::probe_in_time;
@@ -9,6 +10,7 @@ use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::families::termination::{exit_code_meaning, fix_for_log, out_of_memory, share_object, shorten_message};
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_crashloop as texts;
@@ -22,6 +24,14 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
+    restates: &[
+        "container-program-missing",
+        "container-argument-as-program",
+        "container-program-not-executable",
+        "mount-file-over-directory",
+        "limit-below-runtime",
+        "container-start-refused",
+    ],
     site: &[Site::Pod],
     check,
     explains: crate::diagnose::families::causal_links::of_pods![
@@ -33,6 +43,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Between two starts a crashing container shows how it exited: `Error`. With fewer restarts it may be an attempt of a Job.
 const MIN_RESTARTS: u64 = 3;
+const MAX_REASON_CHARS: usize = 120;
 /// Pods that failed earlier are leftovers that nobody has deleted.
 const TODAY_SECS: i64 = 86_400;
 
@@ -178,12 +189,18 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         (why, fix) = (exit_code_meaning(0).why.wording(), exit_code_meaning(0).fix.wording());
         is_explained = true;
     }
+    let mut last_words = None;
     let refused = group.pods().find_map(|it| start_error(input, it));
     let what = if let Some(refused) = &refused {
         evidence = evidence.and(refused.span, say!(note_runtime_message));
         let (what, because, start_fix) = explain_start_error(&refused.value);
         (why, fix) = (because, start_fix);
         Some(what)
+    } else if let Some(message) = failed.and_then(termination_message) {
+        evidence = evidence.and(message.span, say!(note_termination_message));
+        why = why.then(&say!(why_termination_message, message = shorten_message(&message.value)));
+        last_words = Some(truncate(headline(message.value.trim().lines().last().unwrap_or_default()).trim(), MAX_REASON_CHARS));
+        None
     } else if let Some(log) = group.pods().find_map(|pod| worst_line(input, &pod.id)) {
         evidence = evidence.and(log.last_span, say!(note_log));
         why = why.then(&say!(why_log_shows, message = shorten_message(&log.message)));
@@ -208,6 +225,9 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let which = match failed.filter(|it| it.init || pod.containers.len() > 1) {
         Some(it) if once => command!(" -c {name}", name = it.name),
         Some(it) => command!(" -c {name} --previous", name = it.name),
+        None if pod.ready.as_ref().is_some_and(|it| it.value.total > 1) && !init && !once => {
+            command!(" --all-containers --ignore-errors --previous")
+        }
         None if init => command!(" --all-containers --ignore-errors"),
         None if once => Command::default(),
         None => command!(" --previous"),
@@ -215,7 +235,8 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let log = command!("kubectl logs{of} {name}{which} --tail=50", of, name, which).suggest(say!(shows_last_log));
     let log = unread(input, &pod.id).unwrap_or(log);
     let describe = command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_exit_code));
-    Candidate::with_severity(if once { Severity::Warning } else { Severity::Critical }, title(group, failed, what, count))
+    let title = last_words.into_iter().fold(title(group, failed, what, count), |title, words| title.with_reason(Wording::Value(words)));
+    Candidate::with_severity(if once { Severity::Warning } else { Severity::Critical }, title)
         .confidence(if pod_reason(pod) == "Running" { Confidence::Likely } else { Confidence::Certain })
         .about(&pod.id)
         .also(group.also())
@@ -223,6 +244,13 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         .fix(fix)
         .steps(if never { vec![describe] } else { vec![log, describe] })
         .proof(evidence)
+}
+
+/// What the program wrote to its termination log, or the end of its output.
+fn termination_message(container: &Container) -> Option<&Seen<String>> {
+    let ends = [(&container.message, &container.reason), (&container.last_message, &container.last_reason)];
+    let mut failures = ends.into_iter().filter(|(_, reason)| reason.as_ref().is_some_and(|it| it.value == "Error"));
+    failures.find_map(|(message, _)| message.as_ref().filter(|it| it.value.contains(char::is_alphabetic)))
 }
 
 fn probe_name(key: &str) -> Wording {

@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "etcdctl endpoint health --cluster",
     depth: Depth::State,
+    restates: &["etcdctl-unhealthy"],
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,

@@ -17,9 +17,15 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod],
     check,
-    explains: &[Link::new("crashloop", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],
+    explains: &[
+        Link::new("crashloop", |_, cause, effect| share_object(cause, effect).then(|| say!(because))),
+        Link::new("node-unknown-lost-heartbeat", STARVES),
+        Link::new("node-not-ready", STARVES),
+    ],
     ..Rule::DEFAULT
 };
+
+const STARVES: Because = |_, cause, effect| (cause.subject == effect.subject).then(|| say!(because_node_starved));
 
 /// The event or log line of a node without memory. Source: the kubelet's `SystemOOM`, node-problem-detector's `OOMKilling`.
 fn out(input: &Input<'_>, node: &str) -> Option<Span> {

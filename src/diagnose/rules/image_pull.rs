@@ -7,20 +7,46 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_pull as texts;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, groups_by};
+use crate::model::query::workload::{Group, groups_by, groups_with, replica_set};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::Failure,
     site: &[Site::Runtime, Site::Registry],
-    check: |input| groups_by(input.noteworthy_pods().filter(waiting).collect(), alike).iter().map(|it| finding(input, it)).collect(),
+    check,
     explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
         cause, effect
     )
     .then(|| say!(new_pods_cannot)))],
     ..Rule::DEFAULT
 };
+
+/// One finding for each image, so that the revisions of a workload are not confused.
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut found = Vec::new();
+    for group in groups_by(input.noteworthy_pods().filter(waiting).collect(), alike) {
+        let mut pods: Vec<&Pod> = group.pods().collect();
+        pods.sort_by_key(|pod| pod.age_secs.as_ref().map_or(i64::MAX, |it| it.value));
+        // A pod that only a list shows has the image of the newest pod that is described.
+        let newest = pods.iter().find_map(|pod| waiting_image(pod)).unwrap_or_default();
+        let by_image = groups_with(group.pods().collect(), |pod| waiting_image(pod).unwrap_or(newest));
+        for group in by_image {
+            let mut finding = finding(input, &group);
+            if waiting_image(group.first).is_some_and(|it| it != newest) && replica_set(group.first).is_some() {
+                finding.severity = Severity::Warning;
+                finding.why = say!(why_older_revision).then(&finding.why);
+            }
+            found.push(finding);
+        }
+    }
+    found
+}
+
+fn waiting_image(pod: &Pod) -> Option<&str> {
+    let container = pod.containers.iter().find(|it| it.reason.as_ref().is_some_and(|reason| reason.value.contains("Image")))?;
+    container.image.as_ref().map(|it| it.value.as_str())
+}
 
 fn waiting(pod: &&Pod) -> bool {
     matches!(

@@ -18,7 +18,9 @@ en:
   title_cannot_get: '{name} cannot get its image{image}: {what}'
   title_pods_cannot: '{n} pods of {workload} cannot get their image{image}: {what}'
   shows: the exact pull error
+  why_older_revision: A newer pod of this workload uses another image, so fix that one first.
 zh:
+  why_older_revision: 该工作负载较新的 Pod 使用的是另一个镜像，请先修复那个镜像。
   summary: 镜像拉取失败。
   new_pods_cannot: 它的新 Pod 拉取不到镜像
   note_status: STATUS 为 {state}

@@ -1,6 +1,7 @@
 //! A pod waits for an init container that does not finish.
 
 use crate::base::span::Seen;
+use crate::diagnose::duration::duration;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
@@ -68,7 +69,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
     Some(
         Candidate::with_severity(
             if missing.is_some() { Severity::Critical } else { Severity::Warning },
-            group.one_or_several(say!(title_waiting_minutes, name, minutes, done, all), |n, workload| {
+            group.one_or_several(say!(title_waiting, name, time = duration(minutes * 60), done, all), |n, workload| {
                 say!(title_pods_waiting, n, workload, done, all)
             }),
         )

@@ -11,6 +11,9 @@ use crate::model::query::pods::pod_line;
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
+/// A Job that failed longer ago is a leftover.
+const OLD_DAYS: i64 = 30;
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
     let found: BTreeSet<_> = jobs.cloned().collect();
@@ -58,15 +61,20 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Cand
         "BackoffLimitExceeded" => say!(why_job_pods),
         _ => say!(why_failed_job),
     };
-    Candidate::with_severity(
-        if later.is_some() { Severity::Info } else { Severity::Warning },
-        if later.is_some() { say!(title_job_failed_but, name) } else { say!(title_job_failed, name) },
-    )
-    .about(job)
-    .also(pods.iter().map(|pod| pod.id.clone()).collect())
-    .why(why)
-    .fix(if later.is_some() { say!(fix_no_action) } else { say!(fix_read_log) })
-    .run(command!("kubectl logs{of} job/{name} --tail=50", of, name).suggest(say!(shows_why_pod)))
-    .run(command!("kubectl describe job{of} {name}", of, name).suggest(say!(shows_attempts_limits)))
-    .proof(evidence)
+    // The last run of a CronJob matters however old it is.
+    let days = cluster.others.get(job).and_then(|it| cluster.age_of(it)).map(|secs| secs / 86_400);
+    let old = days.filter(|days| *days > OLD_DAYS && scheduled_run(name).is_none());
+    let (severity, title) = match (later, old) {
+        (Some(_), _) => (Severity::Info, say!(title_job_failed_but, name)),
+        (None, Some(days)) => (Severity::Info, say!(title_old_job, name, days)),
+        (None, None) => (Severity::Warning, say!(title_job_failed, name)),
+    };
+    Candidate::with_severity(severity, title)
+        .about(job)
+        .also(pods.iter().map(|pod| pod.id.clone()).collect())
+        .why(why)
+        .fix(if later.is_some() { say!(fix_no_action) } else { say!(fix_read_log) })
+        .run(command!("kubectl logs{of} job/{name} --tail=50", of, name).suggest(say!(shows_why_pod)))
+        .run(command!("kubectl describe job{of} {name}", of, name).suggest(say!(shows_attempts_limits)))
+        .proof(evidence)
 }

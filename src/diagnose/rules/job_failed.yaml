@@ -12,7 +12,9 @@ en:
   fix_read_log: Read the log of a failed pod and fix the cause, then delete and recreate the Job. A finished Job cannot be restarted.
   shows_why_pod: why the pod failed
   shows_attempts_limits: attempts, limits and events
+  title_old_job: Job {name} has failed, and is {days} days old
 zh:
+  title_old_job: Job {name} 已失败，创建于 {days} 天前
   summary: Job 已失败。
   note_job_failed: Job 已失败
   note_one_attempts: 它的一次尝试

@@ -12,7 +12,7 @@ en:
   shows_containers_kubelet: the containers, the kubelet's log and the saved manifests
   kubeadm_timed_out: 'kubeadm timed out: the control plane on this host did not start'
   why_kubelet_should: The kubelet should have started kube-apiserver, etcd and the other components from the new manifests. Either the kubelet is not running, or one of the containers exits immediately.
-  fix_read_log: 'Read the log of the exited container, etcd first, then kube-apiserver. If there are no containers, read the kubelet''s log. Common causes: mismatched cgroup drivers, a pause image that cannot be pulled, or an advertise address that belongs to another host.'
+  fix_read_log: 'If the kubelet is not running, or has started no containers, read its log. Otherwise read the log of the exited container, etcd first, then kube-apiserver. Common causes: mismatched cgroup drivers, a pause image that cannot be pulled, or an advertise address that belongs to another host.'
   shows_exited_containers: the exited containers and the kubelet's log
 zh:
   summary: kubeadm 因错误而中止。
@@ -28,5 +28,5 @@ zh:
   shows_containers_kubelet: 容器、kubelet 日志以及保存的清单
   kubeadm_timed_out: kubeadm 等待超时：本机的控制平面没有启动
   why_kubelet_should: kubelet 本应按新写入的清单启动 kube-apiserver、etcd 等。要么 kubelet 没有运行，要么其中某个容器一启动就退出。
-  fix_read_log: 查看已退出容器的日志，先看 etcd 再看 kube-apiserver；如果没有任何容器，就看 kubelet 的日志。常见原因：cgroup 驱动不一致，拉取不到 pause 镜像，advertise 地址不属于本机。
+  fix_read_log: 如果 kubelet 没有运行或没有启动任何容器，查看它的日志；否则查看已退出容器的日志，先看 etcd 再看 kube-apiserver。常见原因：cgroup 驱动不一致，拉取不到 pause 镜像，advertise 地址不属于本机。
   shows_exited_containers: 已退出的容器与 kubelet 日志

@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "journalctl -u kubelet",
     depth: Depth::State,
+    restates: &["reflector-unreachable", "api-server-refused-by-port", "kubelet-register-failed", "kubelet-api-refused"],
     site: &[Site::Kubelet, Site::ApiServer],
     check,
     explains: OF_SERVICE,

@@ -37,7 +37,10 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     };
     let is_rejected =
         matches!(first.class, MessageClass::Certificate | MessageClass::CertificateExpired | MessageClass::CertificateUnknown);
-    let (why, fix) = if is_rejected || states("kubelet-no-serving-certificate", text) {
+    let lacks_name = states("x509-name-missing", text) || states("tls-name-differs", text);
+    let (why, fix) = if lacks_name {
+        (say!(why_name_missing), say!(fix_name_missing))
+    } else if is_rejected || states("kubelet-no-serving-certificate", text) {
         // Source: client-go `util/certificate`: a kubelet without a valid certificate requests one as soon as it starts.
         (say!(why_kubelet_no), say!(why_approve_node))
     } else if Failure::read(text) == Some(Failure::Refused) {
@@ -52,6 +55,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .fix(fix)
             .run(command!("kubectl get csr").suggest(say!(shows_node_pending)))
             .run(command!("kubectl get nodes -o wide").suggest(say!(shows_node_ready)))
-            .proof(Proof::new(first.span, say!(note))),
+            .proof(errors.iter().skip(1).take(3).fold(Proof::new(first.span, say!(note)), |proof, it| proof.and(it.span, say!(note)))),
     ]
 }

@@ -11,7 +11,11 @@ en:
   shows_node_pending: does the node have a pending request (kubernetes.io/kubelet-serving)?
   shows_node_ready: is the node Ready, and does its address match?
   note: kubectl's error
+  why_name_missing: The kubelet's serving certificate does not list the name or address that the API server connects to among its SANs.
+  fix_name_missing: 'Reissue the kubelet''s serving certificate with the node''s name and IP address as SANs. With `serverTLSBootstrap: true`, the kubelet requests one, which you then approve.'
 zh:
+  why_name_missing: kubelet 服务端证书的 SAN 中没有 API 服务器所连接的名称或地址。
+  fix_name_missing: '重新签发 kubelet 的服务端证书，把节点名称和 IP 地址加入 SAN。设置 `serverTLSBootstrap: true` 后，kubelet 会自行申请，再由你批准。'
   summary: API 服务器连不上某个 kubelet：logs 和 exec 失败。
   title_api_server_place: API 服务器连不上 {place} 的 kubelet：logs 和 exec 失败
   title_api_server_pod: API 服务器连不上 Pod 所在节点的 kubelet：logs 和 exec 失败

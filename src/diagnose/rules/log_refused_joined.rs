@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
     depth: Depth::State,
+    restates: &["connection-refused", "upstream-refused"],
     tags: &[Tag::Unreachable],
     check: |input| input.logs_meaning("connection-refused").filter_map(|fact| finding(input, fact)).collect(),
     explains: &[
@@ -79,11 +80,12 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
         evidence = evidence.and(pod_line(pod), say!(note_pod_service));
     }
     let of = namespace_flag(&service.id);
+    let caller = if subject.kind == Kind::Cluster { say!(a_client) } else { Wording::name(&subject.name) };
     let down = cluster.pods.get(&subject).is_some_and(|pod| pod.is_ready() == Some(false));
     Some(
         Candidate::with_severity(
             if down { Severity::Critical } else { Severity::Warning },
-            say!(title_cannot_connect_service, caller = subject.name, name),
+            say!(title_cannot_connect_service, caller, name),
         )
         .likely()
         .about(&subject)

@@ -13,7 +13,9 @@ en:
   fix_fix_pods: Fix the pods behind {name} first; most callers then recover automatically.
   shows_service_ready: does the Service have a ready pod now?
   shows_service_selector: the Service's selector
+  a_client: A client
 zh:
+  a_client: 某个客户端
   summary: 程序访问的 Service 没有就绪的 Pod。
   log_shows_service: 日志显示它调用的服务拒绝连接
   title_cannot_connect_not: '{caller} 无法连接 Pod {name}：后者未就绪'

@@ -8,6 +8,7 @@ use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_not_checked as texts;
+use crate::model::provenance::{Renderer, Unrendered};
 use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "manifests", depth: Depth::Cause, check, ..Rule::DEFAULT };
@@ -15,7 +16,43 @@ pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "manifest
 /// Fields that hold scripts and files, in which `$NAME` and `<tag>` are meant literally.
 const FREE_TEXT: [&str; 6] = ["command", "args", "data", "stringData", "binaryData", "annotations"];
 
+/// A repository can have hundreds of overlays.
+const MAX_COMMANDS: usize = 3;
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let unrendered = [Renderer::Helm, Renderer::Kustomize].into_iter().filter_map(|it| not_rendered(input, it));
+    unrendered.chain(partly_checked(input)).collect()
+}
+
+/// The charts or overlays of a folder, with the commands that render them.
+fn not_rendered(cluster: &Cluster, renderer: Renderer) -> Option<Candidate> {
+    let all = || cluster.provenance.unrendered.iter().filter(|it| it.renderer == renderer);
+    let folders: BTreeSet<&str> = all().map(|it| it.folder.as_str()).collect();
+    // A subchart is rendered with its parent.
+    let is_inside = |it: &Unrendered| it.folder.match_indices('/').filter_map(|(at, _)| it.folder.get(..at)).any(|it| folders.contains(it));
+    let mut roots: Vec<&Unrendered> = all().filter(|it| renderer == Renderer::Kustomize || !is_inside(it)).collect();
+    roots.sort_by_key(|it| (!it.folder.contains("overlays/"), it.folder.matches('/').count(), &it.folder));
+    let (first, n) = (roots.first()?, roots.len());
+    let render = |it: &&Unrendered| {
+        let (opened, below) = it.folder.split_once('/').unwrap_or((&it.folder, ""));
+        let path = format!("./{below}");
+        let command = match renderer {
+            Renderer::Helm => command!("helm template {path}", path),
+            Renderer::Kustomize => command!("kubectl kustomize {path}", path),
+        };
+        command.suggest(say!(shows_rendered_in, opened))
+    };
+    let title = if renderer == Renderer::Helm { say!(title_charts, n) } else { say!(title_overlays, n) };
+    Some(
+        Candidate::info(title)
+            .why(say!(why_not_rendered))
+            .fix(say!(fix_render_folder))
+            .steps(roots.iter().take(MAX_COMMANDS).map(render).collect())
+            .proof(Proof::new(first.span, say!(note_not_rendered))),
+    )
+}
+
+fn partly_checked(input: &Input<'_>) -> Vec<Candidate> {
     let has_output = input.shows_state() || !input.messages.is_empty();
     if has_output || input.graph.specs().iter().any(|it| it.form != Form::Manifest) {
         return Vec::new();

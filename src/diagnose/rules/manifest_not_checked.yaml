@@ -18,7 +18,19 @@ en:
   why_schemas_resources: The schemas for these resources are only available in the cluster.
   fix_validate_resources: Validate the resources with a server-side dry run.
   note_custom_resource: a custom resource
+  title_charts: '{n} Helm ‹chart was|charts were› not checked; render ‹it|them› first'
+  title_overlays: '{n} ‹Kustomization was|Kustomizations were› not checked; render ‹it|them› first'
+  why_not_rendered: Templates and patches are not the objects that a cluster receives, so their files were skipped.
+  fix_render_folder: Render the folder, then paste the output or pipe it into `porthole`.
+  shows_rendered_in: the rendered manifests; run this in {opened}
+  note_not_rendered: the entry point of the folder
 zh:
+  title_charts: 未检查 {n} 个 Helm Chart，请先渲染
+  title_overlays: 未检查 {n} 个 Kustomization，请先渲染
+  why_not_rendered: 模板和补丁还不是集群最终收到的对象，因此跳过了这些文件。
+  fix_render_folder: 渲染该文件夹，然后粘贴输出，或通过管道传给 `porthole`。
+  shows_rendered_in: 渲染后的清单；请在 {opened} 中运行
+  note_not_rendered: 该文件夹的入口文件
   summary: 模板、补丁、占位符和自定义资源只能部分检查。
   title_unrendered_helm: Helm 模板在渲染之前只能部分检查
   why_templated_values: 未检查模板中的值、缺少的字段和 YAML 语法。

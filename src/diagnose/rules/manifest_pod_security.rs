@@ -42,10 +42,10 @@ fn finding(cluster: &Cluster, workload: &Spec) -> Option<Candidate> {
     if is_unchosen(cluster, workload) || is_working(cluster, workload) {
         return None;
     }
-    let mut violations = controls::baseline(workload);
+    let version = namespace.labels()?.get("pod-security.kubernetes.io/enforce-version").and_then(|it| it.text());
+    let minor = version.and_then(|it| it.strip_prefix("v1.")?.parse().ok()).unwrap_or(u32::MAX);
+    let mut violations = controls::baseline(workload, minor);
     if level == "restricted" {
-        let version = namespace.labels()?.get("pod-security.kubernetes.io/enforce-version").and_then(|it| it.text());
-        let minor = version.and_then(|it| it.strip_prefix("v1.")?.parse().ok()).unwrap_or(u32::MAX);
         violations.extend(controls::restricted(workload, minor));
     }
     let mut seen = BTreeSet::new();

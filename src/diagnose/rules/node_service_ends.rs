@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "systemctl status kubelet; journalctl -u kubelet",
     depth: Depth::State,
+    restates: &["kubelet-ended", "systemd-oom-kill"],
     site: &[Site::Node],
     check,
     explains: OF_UNIT,
@@ -139,7 +140,7 @@ fn exited(service: &Wording, name: &str, activity: Activity, last: Option<&LogFa
     let waits =
         last.is_some_and(|it| ["connection refused", "i/o timeout", "deadline exceeded"].iter().any(|words| it.message.contains(words)));
     let fix = if waits { say!(fix_restore_unreachable) } else { say!(fix_fix_last) };
-    let command = command!("journalctl -u {name} --no-pager -n 200 | grep -iE 'fatal|failed to run|command failed|error:' | tail -5", name);
+    let (command, _) = last_lines(name);
     let why = say!(why_state_reason, state, reason);
     Words { title, why, fix, command: (command, say!(line_shows_cause)) }
 }

@@ -27,9 +27,9 @@ en:
   why_cause_service: The cause is in the service's log, not in the unit status.
   why_last_error: 'Last error: "{error}".'
   fix_restore_unreachable: Restore the unreachable service at the address in that line. This service should then stay up.
-  fix_fix_last: Fix the last error in the service's log. A restart alone will not help.
+  fix_fix_last: Read the service's last lines before it exits, and correct the option, file or address that they name. A restart alone will not help.
   why_state_reason: '{state} {reason}'
-  line_shows_cause: the line that shows the cause
+  line_shows_cause: the last lines before the exit
 zh:
   summary: 节点上的 kubelet 或其他服务失败或被终止。
   reported_systemd: systemd 的报告
@@ -59,6 +59,6 @@ zh:
   why_cause_service: 退出的原因在它的日志里，而不在单元状态中。
   why_last_error: 最后的错误：“{error}”。
   fix_restore_unreachable: 该行中的地址无法访问：先修复那里的服务，本服务随后应能保持运行。
-  fix_fix_last: 修复服务日志中的最后一条错误。仅仅重启没有用。
+  fix_fix_last: 查看服务退出前的最后几行日志，修正其中提到的参数、文件或地址。仅仅重启没有用。
   why_state_reason: '{state}{reason}'
-  line_shows_cause: 说明原因的那一行
+  line_shows_cause: 退出前的最后几行

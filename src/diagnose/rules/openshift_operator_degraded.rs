@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "oc get clusteroperators,machineconfigpools",
     depth: Depth::Cause,
     check,
+    relays: true,
     explains: &[Link::new("openshift-operator-degraded", ROUTE)],
     ..Rule::DEFAULT
 };

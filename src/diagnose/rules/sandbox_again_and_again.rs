@@ -47,11 +47,12 @@ const ENDS: Because = |cluster, cause, effect| {
     let node = |it: &Candidate| cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|node| node.value.clone());
     let there = node(cause).zip(node(effect)).is_none_or(|(one, other)| one == other);
     let restarted = cluster.pods.get(&effect.subject).and_then(|pod| pod.restarts.as_ref()).is_some_and(|it| it.value.count > 0);
-    (there && restarted).then(|| say!(pod_being_recreated))
+    (there && (restarted || cause.subject == effect.subject)).then(|| say!(pod_being_recreated))
 };
 
 /// A reboot or a restart of the runtime causes one or two such events, which are kept for an hour.
 const MIN_EVENTS: u64 = 5;
+const MIN_EVENTS_WITH_KILLS: u64 = 3;
 /// After this many restarts the back-off of the kubelet has reached its maximum.
 const QUICK: i64 = 6;
 /// This many workloads do not fail together by chance.
@@ -60,7 +61,11 @@ const MIN_WORKLOADS: usize = 3;
 /// The event that shows that the kubelet keeps recreating the sandbox.
 fn recreation_event<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<&'a Event> {
     let failed = input.events_of(pod).any(|it| it.reason == "FailedCreatePodSandBox");
-    let often = |it: &&Event| it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS);
+    // Only a failed probe or a lost sandbox makes the kubelet keep stopping a container.
+    let is_stopped = input.events_of(pod).any(|it| it.reason == "Killing" && it.count >= Some(MIN_EVENTS))
+        && input.history_of(&pod.id).all(|it| it.reason != "Unhealthy" && !it.reason.ends_with("Hook"));
+    let often =
+        |it: &&Event| it.reason == "SandboxChanged" && it.count >= Some(if is_stopped { MIN_EVENTS_WITH_KILLS } else { MIN_EVENTS });
     input.events_of(pod).find(often).filter(|_| !failed)
 }
 

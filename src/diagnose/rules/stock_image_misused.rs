@@ -2,7 +2,7 @@
 
 mod images;
 
-use self::images::Image;
+use self::images::{Image, User};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_stock_image_misused as texts;
@@ -151,16 +151,21 @@ fn as_root(workload: &Spec, container: &Node) -> Option<Candidate> {
     let pod = workload.pod_spec()?;
     let field = container.at("securityContext.runAsNonRoot").or(pod.at("securityContext.runAsNonRoot"))?;
     let has_user = container.at("securityContext.runAsUser").or(pod.at("securityContext.runAsUser")).is_some();
-    if !image.runs_as_root || has_user || field.text() != Some("true") {
+    if image.user == User::Numeric || has_user || field.text() != Some("true") {
         return None;
     }
+    let (described, name) = (described(&workload.id), image.name);
+    let (title, note) = match image.user {
+        User::Named => (say!(title_named_user, workload = described, image = name), say!(note_named_user)),
+        _ => (say!(title_sets_runasnonroot, workload = described, image = name), say!(note_image_runs)),
+    };
     Some(
-        Candidate::info(say!(title_sets_runasnonroot, workload = described(&workload.id), image = image.name))
+        Candidate::info(title)
             .likely()
             .about(&workload.id)
             .why(say!(why_unless_cluster))
             .fix(say!(fix_use_non))
             .run(describe(&workload.id, say!(shows_containers_start)))
-            .proof(Proof::new(field.span, say!(note_root_forbidden)).and(container.get("image")?.span, say!(note_image_runs))),
+            .proof(Proof::new(field.span, say!(note_root_forbidden)).and(container.get("image")?.span, note)),
     )
 }

@@ -17,7 +17,11 @@ en:
   shows_containers_start: whether its containers start
   note_root_forbidden: root is forbidden
   note_image_runs: an image that runs as root
+  title_named_user: '{workload} sets runAsNonRoot without runAsUser, but the user of the {image} image is not numeric'
+  note_named_user: an image whose user is a name
 zh:
+  title_named_user: '{workload} 设置了 runAsNonRoot 但没有 runAsUser，而 {image} 镜像的用户不是数字 ID'
+  note_named_user: 以名称指定用户的镜像
   summary: 官方镜像缺少必需的变量、被禁止以 root 运行，或没有监听目标端口。
   title_service_targets: Service {service} 把流量发往端口 {target}，但 {workload} 的 {image} 镜像监听的是 {right}
   why_no_argument: 容器没有任何修改端口的参数、变量或配置文件，`containerPort` 也不会改变监听端口。连接会被拒绝。

@@ -1,24 +1,59 @@
 //! A Service of type `LoadBalancer` still has no address.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::span::Span;
 use crate::diagnose::families::service_lb::{link_own_pods, port_holder};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_lb_pending as texts;
 use crate::model::component::Role;
 use crate::model::query::services::on_cloud;
+use crate::model::statement::Statement;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get svc",
     depth: Depth::Cause,
     site: &[Site::Entry],
-    check: |input| input.others_of(&Kind::Service).filter_map(|service| finding(input, service)).collect(),
+    check,
     explains: &[Link::new("hostport-conflict", own_pods), Link::new("sched-no-event", own_pods)],
     ..Rule::DEFAULT
 };
 
 /// A cloud creates a load balancer within a minute or two.
 const GRACE_SECS: i64 = 180;
+
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let is_pending = |it: &Other| it.has_load_balancer_address() == Some(false);
+    // A controller such as Cilium's gives its reason in a condition of the Service.
+    let mut by_reason: BTreeMap<Option<&str>, Vec<&Statement<'_>>> = BTreeMap::new();
+    for it in input.messages.iter().map(|it| &it.statement).filter(|it| it.state.is_some() && it.is_loud()) {
+        if it.object.as_ref().filter(|id| id.kind == Kind::Service).and_then(|id| input.others.get(id)).is_some_and(is_pending) {
+            by_reason.entry(it.reason).or_default().push(it);
+        }
+    }
+    let explained: BTreeSet<&ObjectRef> = by_reason.values().flatten().filter_map(|it| it.object.as_ref()).collect();
+    let others = input.others_of(&Kind::Service).filter(|it| !explained.contains(&it.id)).filter_map(|service| finding(input, service));
+    by_reason.values().filter_map(|conditions| of_conditions(conditions)).chain(others).collect()
+}
+
+fn of_conditions(conditions: &[&Statement<'_>]) -> Option<Candidate> {
+    let (first, rest) = conditions.split_first()?;
+    let service = first.object.as_ref()?;
+    let name = service.name.as_str();
+    let title = if rest.is_empty() { say!(title_service_no, name) } else { say!(title_services_no, n = conditions.len()) };
+    let proof = rest.iter().take(3).fold(Proof::new(first.span, say!(note_reason)), |proof, it| proof.and(it.span, say!(note_reason)));
+    Some(
+        Candidate::warning(title.with_reason(Wording::value(shorten_message(first.text))))
+            .about(service)
+            .also(rest.iter().filter_map(|it| it.object.clone()).collect())
+            .why(say!(why_condition))
+            .fix(say!(fix_fix_error))
+            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(service), name).suggest(say!(shows_events)))
+            .proof(proof),
+    )
+}
 
 fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
     let kind = service.load_balancer_sign()?;

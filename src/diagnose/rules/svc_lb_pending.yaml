@@ -3,7 +3,7 @@ en:
   note_no_address: no address assigned
   note_reason: the reason
   load_balancer_could: 'The load balancer could not be set up: {message}'
-  fix_fix_error: Fix the error in the event. The controller retries automatically.
+  fix_fix_error: Correct what the message names, usually an annotation of the Service, an address pool or a cloud quota. The controller retries automatically.
   why_minikube_loadbalancer: On minikube, a LoadBalancer Service has an address only while `minikube tunnel` is running.
   fix_run_minikube: 'Run `minikube tunnel` in a separate terminal and leave it open, or use the node port: `minikube service {name}{of}`.'
   why_kubernetes_not: Kubernetes does not create load balancers itself, and this cluster runs no cloud controller, MetalLB, kube-vip or equivalent. The Service will not get an address, but its node port still works.
@@ -22,12 +22,16 @@ en:
   fix_give_different: Give {name} a different port. If {other} is an ingress controller, you can instead change {name} to type ClusterIP and add an Ingress for it.
   shows_svclb_pods: which svclb pods are Pending
   note_service_uses: the Service that uses the port
+  title_services_no: '{n} Services have no load balancer address'
+  why_condition: The load balancer controller has seen the request, and reports in a condition of the Service why it cannot assign an address.
 zh:
+  title_services_no: '{n} 个 Service 没有负载均衡器地址'
+  why_condition: 负载均衡器控制器已收到请求，并在 Service 的状况中说明了无法分配地址的原因。
   summary: 负载均衡器还没有地址。
   note_no_address: 没有分配地址
   note_reason: 原因
   load_balancer_could: 负载均衡器创建失败：{message}
-  fix_fix_error: 修复事件中的错误，控制器会自动重试。
+  fix_fix_error: 修正消息中提到的内容，通常是 Service 的注解、地址池或云配额。控制器会自动重试。
   why_minikube_loadbalancer: 在 minikube 上，只有 `minikube tunnel` 运行期间，这类 Service 才有地址。
   fix_run_minikube: 在单独的终端中运行 `minikube tunnel` 并保持打开，或使用节点端口：`minikube service {name}{of}`。
   why_kubernetes_not: Kubernetes 本身不创建负载均衡器，而集群中既没有云控制器，也没有 MetalLB、kube-vip 之类的组件，因此该 Service 不会得到地址。它的节点端口仍然可用。

@@ -37,13 +37,16 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
         is_unchosen(cluster, service) && cluster.scope.dumps.is_empty() && (it.target.is_none() || it.confidence < Confidence::Certain);
     let (name, of) = (service.name(), namespace_flag(&service.id));
     let title = say!(title, name, wanted = it.wanted, but = it.but);
+    // Monitoring charts add these for control-plane pods, which many distributions do not have.
+    let is_for_scraping = service.is_headless() && service.namespace() == Some("kube-system") && it.target.is_none();
+    let (why, fix) = if is_for_scraping { (say!(why_scraping), say!(fix_scraping)) } else { (say!(why), say!(fix)) };
     Some(
-        Candidate::with_severity(if is_leftover { Severity::Info } else { Severity::Warning }, title)
+        Candidate::with_severity(if is_leftover || is_for_scraping { Severity::Info } else { Severity::Warning }, title)
             .confidence(it.confidence)
             .about(&service.id)
             .also(it.target.into_iter().collect())
-            .why(say!(why))
-            .fix(say!(fix))
+            .why(why)
+            .fix(fix)
             .run(command!("kubectl get pods{of} --show-labels", of).suggest(say!(shows_pod_labels)))
             .run(command!("kubectl get svc{of} {name} -o jsonpath='{{.spec.selector}}'", of, name).suggest(say!(shows_service_selector)))
             .proof(it.proof),

@@ -6,7 +6,11 @@ en:
   fix: Make the selector match the pod template's labels, in the same namespace.
   shows_pod_labels: the pod labels
   shows_service_selector: the Service's selector
+  why_scraping: Monitoring charts add headless Services to kube-system to collect metrics. On k3s and managed clusters, the control plane does not run as pods.
+  fix_scraping: If this Service is for metrics, turn off that component in the chart's values, or list its addresses there.
 zh:
+  why_scraping: 监控 Chart 会在 kube-system 中添加无头 Service 来采集指标。在 k3s 和托管集群中，控制平面不以 Pod 形式运行。
+  fix_scraping: 如果该 Service 用于采集指标，请在 Chart 的 values 中关闭该组件，或在其中列出它的地址。
   summary: Service 的选择算符没有匹配到任何 Pod。
   service_selects_nothing: 选不到 Pod 的 Service 没有端点
   title: Service {name} 没有选中任何 Pod：它选择 {wanted}；{but}

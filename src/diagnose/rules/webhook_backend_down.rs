@@ -16,13 +16,18 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let why = say!(why);
-    let fix = || say!(fix);
     let all = webhook::failing_webhooks(input, Failure::Backend);
-    all.iter().filter_map(|it| webhook::finding(input, it, title(it), &why, fix())).collect()
+    let finding = |it: &Failing<'_>| {
+        let (why, fix) = if it.is_removed { (say!(why_removed), say!(fix_removed)) } else { (say!(why), say!(fix)) };
+        webhook::finding(input, it, title(it), &why, fix)
+    };
+    all.iter().filter_map(finding).collect()
 }
 
 fn title(it: &Failing<'_>) -> Wording {
+    if it.is_removed {
+        return say!(title_removed, name = it.name);
+    }
     if it.unreachable {
         return say!(api_server_no, name = it.name);
     }

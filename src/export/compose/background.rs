@@ -109,6 +109,7 @@ pub(super) fn files(sources: &[SourceReport]) -> &[SourceReport] {
     sources.get(..sources.len() - notices).unwrap_or(sources)
 }
 
+/// An archive or a folder, whose own entry says what was not read in it.
 fn is_archive(source: &SourceReport) -> bool {
-    [".zip", ".tar", ".tgz", ".gz"].iter().any(|end| source.name.ends_with(end))
+    [".zip", ".tar", ".tgz", ".gz", ".xz", "/"].iter().any(|end| source.name.ends_with(end))
 }

@@ -8,6 +8,8 @@ use crate::ingest::link_format::wrapped::is_parcel;
 pub enum Kind {
     /// One compressed file.
     Gzip,
+    /// One file compressed with xz.
+    Xz,
     /// A sequence of files (tar).
     Tar,
     /// Files with a central directory (zip).
@@ -22,6 +24,7 @@ pub enum Kind {
 pub fn kind(head: &[u8]) -> Kind {
     match head {
         [0x1F, 0x8B, ..] => Kind::Gzip,
+        [0xFD, b'7', b'z', b'X', b'Z', 0, ..] => Kind::Xz,
         // A file's header, or the end of an empty zip.
         [b'P', b'K', 3, 4, ..] | [b'P', b'K', 5, 6, ..] => Kind::Zip,
         // The mark of a split zip that ended up in a single file.

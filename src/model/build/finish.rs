@@ -148,7 +148,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     }
     cluster.changes = changes;
     cluster.access = access(parts, at);
-    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, unread_lines: 0 };
+    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, ..Provenance::default() };
     cluster.scope.dumps = dumps(parts, at);
     if !parts.is_partial {
         scope::whole_dump(&mut cluster.scope);

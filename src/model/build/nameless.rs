@@ -3,11 +3,13 @@
 
 use crate::base::kind::Kind;
 use crate::model::build::events::{failed_creator, scheduled_pod};
-use crate::model::cluster::Cluster;
+use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
+use crate::model::graph::Address;
 use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
+use crate::model::query::services::selector;
 use crate::model::query::workload::group_name;
 use crate::model::recognise::base_name;
 use crate::parse::cell::is_name;
@@ -107,7 +109,10 @@ pub(super) fn name(cluster: &mut Cluster) {
     let owners: Vec<_> = cluster
         .logs
         .iter()
-        .map(|log| if log.name.is_none() { fitting(cluster, Stage::Running, log.program.as_deref()) } else { None })
+        .map(|log| {
+            let owner = log.name.is_none().then(|| fitting(cluster, Stage::Running, log.program.as_deref())).flatten();
+            owner.filter(|id| !cluster.pods.get(id).is_some_and(|pod| is_called(cluster, pod, &log.message)))
+        })
         .collect();
     for (log, owner) in cluster.logs.iter_mut().zip(owners) {
         if let Some(id) = owner.filter(|id| id.name != POD) {
@@ -123,6 +128,19 @@ pub(super) fn name(cluster: &mut Cluster) {
     {
         pod.absorb(part, &mut Vec::new());
     }
+}
+
+/// Whether a message is about a call to a pod, or to a Service in front of it. Then another program wrote it.
+fn is_called(cluster: &Cluster, pod: &Pod, message: &str) -> bool {
+    let is_in_front = |service: &&Other| match selector(service).filter(|_| !pod.labels.is_empty()) {
+        Some((pairs, _)) => !pairs.is_empty() && pairs.iter().all(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value)),
+        None => pod.id.name.starts_with(&service.id.name),
+    };
+    Address::all_in_message(message).filter(|it| it.port.is_some()).any(|address| {
+        let has_address = |it: &&Other| it.text_at("spec.clusterIP") == address.host || address.host.split('.').next() == Some(&it.id.name);
+        let mut services = cluster.others.values().filter(|it| it.id.kind == Kind::Service && it.id.namespace == pod.id.namespace);
+        pod.ip.as_ref().is_some_and(|ip| ip.value == address.host) || services.any(|it| has_address(&it) && is_in_front(&it))
+    })
 }
 
 /// How many consecutive events at the start have no object.

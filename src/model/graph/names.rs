@@ -161,7 +161,8 @@ fn keys_of(spec: &Spec) -> Vec<&str> {
 /// Finds the unused counterpart of a name that leads nowhere.
 struct LooseEnds<'a> {
     graph: &'a Graph,
-    /// The targets of all links. Services are recorded with the relation, because one that is routed to may still lack its caller.
+    /// The targets of all links. Services and service accounts are recorded with the relation: a Service that is routed to may still lack its
+    /// caller, and an account that a workload uses may lack its binding.
     used: BTreeSet<(ObjectRef, Option<Relation>)>,
     by_namespace: BTreeMap<(&'a str, Option<&'a str>), Vec<&'a Spec>>,
 }
@@ -211,7 +212,7 @@ impl<'a> LooseEnds<'a> {
 }
 
 fn usage(id: &ObjectRef, relation: Relation) -> (ObjectRef, Option<Relation>) {
-    (id.clone(), Some(relation).filter(|_| id.kind == Kind::Service))
+    (id.clone(), Some(relation).filter(|_| matches!(id.kind, Kind::Service | Kind::ServiceAccount)))
 }
 
 /// Whether a link evidently means this object: by its name, or because it has every key that the link reads.

@@ -42,7 +42,20 @@ pub(super) fn statements(it: &Other) -> Vec<Statement<'_>> {
         return Vec::new();
     }
     let conditions = it.fields.iter().filter(|(path, _)| path.contains("onditions."));
-    conditions.filter_map(|(path, status)| of_condition(it, path, status)).chain(of_columns(it)).collect()
+    conditions.filter_map(|(path, status)| of_condition(it, path, status)).chain(of_columns(it)).chain(of_annotation(it)).collect()
+}
+
+/// `autoscaling/v1` has no conditions, and keeps them as JSON in an annotation. This is the first that reports a failure.
+fn of_annotation(it: &Other) -> Option<Statement<'_>> {
+    let mut fields = it.fields.iter().filter(|_| it.id.kind == Kind::HorizontalPodAutoscaler);
+    let (_, list) = fields.find(|(path, _)| path.ends_with("autoscaling.alpha.kubernetes.io/conditions"))?;
+    list.value.split("{\"type\":\"").find_map(|condition| {
+        let text = |key: &str| condition.split_once(&format!("\"{key}\":\"")).map(|(_, rest)| rest);
+        let name = ["AbleToScale", "ScalingActive"].into_iter().find(|name| condition.starts_with(name))?;
+        let reason = text("reason")?.split('"').next().filter(|it| it.starts_with("Failed"))?;
+        let message = text("message")?.rsplit_once("\"}")?.0;
+        Some(Statement { reason: Some(reason), state: Some((name, "False")), ..of_state(&it.id, message, list.span) })
+    })
 }
 
 /// Whether a custom resource was stopped on purpose, or has done its work.

@@ -252,6 +252,9 @@ const IDENTIFYING_KEYS: &[(&str, &[&str])] = &[
     ("pods", &["Node", "Status"]),
     ("pods", &["Node", "IP"]),
     ("pods", &["Node", "Start Time"]),
+    // Workloads list their containers below `Pod Template`.
+    ("pods", &["Status", "Containers"]),
+    ("pods", &["Status", "Init Containers"]),
 ];
 
 /// The resource, from the fields of a description.

@@ -28,6 +28,7 @@ use crate::phrase;
 pub mod crictl;
 pub(crate) mod etcdctl;
 pub mod helm;
+mod lookup;
 pub mod machine;
 pub mod sign;
 mod status;
@@ -35,6 +36,7 @@ mod status;
 use crictl::Containers;
 use etcdctl::Members;
 use helm::Release;
+use lookup::Lookup;
 use machine::Machine;
 use sign::Sign;
 use status::States;
@@ -82,6 +84,7 @@ impl Format for Foreign {
             first: None,
             manifest: None,
             containers: Containers::default(),
+            lookup: Lookup::default(),
             machine: Machine::default(),
             members: Members::default(),
             release: Release::new(sign.is_some_and(|it| it.program == "helm") && helm::is_dry_run(look, context)),
@@ -119,6 +122,7 @@ struct Output {
     /// The line of a listing next to which a missing manifest would be.
     manifest: Option<Span>,
     containers: Containers,
+    lookup: Lookup,
     machine: Machine,
     members: Members,
     release: Release,
@@ -140,6 +144,9 @@ impl Output {
         let program = self.sign.map_or("", |sign| sign.program);
         // etcdctl's last line only sums up the lines above, which name the member.
         if program == "helm" && self.release.is_inert(text) || self.emitted > 0 && text.trim() == "Error: unhealthy cluster" {
+            return;
+        }
+        if program == "nslookup" && self.lookup.holds(text, span) {
             return;
         }
         let message = match (program == "etcdctl").then(|| self.members.row(text, span)).flatten() {
@@ -240,6 +247,12 @@ impl Reading for Output {
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         if let Some((fault, line)) = self.machine.listing_fault().zip(self.manifest) {
             self.emit_fault(fault, "kube-apiserver.yaml", line, sink);
+        }
+        for (text, line) in self.lookup.end() {
+            self.emit_line(&text, line, sink);
+        }
+        if let Some((fault, line)) = self.members.partly_down() {
+            self.emit_fault(fault, "etcdctl endpoint health", line, sink);
         }
         // Releases before 3.4 have no column for errors.
         if let Some(row) = self.members.without_leader().filter(|_| self.emitted == 0 && self.context.typed.text.contains(" --cluster")) {

@@ -44,6 +44,9 @@ fn recognise(look: Lookahead<'_>) -> Option<Found> {
     if let Some((text, lines)) = error_field(look) {
         return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines, is_by_person: false });
     }
+    if let Some(text) = failed_check(look) {
+        return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines: 2, is_by_person: false });
+    }
     let shortened = without_rejected_value(look.text(0));
     let first = shortened.as_deref().unwrap_or(look.text(0)).trim();
     if let Some(id) = sentence_meaning(first) {
@@ -72,6 +75,13 @@ fn recognise(look: Lookahead<'_>) -> Option<Found> {
     (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, is_by_person: false })
 }
 
+/// A check with the mark of a failure, and the reason that is indented below it.
+fn failed_check(look: Lookahead<'_>) -> Option<String> {
+    let check = look.text(0).trim_start().strip_prefix(['×', '✗', '✘'])?.trim();
+    let reason = Some(look.text(1)).filter(|it| look.len() > 1 && indent(it) > indent(look.text(0)) + 1 && !it.trim().is_empty())?;
+    Some(format!("the check \"{check}\" failed: {}", reason.trim()))
+}
+
 /// A validation error without the object that it quotes. The reason follows the object, and would be lost when the message is cut.
 fn without_rejected_value(line: &str) -> Option<String> {
     let (before, rest) = Some(line).filter(|it| truncate(it).len() < it.len())?.split_once("Invalid value: ")?;
@@ -85,7 +95,9 @@ fn error_field(look: Lookahead<'_>) -> Option<(String, usize)> {
     let field = first.trim_start_matches([' ', '-']);
     let (key, value) = field.split_once(": ").filter(|(key, _)| key.bytes().all(|byte| byte.is_ascii_alphabetic()))?;
     // `ImportError:` is the class of an exception, and part of its message.
-    if key.starts_with(|c: char| c.is_ascii_uppercase()) && key.ends_with("Error") && key != "LastError" {
+    // `FAIL:` is a level.
+    let is_class = key.starts_with(|c: char| c.is_ascii_uppercase()) && key.ends_with("Error") && key != "LastError";
+    if is_class || key == "FAIL" {
         return None;
     }
     let lower = key.to_ascii_lowercase();

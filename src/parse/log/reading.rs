@@ -2,8 +2,6 @@
 
 use crate::base::span::Span;
 use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::{Circumstances, look_up};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
@@ -14,16 +12,17 @@ use crate::parse::log::event::warning;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::listener::listener;
+use crate::parse::log::meaning::{describes_option, repeated, signature};
 use crate::parse::log::owner::Owner;
 use crate::parse::log::peer::peer;
-use crate::parse::log::said::{message_of_line, time_of_line};
+use crate::parse::log::said::{message_of_line, time_of_line, truncate};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
 use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
-use crate::parse::unit::UnitReader;
+use crate::parse::unit::{UnitReader, has_failed};
 
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
 const LOOKAHEAD: usize = 8;
@@ -79,6 +78,9 @@ pub struct LogReading {
     /// The last line that has a log format.
     last_line: String,
     units: UnitReader,
+    /// The previous line of a journal, if it has no level, produced no record, and may be why its program exits.
+    unmarked_line: Option<(String, Span)>,
+    follows_systemd: bool,
     /// The peers that have produced a record.
     peers: Vec<String>,
 }
@@ -104,6 +106,8 @@ impl LogReading {
             run: Run::default(),
             last_line: String::new(),
             units: UnitReader::default(),
+            unmarked_line: None,
+            follows_systemd: true,
             peers: Vec::new(),
         }
     }
@@ -184,6 +188,15 @@ impl LogReading {
         }
         let continues = self.how != LogEvidence::Shape || line(text).is_some_and(|it| it.weight > 0) || self.belongs(look.from(next));
         if continues { next } else { 0 }
+    }
+
+    /// Emits the previous line as fatal if systemd reports that its program has exited with an error.
+    fn emit_last_word(&mut self, next: &Line<'_>, sink: &mut dyn Sink) {
+        let Some((text, span)) = self.unmarked_line.take() else { return };
+        let Some(last) = line(&text).filter(|it| next.program == "systemd" && has_failed(it.program, next.rest)) else { return };
+        sink.log_time(clock_of(&text, &last), true);
+        let (of, at) = (self.owner.owner_of(&last), time_of_line(&last));
+        sink.record(Record::Log(LogLine { of, signature: "", level: Level::Fatal, at, message: truncate(last.rest.trim()), span }));
     }
 
     /// Emits the meaning of a line, if it has one.
@@ -302,9 +315,15 @@ impl Reading for LogReading {
             self.owner.note(&line);
             if !line.host.is_empty() {
                 self.units.journal_line(line.host, line.program, line.rest, look.span(0));
+                self.emit_last_word(&line, sink);
             }
             self.level = line.level;
             self.emit_line(text, &line, look.span(0).to(look.span(lines - 1)), sink);
+            let is_unmarked = !line.host.is_empty() && line.level == Level::Unknown && self.last == Last::Skipped;
+            // After lines of normal progress, the last one may be just more progress.
+            let is_unmarked = is_unmarked && (self.follows_systemd || tells_of_failure(line.rest));
+            self.follows_systemd = line.program == "systemd";
+            self.unmarked_line = is_unmarked.then(|| (text.to_owned(), look.span(0)));
         } else if first || self.belongs(look) {
             // Lines indented below a harmless line belong to it.
             let harmless =
@@ -350,27 +369,6 @@ impl Reading for LogReading {
         let namespace = namespace.as_deref().map(str::to_owned);
         Part { sure, namespace, ..Part::new("log", self.rows, taken_for) }
     }
-}
-
-/// The meaning of a line: the signature that rules use, else the catalogue entry.
-fn signature(text: &str, level: Level, of: &LogOf<'_>) -> Option<&'static str> {
-    // If the container is unknown, the pod is usually named after its program.
-    let known = look_up(text, Circumstances { program: of.program.or(of.name), reason: None, level });
-    // Known noise at level info is not kept.
-    let meaning = known.meaning.map(|it| it.entry).filter(|it| it.harm != Harm::None || level >= Level::Warning);
-    Some(known.sign).filter(|it| !it.is_empty()).or_else(|| Some(meaning?.id))
-}
-
-/// Whether a line is from the help that a program prints after a wrong option: `--port int    The port to…`.
-fn describes_option(text: &str) -> bool {
-    let option =
-        text.split_once("   ").map(|(option, _)| option).filter(|it| it.starts_with("--") || it.starts_with('-') && it.contains(", --"));
-    option.is_some_and(|it| it.split(' ').count() <= 3 && !it.contains([':', '=']))
-}
-
-/// How often the previous line was repeated, as syslog writes it.
-fn repeated(text: &str) -> Option<u64> {
-    text.strip_prefix("last message repeated ")?.strip_suffix(" times")?.parse().ok()
 }
 
 /// Whether a formatted line follows soon, without a blank line between.

@@ -103,7 +103,7 @@ impl<'a> Parts<'a> {
                 {
                     *(if self.message.is_empty() { &mut self.message } else { &mut self.error }) = value;
                 }
-                "error" | "err" | "exception" | "errmsg" | "reason" | "cause" | "grpc.error"
+                "error" | "err" | "exception" | "errmsg" | "reason" | "cause" | "grpc.error" | "signal"
                     if self.error.is_empty() && !value.starts_with('{') =>
                 {
                     self.error = value;

@@ -17,7 +17,7 @@ fn a_plain_file_is_passed_through() {
     let about_tar = format!("{}ustar\0 is the magic", " ".repeat(257)).replace('\0', " ");
     assert_eq!(listed("about.tar.gz", about_tar.as_bytes()), [format!("about.tar.gz: {about_tar}")]);
     // Unsupported formats are passed on unchanged, for the decoder to report.
-    for sign in [&b"\x28\xB5\x2F\xFD zstd"[..], b"\xFD7zXZ\0", b"BZh9", b"7z\xBC\xAF\x27\x1C", b"Rar!\x1A\x07"] {
+    for sign in [&b"\x28\xB5\x2F\xFD zstd"[..], b"BZh9", b"7z\xBC\xAF\x27\x1C", b"Rar!\x1A\x07"] {
         let files = look("packed", &sign.to_vec(), Limits::default()).0;
         assert_eq!((files.len(), &*files[0].bytes), (1, sign));
     }

@@ -26,10 +26,10 @@ pub const DIAGNOSE: Command = Command {
             "指出集群哪里出了问题、原因是什么、哪一行可以证明，以及下一步执行什么。"
         ),
         text!(
-            "PATH is a file of kubectl output, a folder (read recursively, skipping hidden files and symlinks to folders), an archive \
-            (tar, gzip, zip), or - for standard input, which is also read if no path is given. All paths are read together; each cluster \
+            "PATH is a file of kubectl output, a folder (read recursively, skipping source code, documents, hidden files and symlinks to folders), an archive \
+            (tar, gzip, xz, zip), or - for standard input, which is also read if no path is given. All paths are read together; each cluster \
             is diagnosed separately. The report for a single incident fits on one screen.",
-            "路径可以是保存了 kubectl 输出的文件、目录（读取其下所有文件，跳过隐藏文件和指向目录的链接）、归档文件（tar、gzip、zip），\
+            "路径可以是保存了 kubectl 输出的文件、目录（递归读取，跳过源代码、文档、隐藏文件和指向目录的链接）、归档文件（tar、gzip、xz、zip），\
             或用 - 表示标准输入；不给路径时也读取标准输入。多个路径会一起读取；不同集群的内容会分别诊断。只有一个故障时，报告不超过一屏。"
         ),
     ],

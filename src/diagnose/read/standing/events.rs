@@ -6,7 +6,7 @@ use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolu
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::health::Health;
-use crate::model::query::pods::pod_reason;
+use crate::model::query::pods::{on_lost_node, pod_reason};
 
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.
@@ -15,6 +15,8 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
     (&["FailedAttachVolume"], &["SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started"]),
     (&["FailedMount", "FailedMapVolume", "FailedCreatePodSandBox", "NetworkNotReady"], &["Pulling", "Pulled", "Created", "Started"]),
     (&["Failed", "ErrImageNeverPull", "InspectFailed"], &["Started"]),
+    // Only a working kubelet reports these.
+    (&["NodeNotReady"], &["Pulled", "Created", "Started"]),
     (&["FailedCreate"], &["SuccessfulCreate"]),
     (
         &["FailedBinding", "ExternalProvisioning", "ProvisioningFailed", "VolumeMismatch", "WaitForFirstConsumer", "WaitForPodScheduled"],
@@ -28,6 +30,9 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
 
 /// A controller repeats its current error. An event that is this much older than a newer warning has been superseded.
 const REPLACED_SECS: i64 = 1_800;
+
+/// A controller retries at least every 1,000 seconds. Source: client-go, `DefaultTypedControllerRateLimiter`.
+const MAX_RETRY_SECS: i64 = 1_200;
 
 /// Three default periods of a probe.
 const PROBE_SILENCE_SECS: i64 = 30;
@@ -62,6 +67,10 @@ impl Timeline<'_> {
         // A controller retries within seconds, and counts each failure.
         let is_of_controller = event.object.as_ref().is_some_and(|id| !matches!(id.kind, Kind::Pod | Kind::Node));
         if self.shows_state && is_of_controller && state == State::Unknown && event.count == Some(1) && event.age_secs > Some(OLD_SECS) {
+            return Standing::Resolved(Resolution::Old);
+        }
+        let has_stopped = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > MAX_RETRY_SECS);
+        if self.is_beside_state(event.span) && is_of_controller && state == State::Unknown && has_stopped {
             return Standing::Resolved(Resolution::Old);
         }
         let is_old = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > OLD_SECS);
@@ -110,7 +119,9 @@ impl Timeline<'_> {
         if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && is_newer(other)) {
             return Some(Resolution::Superseded);
         }
-        if event.reason == "Unhealthy" && later.iter().any(|other| is_new_probe_result(other, event)) {
+        // A kubelet that has stopped reporting has not probed since.
+        let is_unwatched = || object.and_then(|id| self.cluster.pods.get(id)).is_some_and(|pod| on_lost_node(self.cluster, pod));
+        if event.reason == "Unhealthy" && (later.iter().any(|other| is_new_probe_result(other, event)) || is_unwatched()) {
             return Some(Resolution::Superseded);
         }
         // The events of a pod are about several containers and steps, so one does not replace another.

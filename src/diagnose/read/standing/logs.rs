@@ -22,6 +22,8 @@ const RECOVERIES: [(&str, &str); 1] = [("pod-network-up", "node-cni-not-initiali
 const TAIL_LINES: u32 = 30;
 /// A stack trace or crash report may put this many lines between an error and the end of its log.
 const MAX_TRACE_LINES: u32 = 300;
+/// More lines after a stop signal may be those of the next run.
+const MAX_SHUTDOWN_LINES: u32 = 10;
 /// This many lines after an error show that the program continued.
 const MIN_LINES_AFTER: u32 = 3;
 /// Repetitions within less than this are one burst.
@@ -176,6 +178,9 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact)) {
         return Some(Resolution::Succeeded);
     }
+    if follows_stop_signal(cluster, fact) {
+        return Some(Resolution::Shutdown);
+    }
     if calls_deleted_webhook(cluster, &fact.message) {
         return Some(Resolution::Gone);
     }
@@ -187,6 +192,14 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let is_between_crashes = cluster.provenance.is_collected(own.span) && is_harmed();
     let mut runs = cluster.log_texts_in(own.span.source).filter(|it| is_same(it) && !is_between_crashes);
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
+}
+
+/// Whether an error first appears among the last lines of a log, after the program was told to stop.
+fn follows_stop_signal(cluster: &Cluster, fact: &LogFact) -> bool {
+    let is_before = |it: &LogFact| it.last_span.source == fact.span.source && it.last_span.start < fact.span.start;
+    let ends_log = |it: &LogFact| cluster.provenance.series(it.span).is_some_and(|series| series.lines_after <= MAX_SHUTDOWN_LINES);
+    let is_same_run = |it: &LogFact| it.name == fact.name && fact.last_span.line <= it.last_span.line.saturating_add(MAX_SHUTDOWN_LINES);
+    fact.level < Level::Fatal && cluster.logs_meaning("stop-signal").any(|it| is_before(it) && is_same_run(it) && ends_log(it))
 }
 
 /// Whether a later line of the same host says that its node service has started.

@@ -10,7 +10,8 @@ const CAPABILITIES: &str =
     "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT";
 const SYSCTLS: &str = "kernel.shm_rmid_forced net.ipv4.ip_local_port_range net.ipv4.ip_unprivileged_port_start net.ipv4.tcp_syncookies \
     net.ipv4.ping_group_range net.ipv4.ip_local_reserved_ports net.ipv4.tcp_keepalive_time net.ipv4.tcp_fin_timeout \
-    net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes net.ipv4.tcp_rmem net.ipv4.tcp_wmem";
+    net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes net.ipv4.tcp_rmem net.ipv4.tcp_wmem \
+    net.ipv4.tcp_slow_start_after_idle net.ipv4.tcp_notsent_lowat";
 const VOLUME_KEYS: &str = "name configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret";
 const PROFILES: &str = "RuntimeDefault Localhost";
 
@@ -37,7 +38,8 @@ pub(super) struct Violation {
     pub change: Wording,
 }
 
-pub(super) fn baseline(workload: &Spec) -> Vec<Violation> {
+/// The violations of `baseline` in the release 1.`minor`.
+pub(super) fn baseline(workload: &Spec, minor: u32) -> Vec<Violation> {
     let Some(pod) = workload.pod_spec() else { return Vec::new() };
     let mut found: Vec<Violation> = POD.iter().flat_map(|(path, allowed)| forbidden(pod, path, allowed)).collect();
     for context in contexts(pod) {
@@ -48,6 +50,10 @@ pub(super) fn baseline(workload: &Spec) -> Vec<Violation> {
     }
     found.extend(pod.select("volumes.*.hostPath").into_iter().map(volume));
     found.extend(workload.containers().into_iter().flat_map(|it| forbidden(it, "ports.*.hostPort", "0")));
+    for container in workload.containers().into_iter().filter(|_| minor >= 34) {
+        let handlers = container.select("livenessProbe|readinessProbe|startupProbe").into_iter().chain(container.select("lifecycle.*"));
+        found.extend(handlers.flat_map(|it| ["httpGet.host", "tcpSocket.host"].map(|path| forbidden(it, path, ""))).flatten());
+    }
     let annotations = workload.pod_template().map(|it| it.select("metadata.annotations.*")).unwrap_or_default();
     let is_unconfined = |it: &&Node| it.key.starts_with("container.apparmor.security.beta.") && it.text() == Some("unconfined");
     found.extend(annotations.into_iter().filter(is_unconfined).map(|it| remove(it, "AppArmor")));
@@ -86,6 +92,7 @@ pub(super) fn restricted(workload: &Spec, minor: u32) -> Vec<Violation> {
         let drops_all = dropped.is_some_and(|it| it.children().iter().any(|item| item.text() == Some("ALL")));
         require("capabilities.drop", "[ALL]", dropped, !is_linux || minor < 22 || drops_all);
         require("seccompProfile.type", "RuntimeDefault", None, !is_linux || minor < 19 || inherited("seccompProfile.type").is_some());
+        found.extend(context.into_iter().filter(|_| has_user_namespace(pod)).flat_map(|it| forbidden(it, "procMount", "Default")));
         if is_linux && minor >= 22 {
             found.extend(context.into_iter().flat_map(|it| forbidden(it, "capabilities.add.*", "NET_BIND_SERVICE")));
         }

@@ -28,6 +28,20 @@ pub(super) const TRAPS: &[Trap] = &[
         ..LITERAL_PATH
     },
     Trap {
+        kinds: "Ingress",
+        holder: PATHS,
+        field: "path",
+        when: |it| is_pattern(it.value) && matches!(it.holder.text_at("pathType"), Some("Prefix" | "Exact")),
+        unless: |it| !has_annotation(it.spec, &[REWRITE, "nginx.ingress.kubernetes.io/use-regex"]),
+        // The text does not show the version of the controller.
+        severity: Severity::Info,
+        title: |object, value| say!(title_strict_path, object, value),
+        why: texts::why_strict_path(),
+        fix: texts::fix_strict_path(),
+        other_end: |it| Some(it.holder.get("pathType")?.span),
+        ..Trap::DEFAULT
+    },
+    Trap {
         kinds: "HTTPRoute",
         holder: "spec.rules.*.matches.*.path",
         field: "value",

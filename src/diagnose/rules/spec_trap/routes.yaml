@@ -13,7 +13,13 @@ en:
   title_tls_but: '{object} has TLS for {value}, but no rule for that host'
   why_none_tls: None of the TLS hosts appears in a rule. The hosts in the rules get the controller's default certificate unless this certificate also covers them.
   fix_use_same: Use the same host in `tls` and in `rules`.
+  title_strict_path: '{object} has the regular expression {value} in a path that must be literal'
+  why_strict_path: Since version 1.12, ingress-nginx rejects regular expressions in Prefix and Exact paths by default.
+  fix_strict_path: 'Set `pathType: ImplementationSpecific` for this path.'
 zh:
+  title_strict_path: '{object} 在必须是字面值的路径中使用了正则表达式 {value}'
+  why_strict_path: 从 1.12 版起，ingress-nginx 默认拒绝 Prefix 和 Exact 路径中的正则表达式。
+  fix_strict_path: '为该路径设置 `pathType: ImplementationSpecific`。'
   title_rewrite_target_sends: '{object} 的 rewrite-target 把 {value} 下的所有请求都发往同一个路径'
   why_ingress_nginx: ingress-nginx 会用目标替换整个路径。没有捕获组时，路径的其余部分会丢失。
   title_rewrite_target_uses: '{object} 的 rewrite-target 使用了路径 {value} 中不存在的捕获组'

@@ -13,7 +13,15 @@ pub(super) struct Image {
     pub required: &'static [&'static str],
     /// Older releases start without that variable.
     pub required_since: u32,
-    pub runs_as_root: bool,
+    pub user: User,
+}
+
+/// The `USER` of an image. The kubelet can verify only a number.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum User {
+    Root,
+    Named,
+    Numeric,
 }
 
 const MYSQL: &[&str] = &["MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"];
@@ -29,7 +37,7 @@ const POSTGRES: &[&str] = &["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"];
 
 const IMAGES: &[Image] = &[
     row("nginx", &[80], &["/usr/share/nginx/html", "/var/cache/nginx", "/var/log/nginx"]),
-    Image { runs_as_root: false, ..row("nginxinc/nginx-unprivileged", &[8080], &["/usr/share/nginx/html"]) },
+    Image { user: User::Numeric, ..row("nginxinc/nginx-unprivileged", &[8080], &["/usr/share/nginx/html"]) },
     row("httpd", &[80], &["/usr/local/apache2/htdocs"]),
     row("tomcat", &[8080], &["/usr/local/tomcat/webapps"]),
     row("redis", &[6379], &["/data"]),
@@ -38,16 +46,16 @@ const IMAGES: &[Image] = &[
     Image { required: MARIADB, ..row("mariadb", &[3306], &["/var/lib/mysql"]) },
     row("mongo", &[27017], &["/data/db"]),
     row("rabbitmq", &[5672, 4369, 15672, 15692, 25672], &["/var/lib/rabbitmq"]),
-    Image { runs_as_root: false, ..row("memcached", &[11211], &[]) },
-    Image { runs_as_root: false, ..row("grafana/grafana", &[3000], &["/var/lib/grafana"]) },
-    Image { runs_as_root: false, ..row("prom/prometheus", &[9090], &["/prometheus"]) },
+    Image { user: User::Named, ..row("memcached", &[11211], &[]) },
+    Image { user: User::Numeric, ..row("grafana/grafana", &[3000], &["/var/lib/grafana"]) },
+    Image { user: User::Named, ..row("prom/prometheus", &[9090], &["/prometheus"]) },
 ];
 
 /// Docker Hub and its mirrors, in the order in which they are stripped.
 const PREFIXES: [&str; 5] = ["index.docker.io/", "docker.io/", "mirror.gcr.io/", "public.ecr.aws/docker/", "library/"];
 
 const fn row(name: &'static str, ports: &'static [i64], data: &'static [&'static str]) -> Image {
-    Image { name, ports, data, required: &[], required_since: 0, runs_as_root: true }
+    Image { name, ports, data, required: &[], required_since: 0, user: User::Root }
 }
 
 /// The official image that a container runs, with its tag.

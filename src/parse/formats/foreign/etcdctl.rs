@@ -46,11 +46,35 @@ fn is_id(cell: &str) -> bool {
 pub(super) struct Members {
     first: Option<Span>,
     has_leader: bool,
+    healthy: usize,
+    /// The endpoints that failed the health check, each with its line.
+    unhealthy: Vec<(String, Span)>,
 }
 
 impl Members {
+    /// How many members failed the health check, if several did and others passed. A member passes only while there is a quorum.
+    pub(super) fn partly_down(&self) -> Option<(Stated, Span)> {
+        let (_, line) = self.unhealthy.last().filter(|_| self.unhealthy.len() > 1 && self.healthy > 0)?;
+        let (down, total) = (self.unhealthy.len().to_string(), (self.unhealthy.len() + self.healthy).to_string());
+        let which = self.unhealthy.iter().map(|(endpoint, _)| endpoint.as_str()).collect::<Vec<_>>().join(", ");
+        Some((Stated::new("etcd-members-unhealthy", &[("down", &down), ("total", &total), ("which", &which)]), *line))
+    }
+
+    fn count_health(&mut self, line: &str, span: Span) {
+        let (endpoint, is_healthy) = match (line.split_once(" is "), cells(line).as_slice()) {
+            (_, [endpoint, health @ ("true" | "false"), ..]) => (*endpoint, *health == "true"),
+            (Some((endpoint, rest)), _) if rest.starts_with("healthy") || rest.starts_with("unhealthy") => {
+                (endpoint, rest.starts_with('h'))
+            }
+            _ => return,
+        };
+        self.healthy += usize::from(is_healthy);
+        self.unhealthy.extend((!is_healthy).then(|| (endpoint.trim().to_owned(), span)));
+    }
+
     /// The fault that a row shows only as a value.
     pub(super) fn row(&mut self, line: &str, span: Span) -> Option<Fault> {
+        self.count_health(line, span);
         match cells(line).as_slice() {
             [endpoint, "false", _, error, ..] if endpoint.contains(':') => Some(Fault::Message(unhealthy(endpoint, error))),
             [id, "unstarted", _, peer, ..] if is_id(id) => Some(unstarted(peer)),

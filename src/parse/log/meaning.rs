@@ -1,0 +1,26 @@
+//! What one log line means.
+
+use crate::catalogue::entry::Harm;
+use crate::catalogue::{Circumstances, look_up};
+use crate::parse::record::{Level, LogOf};
+
+/// The meaning of a line: the signature that rules use, else the catalogue entry.
+pub(super) fn signature(text: &str, level: Level, of: &LogOf<'_>) -> Option<&'static str> {
+    // If the container is unknown, the pod is usually named after its program.
+    let known = look_up(text, Circumstances { program: of.program.or(of.name), reason: None, level });
+    // Known noise at level info is not kept.
+    let meaning = known.meaning.map(|it| it.entry).filter(|it| it.harm != Harm::None || level >= Level::Warning);
+    Some(known.sign).filter(|it| !it.is_empty()).or_else(|| Some(meaning?.id))
+}
+
+/// Whether a line is from the help that a program prints after a wrong option: `--port int    The port to…`.
+pub(super) fn describes_option(text: &str) -> bool {
+    let option =
+        text.split_once("   ").map(|(option, _)| option).filter(|it| it.starts_with("--") || it.starts_with('-') && it.contains(", --"));
+    option.is_some_and(|it| it.split(' ').count() <= 3 && !it.contains([':', '=']))
+}
+
+/// How often the previous line was repeated, as syslog writes it.
+pub(super) fn repeated(text: &str) -> Option<u64> {
+    text.strip_prefix("last message repeated ")?.strip_suffix(" times")?.parse().ok()
+}

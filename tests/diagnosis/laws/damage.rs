@@ -1,0 +1,50 @@
+//! Damage: runs of spaces, a lost closing quote, or a line cut after its decisive words do not lose a known message.
+
+use porthole::catalogue::{Circumstances, find};
+
+use super::*;
+
+fn meaning(text: &str) -> Option<&'static str> {
+    find(text, Circumstances::default()).map(|it| it.entry.id)
+}
+
+#[test]
+fn runs_of_spaces_do_not_change_the_meaning() {
+    check(&samples(), select(&["  ", "   ", "\t"][..]), |sample, gap| {
+        let (whole, damaged) = (meaning(sample)?, meaning(&sample.replace(' ', gap)));
+        (damaged != Some(whole)).then(|| format!("{damaged:?}"))
+    });
+}
+
+#[test]
+fn a_lost_closing_mark_does_not_change_the_first_answer() {
+    let closed: Vec<_> = samples().into_iter().filter(|(_, sample)| sample.ends_with(['"', '\'', '`', ')', ']'])).collect();
+    check(&closed, Just(()), |sample, ()| {
+        let first = |text: &str| diagnose(&[text]).findings.first().map(|it| it.rule.clone());
+        let (whole, damaged) = (first(sample)?, first(&sample[..sample.len() - 1]));
+        (damaged != Some(whole)).then(|| format!("{damaged:?}"))
+    });
+}
+
+#[test]
+fn a_line_that_a_pager_cut_in_its_last_words_keeps_a_meaning() {
+    let ends_with_long_literal = |entry: Definition| {
+        let endings = entry.patterns.iter().filter_map(|it| it.rsplit(['}', '…']).next()).filter(|it| it.len() >= 40 && it.is_ascii());
+        let sample =
+            entry.samples.iter().find(|sample| endings.clone().any(|it| sample.ends_with(it) && !it.contains(['"', '\'', '`'])))?;
+        Some((entry.id.clone(), sample.clone()))
+    };
+    let inputs: Vec<_> = definitions().filter(is_alarm).filter_map(ends_with_long_literal).collect();
+    check(&inputs, 2..8_usize, |sample, lost| {
+        meaning(sample)?;
+        let cut = format!("{}>", &sample[..sample.len() - lost]);
+        meaning(&cut).is_none().then_some(cut)
+    });
+}
+
+#[test]
+fn a_reworded_message_is_only_a_possible_match() {
+    let diagnosis = diagnose(&["Error: UPGRADE FAILED: another operation (install/upgrade/rollback) remains in progress\n"]);
+    let root = &diagnosis.findings[diagnosis.incidents[0].root];
+    assert_eq!((root.rule.as_str(), root.confidence), ("helm-release-locked", porthole::diagnose::finding::Confidence::Possible));
+}
