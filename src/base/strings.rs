@@ -41,6 +41,11 @@ fn without_number(name: &str, lengths: RangeInclusive<usize>) -> Option<&str> {
     (lengths.contains(&last.len()) && last.bytes().all(|it| it.is_ascii_digit())).then_some(rest)
 }
 
+/// The folders above a path, the outermost first.
+pub(crate) fn folders_of(path: &str) -> impl DoubleEndedIterator<Item = &str> {
+    path.match_indices('/').filter_map(|(at, _)| path.get(..at))
+}
+
 /// Whether `text` contains the lowercase `word`, ignoring case. Does not allocate for ASCII.
 pub fn contains_word(text: &str, word: &str) -> bool {
     if !text.is_ascii() {

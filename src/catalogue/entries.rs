@@ -94,6 +94,11 @@ impl Entry {
         self.definition().is_some_and(|it| it.covers.iter().any(|id| id == inner.id))
     }
 
+    /// Whether the rule or entry with this id gives a fuller answer.
+    pub(crate) fn is_superseded_by(&self, id: &str) -> bool {
+        self.rule.split_whitespace().any(|it| it == id)
+    }
+
     /// The ids of the entries that it has replaced.
     pub(crate) fn aliases(&self) -> &'static [String] {
         self.definition().map_or(&[], |it| &it.aliases)

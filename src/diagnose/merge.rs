@@ -18,7 +18,6 @@ use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Input, Message};
-use crate::diagnose::rule_with_id;
 use crate::diagnose::trace::{Decision, Trace};
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
@@ -108,8 +107,7 @@ fn yield_to_checks(input: &Input<'_>, checks: &mut [Candidate], meanings: Vec<Ca
 fn relaying_rule(input: &Input<'_>, index: &Index, checks: &[Candidate], entry: &Candidate) -> Option<usize> {
     let chain = entry.chain().filter(|it| !it.is_vague() && !it.is_stated && has_pattern(entry) && entry.is_alarm())?;
     let relays = |it: &Candidate| {
-        let is_superseded = chain.outer.entry.rule.split_whitespace().any(|id| id == it.id);
-        it.subject == entry.subject && !is_superseded && rule_with_id(it.id).is_some_and(|rule| rule.relays)
+        it.subject == entry.subject && !chain.outer.entry.is_superseded_by(it.id) && it.rule.is_some_and(|rule| rule.relays)
     };
     index.about(input.cluster, &entry.subject).iter().copied().find(|at| checks.get(*at).is_some_and(relays))
 }
@@ -122,7 +120,7 @@ fn is_routine_disruption(candidate: &Candidate, message: &Message<'_>) -> bool {
 /// Whether a wrapper was written for its cause, while a rule knows only that cause.
 fn wrapper_knows_more(chain: &Chain, rule: &str) -> bool {
     let outer = chain.outer.entry;
-    chain.inner.as_ref().is_some_and(|inner| outer.covers(inner.entry)) && !outer.rule.split_whitespace().any(|id| id == rule)
+    chain.inner.as_ref().is_some_and(|inner| outer.covers(inner.entry)) && !outer.is_superseded_by(rule)
 }
 
 fn better_check(

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use memchr::memmem;
 
 use crate::base::i18n::Phrase;
+use crate::base::strings::folders_of;
 use crate::model::provenance::Renderer;
 use crate::phrase;
 
@@ -110,10 +111,6 @@ pub(super) fn summary(skipped: impl Iterator<Item = (Skip, usize)>) -> Phrase {
         en: format!("Skipped {}. To read a file anyway, open it by itself.", en.join(", ")),
         zh: format!("已跳过 {}。如需读取其中某个文件，请单独打开它。", zh.join("、")),
     }
-}
-
-fn folders_of(path: &str) -> impl Iterator<Item = &str> {
-    path.match_indices('/').filter_map(|(at, _)| path.get(..at))
 }
 
 /// The user chose the first part of the path, so it may be hidden.

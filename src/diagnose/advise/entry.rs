@@ -46,7 +46,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     if reading.is_only_reason {
         candidate.title = candidate.title.clone().with_reason(core);
         // A rule that supersedes an entry has read more than the line.
-        if !chain.cause().entry.rule.split_whitespace().any(|id| id == candidate.id) {
+        if !chain.cause().entry.is_superseded_by(candidate.id) {
             (candidate.why, candidate.fix, candidate.hazards) = (why, fix(advisor, &wording), hazards(advisor, &wording));
         }
         return;

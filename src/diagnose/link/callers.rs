@@ -20,13 +20,16 @@ pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     };
     let failed = with_message(|it| it.is_failed_call());
     let lookups = with_message(|it| calls(it, Site::Dns));
+    if failed.is_empty() && lookups.is_empty() {
+        return Vec::new();
+    }
     let mut by_target = ByTarget::new();
     for (at, message) in &failed {
         let services = targets(input, message).into_iter().flat_map(|id| input.graph.services_behind(input, id));
         services.for_each(|service| by_target.entry(service).or_default().push(*at));
     }
     let mut edges = Vec::new();
-    for (at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm() && !(failed.is_empty() && lookups.is_empty())) {
+    for (at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
         let mut add = |effect: usize, because: Wording| edges.extend((effect != at).then_some(Edge { cause: at, effect, because }));
         let (down, erring) = failing_services(input, cause);
         for (service, is_direct) in with_dependents(input, down.iter().chain(&erring).copied()) {

@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
+use crate::diagnose::read::standing::MAX_TRACE_LINES;
 use crate::diagnose::trace::{Decision, Trace};
 
 /// How the JVM, Node.js and .NET introduce the cause of an exception.
 const CAUSE_MARKS: [&str; 3] = ["Caused by:", "[cause]:", "--->"];
-/// A cause is at most this many lines below the exception that wraps it.
-const MAX_TRACE_LINES: u32 = 300;
 
 /// `candidates` are those of single messages. The cause takes over the severity of the exception that wraps it.
 pub(super) fn yield_to_causes(input: &Input<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {

@@ -33,6 +33,8 @@ use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
 pub(crate) const RECENT_SECS: i64 = 600;
+/// A stack trace or a crash report has at most this many lines.
+pub(crate) const MAX_TRACE_LINES: u32 = 300;
 /// A message that has not been repeated for this long is resolved, unless the state of its object says otherwise.
 const OLD_SECS: i64 = 3_600;
 /// A message recurs if it appears this often.

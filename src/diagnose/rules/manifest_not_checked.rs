@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::is_foreign;
 use crate::base::span::Span;
+use crate::base::strings::folders_of;
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
@@ -29,7 +30,7 @@ fn not_rendered(cluster: &Cluster, renderer: Renderer) -> Option<Candidate> {
     let all = || cluster.provenance.unrendered.iter().filter(|it| it.renderer == renderer);
     let folders: BTreeSet<&str> = all().map(|it| it.folder.as_str()).collect();
     // A subchart is rendered with its parent.
-    let is_inside = |it: &Unrendered| it.folder.match_indices('/').filter_map(|(at, _)| it.folder.get(..at)).any(|it| folders.contains(it));
+    let is_inside = |it: &Unrendered| folders_of(&it.folder).any(|it| folders.contains(it));
     let mut roots: Vec<&Unrendered> = all().filter(|it| renderer == Renderer::Kustomize || !is_inside(it)).collect();
     roots.sort_by_key(|it| (!it.folder.contains("overlays/"), it.folder.matches('/').count(), &it.folder));
     let (first, n) = (roots.first()?, roots.len());

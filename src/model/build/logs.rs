@@ -92,6 +92,10 @@ fn names_a_failure(message: &str) -> bool {
     tells_of_failure(message) || ["exception", "error", "panic"].iter().any(|word| contains_word(message, word))
 }
 
+fn last_index(parts: usize) -> u32 {
+    u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX)
+}
+
 impl Logs {
     /// Adds a line.
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
@@ -133,7 +137,7 @@ impl Logs {
 
     /// Adds the peer that a line of the last of `parts` parts names.
     pub fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
-        let part = u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX);
+        let part = last_index(parts);
         if self.calls.len() < MAX_FACTS {
             self.calls
                 .extend(of.name.and_then(|pod| LoggedAddress::peer(ObjectRef::pod(of.namespace, pod), peer, span)).map(|it| (part, it)));
@@ -142,7 +146,7 @@ impl Logs {
 
     /// The same for the address on which the program listens.
     pub fn add_listener(&mut self, of: LogOf<'_>, ip: Option<IpAddr>, port: u16, span: Span, parts: usize) {
-        let part = u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX);
+        let part = last_index(parts);
         let pod = of.name.filter(|_| self.calls.len() < MAX_FACTS).map(|pod| ObjectRef::pod(of.namespace, pod));
         self.calls.extend(pod.map(|pod| (part, LoggedAddress::listener(pod, ip, port, span))));
     }
@@ -150,7 +154,7 @@ impl Logs {
     /// Ends the log of the last part.
     pub fn read(&mut self, log: LogRead<'_>, parts: &mut [Part]) {
         let (end, _) = std::mem::take(&mut self.next_line);
-        let part = u32::try_from(parts.len().saturating_sub(1)).unwrap_or(u32::MAX);
+        let part = last_index(parts.len());
         if let Some(own) = parts.last_mut() {
             own.has_labelled_log |= log.of.namespace.is_some() && log.of.program.is_some();
             if let Some(Clock::Exact(at)) = end {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::strings::folders_of;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
 use crate::redact;
@@ -43,7 +44,7 @@ fn bundles(parts: &Parts) -> BTreeSet<&str> {
 
 /// The innermost archive around a file, else the folder that the user gave; `None` for a file that was given alone.
 fn root(path: &str) -> Option<&str> {
-    let mut folders = path.rmatch_indices('/').filter_map(|(at, _)| path.get(..at));
+    let mut folders = folders_of(path).rev();
     folders.find(|folder| is_archive(folder)).or_else(|| Some(path.split_once('/')?.0))
 }
 

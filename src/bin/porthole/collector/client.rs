@@ -21,7 +21,7 @@ pub struct Client {
 impl Client {
     /// `--kubectl` comes first, then the kubectl that has started the plugin, then the one on `PATH`.
     pub fn new(options: &Options) -> Self {
-        let chosen = options.client.clone().or_else(|| variable("KUBECTL_PATH").filter(|it| options.is_plugin && !it.is_empty()));
+        let chosen = options.client.clone().or_else(|| variable("KUBECTL_PATH").filter(|_| options.is_plugin));
         let chosen = chosen.unwrap_or_else(|| "kubectl".into());
         let mut words: Vec<OsString> = match chosen.to_str() {
             // A path can contain spaces.

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Site, Speaker, Tag};
+use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::standing::logs::{goes_on, is_steady};
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
@@ -52,7 +52,8 @@ fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Ite
 fn is_call(cluster: &Cluster, message: &Message<'_>) -> bool {
     let statement = &message.statement;
     let names_target = || statement.level >= Level::Error && cluster.graph.named_in(cluster, statement.namespace, statement.text).is_some();
-    message.chain.as_ref().map_or_else(names_target, |it| it.has_tag(Tag::Unreachable) || it.has_tag(Tag::CalleeFailed))
+    message.is_failed_call()
+        || message.chain.is_none() && names_target()
         || [Site::Service, Site::External, Site::Dns].into_iter().any(|site| calls(message, site))
 }
 

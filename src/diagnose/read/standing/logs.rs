@@ -2,10 +2,11 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::base::strings::without_minute;
 use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
-use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
+use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
@@ -20,8 +21,6 @@ const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
 const RECOVERIES: [(&str, &str); 1] = [("pod-network-up", "node-cni-not-initialised")];
 /// A line without a time is at the end of its log if at most this many follow.
 const TAIL_LINES: u32 = 30;
-/// A stack trace or crash report may put this many lines between an error and the end of its log.
-const MAX_TRACE_LINES: u32 = 300;
 /// More lines after a stop signal may be those of the next run.
 const MAX_SHUTDOWN_LINES: u32 = 10;
 /// This many lines after an error show that the program continued.
@@ -224,8 +223,7 @@ fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
     // The runs of a CronJob differ in their last part, the time of their schedule.
     let name = workload_name(pod);
-    let schedule = name.rsplit_once('-').filter(|(_, minute)| minute.len() >= 8 && minute.bytes().all(|it| it.is_ascii_digit()));
-    let later_runs = schedule.into_iter().flat_map(|(cron, _)| cluster.pods_starting(id.namespace.as_deref(), cron));
+    let later_runs = without_minute(name).into_iter().flat_map(|cron| cluster.pods_starting(id.namespace.as_deref(), cron));
     let later_runs = later_runs.filter(|other| workload_name(other).len() == name.len() && workload_name(other) > name);
     pods_of_workload(cluster, id.namespace.as_deref(), name).chain(later_runs).any(|other| other.is_well() == Some(true))
 }
