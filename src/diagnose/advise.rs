@@ -1,8 +1,8 @@
 //! The seventh stage: completes what each candidate says and suggests, now that its causes and effects are known.
 
 mod entry;
+mod fix_commands;
 mod mentioned;
-mod remedy;
 mod rollback;
 mod safety;
 mod steps;
@@ -35,7 +35,7 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
     }
     defer_to_causes(candidates, causes);
     for (_, root) in candidates.iter_mut().enumerate().filter(|(at, it)| it.is_alarm() && !causes.of.contains_key(at)) {
-        remedy::add(input, root);
+        fix_commands::add(input, root);
     }
 }
 

@@ -35,7 +35,7 @@ pub(crate) struct Candidate {
     pub next: Vec<Suggestion>,
     pub evidence: Proof<Wording>,
     /// The change that fixes it, if the text gives all its values.
-    pub remedy: Option<Remedy>,
+    pub fix_commands: Option<FixCommands>,
     /// What the fix still needs proof for.
     pub hazards: Vec<Hazard>,
     pub depth: Depth,
@@ -47,9 +47,9 @@ pub(crate) struct Candidate {
     pub messages: Vec<usize>,
 }
 
-/// Commands that remove a fault, in order, and the object that they change.
+/// Commands that fix a fault, in order, and the object that they change.
 #[derive(Clone)]
-pub(crate) struct Remedy {
+pub(crate) struct FixCommands {
     pub object: ObjectRef,
     pub commands: Vec<Command>,
 }

@@ -1,7 +1,7 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
 use crate::base::span::Span;
-use crate::diagnose::candidate::{Candidate, Remedy};
+use crate::diagnose::candidate::{Candidate, FixCommands};
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Proof, Severity};
@@ -44,7 +44,7 @@ impl Candidate {
             fix: Wording::default(),
             next: Vec::new(),
             evidence,
-            remedy: None,
+            fix_commands: None,
             hazards: Vec::new(),
             depth: Depth::Cause,
             rule: None,
@@ -99,8 +99,8 @@ impl Draft {
     }
 
     /// The command that carries out the fix, and the object that it changes. Without a command, the fix has its own.
-    pub(crate) fn remedy(mut self, object: &ObjectRef, command: impl Into<Option<Command>>) -> Self {
-        self.0.remedy = Some(Remedy { object: object.clone(), commands: command.into().into_iter().collect() });
+    pub(crate) fn fix_commands(mut self, object: &ObjectRef, command: impl Into<Option<Command>>) -> Self {
+        self.0.fix_commands = Some(FixCommands { object: object.clone(), commands: command.into().into_iter().collect() });
         self
     }
 

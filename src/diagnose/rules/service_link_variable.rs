@@ -54,7 +54,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
             .also(Some(pod.id.clone()).filter(|id| *id != workload.id).into_iter().collect())
             .why(say!(why, variable))
             .fix(say!(fix, variable))
-            .remedy(&workload.id, Some(patch).filter(|_| matches!(workload.id.kind, Kind::Deployment | Kind::DaemonSet)))
+            .fix_commands(&workload.id, Some(patch).filter(|_| matches!(workload.id.kind, Kind::Deployment | Kind::DaemonSet)))
             .run(command!("kubectl describe pod{of} {name}", of, name = pod.id.name).suggest(say!(shows, variable)))
             .proof(Proof::new(fact.last_span, log_note(fact)).and(cluster.graph.spec(service)?.span, say!(note_service))),
     )

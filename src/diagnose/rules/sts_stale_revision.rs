@@ -48,7 +48,7 @@ fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
             .also(vec![set.id.clone()])
             .why(say!(why, name))
             .fix(say!(fix, name))
-            .remedy(&pod.id, command!("kubectl delete pod{of} {name}", of, name))
+            .fix_commands(&pod.id, command!("kubectl delete pod{of} {name}", of, name))
             .run(command!("kubectl rollout history{of} statefulset/{set}", of, set = set.id.name).suggest(say!(shows)))
             .proof(Proof::new(wanted.span, say!(note_revision)).and(pod_line(pod), say!(note_pod))),
     )

@@ -62,7 +62,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
             .also(vec![zero.id.clone()])
             // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
             .fix(say!(fix, resource, of, workload))
-            .remedy(&zero.id, None)
+            .fix_commands(&zero.id, None)
             .run(command!("kubectl describe {resource}{of} {workload}", resource, of, workload).suggest(say!(shows_when_scaled)))
             .run(
                 command!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields", resource, of, workload)

@@ -33,7 +33,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         .collect()
 }
 
-/// The log of a ready pod shows another port than the target, and no setting mentions the target.
+/// The log of a ready pod shows a different port from the target, and no setting mentions the target.
 fn by_log(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     let [port] = service.service_ports()[..] else { return None };
     let (target, [workload]) = (port.target.filter(|it| it.int().is_some())?, &cluster.graph.selected_workloads(cluster, &service.id)[..])

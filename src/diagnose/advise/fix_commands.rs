@@ -1,10 +1,10 @@
 //! Adds the exact command to a fix where the text gives its values, and says where the change belongs if a tool manages the object.
 
 use crate::diagnose::advise::rollback::rollback;
-use crate::diagnose::candidate::Remedy;
+use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::edit::patch::target;
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::advise_remedy as texts;
+use crate::diagnose::texts::advise_fix_commands as texts;
 
 /// The labels and annotations with which tools mark their objects. Flux comes first, because it also installs Helm charts.
 /// Sources: fluxcd.io, "Kustomization" and `HelmRelease`; argo-cd.readthedocs.io, "Resource Tracking"; helm/helm, `pkg/action/validate.go`.
@@ -18,9 +18,9 @@ const MANAGERS: [(&str, &str); 5] = [
 
 /// `root` is the root cause of an incident. An effect needs no change of its own.
 pub(super) fn add(input: &Input<'_>, root: &mut Candidate) {
-    let is_safe = |it: &Remedy| it.commands.iter().all(Command::is_safe_to_suggest);
+    let is_safe = |it: &FixCommands| it.commands.iter().all(Command::is_safe_to_suggest);
     let is_sure = root.confidence > Confidence::Possible;
-    let own = root.remedy.clone().or_else(|| of_edits(input, root).filter(|_| is_sure)).filter(is_safe);
+    let own = root.fix_commands.clone().or_else(|| of_edits(input, root).filter(|_| is_sure)).filter(is_safe);
     let with_sentence = own.map(|it| {
         let sentence = match it.commands.as_slice() {
             [] => Wording::Empty,
@@ -43,7 +43,7 @@ fn manager(spec: &Spec) -> Option<&'static str> {
 }
 
 /// The only edit of a candidate as a command. It is to one of its objects, or to a ConfigMap that its workload reads.
-fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<Remedy> {
+fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<FixCommands> {
     let (graph, [edit]) = (&input.graph, candidate.evidence.edits()) else { return None };
     let workload = graph.workload_of(input, &candidate.subject);
     let configuration =
@@ -56,5 +56,5 @@ fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<Remedy> {
         let reader = workload.filter(|it| matches!(it.id.kind, Kind::Deployment | Kind::DaemonSet))?;
         commands.push(command!("kubectl rollout restart {target}{of}", target = target(reader), of = namespace_flag(&reader.id)));
     }
-    Some(Remedy { object: holder.id.clone(), commands })
+    Some(FixCommands { object: holder.id.clone(), commands })
 }
