@@ -19,6 +19,8 @@ mod flags;
 mod glossary;
 #[path = "src/build/lesson.rs"]
 mod lesson;
+#[path = "src/build/purposes.rs"]
+mod purposes;
 #[path = "src/build/recognition.rs"]
 mod recognition;
 #[path = "src/catalogue/schema.rs"]
@@ -45,6 +47,7 @@ fn generate() -> Result<()> {
     write("flags.rs", flags::tables(&read_folder("src/explain/flags/tables")?)?)?;
     write("fields.rs", flags::fields(&read("src/explain/flags/fields.yaml")?)?)?;
     write("glossary.rs", glossary::entries(&read("src/explain/glossary.yaml")?)?)?;
+    write("purposes.rs", purposes::rows(&read("src/explain/purposes.yaml")?)?)?;
     write("questions.rs", lesson::questions(&read("src/teach/lesson/questions.yaml")?)?)?;
     write("steps.rs", lesson::steps(&read("src/teach/lesson/steps.yaml")?)?)?;
     write("products.rs", recognition::products(&read("src/model/products.yaml")?)?)?;

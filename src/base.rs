@@ -1,5 +1,6 @@
 //! Building blocks that every layer may use. They import nothing from the other layers.
 
+pub(crate) mod folded;
 pub mod i18n;
 pub mod kind;
 pub mod licences;

@@ -11,6 +11,8 @@ pub mod incident;
 pub mod inspection;
 pub mod overview;
 pub mod panel;
+#[cfg(any(feature = "web", test))]
+pub(crate) mod purpose;
 pub mod reference;
 pub mod words;
 

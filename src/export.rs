@@ -13,6 +13,8 @@ pub mod document;
 pub mod drawio;
 pub mod edge_purposes;
 pub mod file_name;
+#[cfg(any(feature = "web", test))]
+pub(crate) mod fix_parts;
 pub mod handbook;
 pub mod json;
 #[cfg(feature = "internal")]
@@ -22,6 +24,8 @@ pub mod line;
 pub mod markdown;
 pub mod mermaid;
 pub mod outline;
+#[cfg(feature = "internal")]
+pub(crate) mod short_comparison;
 pub mod summary;
 #[cfg_attr(not(feature = "internal"), expect(dead_code, reason = "only the programs paint"))]
 pub(crate) mod svg;

@@ -5,7 +5,10 @@
 
 pub use crate::collect::logs::{MAX_SAMPLED_WORKLOADS, is_absent, unread_logs};
 pub use crate::collect::table::table_of;
+pub use crate::export::compose::headlines::{closing_line, headlines};
+pub use crate::export::json::handbook::{explanation_json, rules_json};
 pub use crate::export::json_text::json_text;
+pub use crate::export::short_comparison::short_comparison;
 pub use crate::export::svg::svg_file;
 pub use crate::layout::scene::face::{Face, Symbol};
 pub use crate::model::calls::{calls, references};

@@ -158,6 +158,11 @@ fn contains_output(sources: &[SourceReport], command: &str) -> bool {
 }
 
 impl BlockReport {
+    /// Whether its issues can be fields or rows that were not read. Elsewhere they are commands, prose or progress lines.
+    pub(crate) fn may_have_lost_data(&self) -> bool {
+        matches!(&*self.format, "describe" | "objects" | "table")
+    }
+
     fn typed(&self) -> Option<Command> {
         self.whole.as_deref().or(self.command.as_deref()).map(Command::parse)
     }

@@ -107,6 +107,7 @@ impl Session {
     }
 
     /// Like [`Self::add_origin`], for a file that is read whatever its type.
+    #[cfg(any(feature = "internal", test))]
     pub(crate) fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
         self.inputs.push(Input { name: name.to_owned(), origin, is_named: true });
     }
@@ -292,8 +293,7 @@ impl Session {
 fn unread_lines(sources: &[SourceReport]) -> usize {
     let failure = unused_failure();
     let count = |block: &BlockReport| {
-        let is_object = matches!(&*block.format, "describe" | "objects" | "table");
-        block.issues.iter().filter(|issue| is_object && !issue.is_read() || issue.message == failure).count()
+        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || issue.message == failure).count()
     };
     sources.iter().flat_map(|source| &source.blocks).map(count).sum()
 }

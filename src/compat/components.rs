@@ -191,3 +191,11 @@ pub mod board {
         }
     }
 }
+
+/// The number of recognised outputs, but at least the number of inputs.
+#[deprecated(note = "the page counts files")]
+pub fn output_count(app: &App) -> usize {
+    let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter());
+    let known = sources.flat_map(|it| &it.blocks).filter(|it| it.format != "unknown").count();
+    known.max(app.state.inputs.len())
+}

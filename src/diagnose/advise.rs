@@ -122,7 +122,9 @@ fn defer_to_causes(candidates: &mut [Candidate], causes: &Causes) {
             && candidates.get(edge.effect).is_some_and(|it| it.rule.is_some() && it.depth <= Depth::Failure);
         let cause = candidates.get(edge.cause).filter(|_| is_explained).map(|it| it.title.clone());
         if let Some((cause, effect)) = cause.zip(candidates.get_mut(edge.effect)) {
-            effect.why = edge.because.clone();
+            if !edge.because.is_empty() {
+                effect.why = edge.because.clone();
+            }
             effect.fix = say!(fix_root_cause, cause);
             effect.next = Vec::new();
         }

@@ -11,23 +11,29 @@ use crate::model::object_ref::ObjectRef;
 /// Cells of one table row are at most this many bytes apart. A whole list of objects can be one line of JSON.
 const ROW_BYTES: u32 = 400;
 
-/// Whether an effect only restates its cause or the effect before it: the same objects, proved by the same line.
+/// How many of the effects before it an effect is compared with.
+const MAX_COMPARED: usize = 8;
+
+/// Whether an effect only restates its cause or an effect before it.
 pub(crate) fn is_restatement(diagnosis: &Diagnosis, incident: &Incident, effect: &Effect) -> bool {
     let Some(finding) = diagnosis.findings.get(effect.finding) else { return true };
-    let previous = incident.effects.iter().take_while(|it| it.finding != effect.finding).last().map(|it| it.finding);
-    let mut earlier = std::iter::once(effect.cause).chain(previous).filter_map(|at| diagnosis.findings.get(at));
+    let before = incident.effects.split(|it| it.finding == effect.finding).next().unwrap_or_default();
+    let effects = before.iter().rev().take(MAX_COMPARED).map(|it| it.finding);
+    let mut earlier = std::iter::once(effect.cause).chain(effects).filter_map(|at| diagnosis.findings.get(at));
     earlier.any(|earlier| restates(finding, earlier))
 }
 
+/// Whether both have the same title, or the same objects proved by the same line.
 fn restates(finding: &Finding, earlier: &Finding) -> bool {
     let first_line = |it: &Finding| it.evidence.iter().next().map(|line| line.span);
-    first_line(finding).zip(first_line(earlier)).is_some_and(|(one, other)| is_same_line(one, other)) && {
-        let objects: BTreeSet<&ObjectRef> = earlier.objects().collect();
-        finding.objects().all(|id| objects.contains(id))
-    }
+    finding.title == earlier.title
+        || first_line(finding).zip(first_line(earlier)).is_some_and(|(one, other)| is_same_line(one, other)) && {
+            let objects: BTreeSet<&ObjectRef> = earlier.objects().collect();
+            finding.objects().all(|id| objects.contains(id))
+        }
 }
 
-fn is_same_line(one: Span, other: Span) -> bool {
+pub(super) fn is_same_line(one: Span, other: Span) -> bool {
     (one.source, one.line) == (other.source, other.line) && one.start.abs_diff(other.start) <= ROW_BYTES
 }
 

@@ -1,7 +1,7 @@
 //! Completes the commands of a diagnosis, in steps and in sentences: fits them to the cluster, and marks those that make changes. Rules
 //! write commands as if there were one cluster, set up by kubeadm.
 
-use crate::base::i18n::Phrase;
+use crate::base::i18n::{Phrase, Text};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::commands::complete;
@@ -11,6 +11,9 @@ use crate::diagnose::finding::{Finding, Place, Step};
 use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::{Cluster, is_bare_value};
 use crate::text;
+
+/// Follows a command in a sentence.
+pub(crate) const CHANGES_MARK: Text = text!(" (makes changes)", "（会做出更改）");
 
 /// The context for completing the commands in sentences.
 struct Pasted<'a> {
@@ -67,8 +70,7 @@ pub(crate) fn is_managed_host(host: &str) -> bool {
 impl Pasted<'_> {
     /// Completes the commands between backticks in a sentence, marks those that make changes, and cuts unsafe ones short.
     fn mark(&self, sentence: &mut Phrase) {
-        let note = text!(" (makes changes)", "（会做出更改）");
-        for (text, note) in [(&mut sentence.en, note.en()), (&mut sentence.zh, note.zh())] {
+        for (text, note) in [(&mut sentence.en, CHANGES_MARK.en()), (&mut sentence.zh, CHANGES_MARK.zh())] {
             replace(text, &|command| {
                 let command = Command::parse(&quote_name(command, self.names));
                 let command = command.for_node(self.cluster, None);

@@ -10,6 +10,7 @@ use crate::diagnose::wording::Wording;
 
 /// A rule as its file defines it.
 #[derive(Clone, Copy)]
+#[expect(clippy::struct_excessive_bools, reason = "independent properties, each set by name")]
 pub(crate) struct Rule {
     /// The file name in `rules/`, in kebab-case, and the fixture folder in `tests/rules/`. Filled in by the list of rules.
     pub id: &'static str,
@@ -18,6 +19,8 @@ pub(crate) struct Rule {
     /// The outputs that can show it.
     pub needs: &'static str,
     pub depth: Depth,
+    /// Whether what it finds has a cause of its own that is still unknown, although it explains other findings: a node that is low on disk space.
+    pub is_symptom: bool,
     /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.
     pub site: &'static [Site],
     pub tags: &'static [Tag],
@@ -44,6 +47,7 @@ impl Rule {
         summary: Text::joined(""),
         needs: "",
         depth: Depth::Cause,
+        is_symptom: false,
         site: &[],
         tags: &[],
         is_entry: false,

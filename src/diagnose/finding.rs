@@ -71,12 +71,15 @@ pub struct Proof<Note = Phrase> {
     first: Evidence<Note>,
     rest: Vec<Evidence<Note>>,
     edits: Vec<Edit>,
+    /// Whether the lines show why the fault happens, so that only the fix is left to do.
+    #[serde(default)]
+    is_conclusive: bool,
 }
 
 impl<Note> Proof<Note> {
     /// A proof that starts with one line.
     pub fn new(span: Span, note: Note) -> Self {
-        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new() }
+        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new(), is_conclusive: false }
     }
 
     /// Adds a line, unless the proof already has it.
@@ -113,7 +116,25 @@ impl<Note> Proof<Note> {
     /// The same lines and edits, with other notes.
     pub(crate) fn map<New>(&self, note: impl Fn(&Note) -> New) -> Proof<New> {
         let line = |it: &Evidence<Note>| Evidence { span: it.span, note: note(&it.note) };
-        Proof { first: line(&self.first), rest: self.rest.iter().map(line).collect(), edits: self.edits.clone() }
+        Proof {
+            first: line(&self.first),
+            rest: self.rest.iter().map(line).collect(),
+            edits: self.edits.clone(),
+            is_conclusive: self.is_conclusive,
+        }
+    }
+
+    #[must_use]
+    pub(crate) fn conclusive_if(self, is_conclusive: bool) -> Self {
+        Self { is_conclusive, ..self }
+    }
+
+    pub(crate) fn is_conclusive(&self) -> bool {
+        self.is_conclusive
+    }
+
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Evidence<Note>> {
+        std::iter::once(&mut self.first).chain(&mut self.rest)
     }
 
     pub(crate) fn edits(&self) -> &[Edit] {

@@ -1,5 +1,7 @@
 //! The summary at the top of an incident: who is affected, since when, and what to run next.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::time::{Stamp, age};
@@ -17,51 +19,49 @@ use crate::diagnose::{hanging, rule_with_id};
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::NODE;
-use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
 
-/// Maximum number of objects listed by name.
-const MAX_NAMED: usize = 2;
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
 
-/// Who is affected: the computed impact, or else the objects of the incident. Empty if the text does not show it.
+/// Who loses what: the computed impact, or else the workloads that fail because of the incident. Empty if the text does not show it.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
-    if root.subject.kind == Kind::Cluster {
-        // A message that names no object may be about anything.
-        let is_tagged = |tag: Tag| {
-            rule_with_id(&root.rule).is_some_and(|it| it.tags.contains(&tag)) || entry(&root.rule).is_some_and(|it| it.has_tag(tag))
-        };
-        return if is_tagged(Tag::BlocksKubectl) {
-            vec![phrase!("Anyone using `kubectl` with this configuration", "使用这份配置运行 `kubectl` 的人")]
-        } else if is_tagged(Tag::BlocksApi) {
-            vec![phrase!("All users of this cluster", "使用这个集群的所有人")]
-        } else {
-            Vec::new()
-        };
+    let is_tagged =
+        |tag: Tag| rule_with_id(&root.rule).is_some_and(|it| it.tags.contains(&tag)) || entry(&root.rule).is_some_and(|it| it.has_tag(tag));
+    if root.subject.kind == Kind::Cluster && is_tagged(Tag::BlocksKubectl) {
+        return vec![phrase!("Every `kubectl` command with this configuration fails.", "使用这份配置的 `kubectl` 命令都会失败。")];
     }
-    // For a missing object, the affected objects are those that depend on it.
-    let other = |it: &&Finding| it.subject != root.subject && it.subject.kind != Kind::Cluster && !it.subject.is_stand_in();
-    let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding));
-    let root = effects.filter(|it| it.severity > Severity::Info).find(other).unwrap_or(root);
-    if matches!(root.subject.kind, Kind::ConfigMap | Kind::Secret | Kind::ServiceAccount) {
-        let (kind, name) = (root.subject.kind.name(), root.subject.name.as_str());
-        return vec![phrase!("Pods that depend on {kind} {name}", "需要 {kind} {name} 的 Pod", kind = kind, name = name)];
+    if root.subject.kind == Kind::Cluster && is_tagged(Tag::BlocksApi) {
+        return vec![phrase!(
+            "Nobody can read or change objects through this API server.",
+            "所有人都无法通过这个 API 服务器读取或修改对象。"
+        )];
     }
-    if root.subject.is_stand_in() {
-        return Vec::new();
-    }
-    let alike: Vec<&ObjectRef> = root.objects().filter(|it| it.kind == root.subject.kind).collect();
-    let names: Vec<String> = alike.iter().take(MAX_NAMED).map(|it| ObjectRef::path(it.namespace.as_deref(), &it.name)).collect();
-    let (kind, names, more) = (root.subject.kind.name(), names.join(", "), alike.len().saturating_sub(MAX_NAMED));
-    vec![match more {
-        0 => Phrase::untranslated(format!("{kind} {names}")),
-        _ => phrase!("{kind} {names} and {more} more", "{kind} {names} 等，另有 {more} 个", kind = kind, names = names, more = more),
+    let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding)).filter(|it| it.severity > Severity::Info);
+    let pods =
+        effects.map(|it| &it.subject).filter(|it| it.kind == Kind::Pod && !it.is_stand_in() && it.workload() != root.subject.workload());
+    let names: Vec<&str> = pods.map(|it| it.workload().1).collect::<BTreeSet<_>>().into_iter().collect();
+    vec![match names.as_slice() {
+        [] => return Vec::new(),
+        [one] => phrase!("{one} fails as a result.", "{one} 因此出现故障。", one = one),
+        [one, other] => phrase!("{one} and {other} fail as a result.", "{one} 和 {other} 因此出现故障。", one = one, other = other),
+        [one, other, ..] => phrase!(
+            "{n} workloads fail as a result, among them {one} and {other}.",
+            "{one}、{other} 等 {n} 个工作负载因此出现故障。",
+            n = names.len(),
+            one = one,
+            other = other
+        ),
     }]
+}
+
+/// Whether the text proves the cause, so that the fix comes before any further check.
+pub(crate) fn is_proved(diagnosis: &Diagnosis, incident: &Incident) -> bool {
+    diagnosis.findings.get(incident.root).is_some_and(|root| root.evidence.is_conclusive() && incident.confidence >= root.confidence)
 }
 
 /// What to run next, without the commands that were answered: those that settle the incident, else those of its effects, else a wider

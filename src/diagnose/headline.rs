@@ -1,8 +1,9 @@
 //! The first line of the answer. The page, the terminal, the summary and the JSON report all take it from here.
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::finding::Severity;
+use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::verdict::Verdict;
 use crate::text;
 
@@ -15,7 +16,7 @@ pub const NOTHING_JUDGED: Text = text!("This text is not enough for a diagnosis"
 /// The headline when the user describes a problem that the output does not show.
 pub const NOT_SHOWN: Text = text!("The pasted output does not show the problem", "粘贴的输出没有显示出这个问题");
 /// Below [`NO_FAULT`].
-pub const NO_FAULT_WHY: Text = text!("This covers only what was pasted.", "此结论仅限于已粘贴的内容。");
+pub const NO_FAULT_WHY: Text = text!("This covers only what the input shows.", "此结论仅限于输入中显示的内容。");
 /// Below a message that nothing explains.
 pub const UNEXPLAINED_WHY: Text = text!(
     "No rule explains these messages. Add the command that printed them, the lines before them, or the output of a command below.",
@@ -92,7 +93,10 @@ impl Diagnosis {
                 None => Headline { verdict, severity: None, title: doubt, why: Some(why) },
             };
         }
-        match (verdict, self.first_note(), self.limit) {
+        // Custom resources have no schema to check against, which says nothing against the rest of the manifests.
+        let is_aside = |note: &&Finding| note.rule == "manifest-not-checked" && matches!(note.subject.kind, Kind::Other(_));
+        let note = self.of_no_incident().1.into_iter().filter_map(|at| self.findings.get(at)).find(|it| !is_aside(it));
+        match (verdict, note, self.limit) {
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
             (_, _, Some(Limit::Stopped)) => state(STOPPED, STOPPED_WHY),
             (_, _, Some(Limit::NotCollected)) => state(NOT_COLLECTED, NOT_COLLECTED_WHY),

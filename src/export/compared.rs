@@ -10,14 +10,21 @@ use crate::export::line::Quote;
 use crate::export::words;
 use crate::phrase;
 
-/// How many objects of one trend are listed.
-const MAX_LISTED: usize = 40;
-/// How many of them with their lines.
-const MAX_WITH_EVIDENCE: usize = 12;
+/// How much of a comparison is written.
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    /// Incidents that are named, and those of them that are described.
+    pub incidents: (usize, usize),
+    /// Changes of one trend or one incident that are listed, and those of them with their lines.
+    pub changes: (usize, usize),
+}
 
 /// The whole comparison; `names` are those of the older and the newer text.
 pub fn compose_comparison(it: &Comparison, names: (&str, &str), lang: Lang, quote: Quote<'_>) -> Vec<Block> {
-    let mut page = Composer::new(lang, quote);
+    compose_within(it, names, Composer::new(lang, quote), Limits { incidents: (usize::MAX, usize::MAX), changes: (40, 12) })
+}
+
+pub(super) fn compose_within(it: &Comparison, names: (&str, &str), mut page: Composer<'_>, limits: Limits) -> Vec<Block> {
     page.blocks.push(Block::Title(page.translate(&it.headline)));
     if it.kin == SameCluster::Different {
         page.paragraph(&words::NOT_COMPARED.phrase());
@@ -26,23 +33,34 @@ pub fn compose_comparison(it: &Comparison, names: (&str, &str), lang: Lang, quot
     page.paragraph(&order_phrase(it.known_by, names));
     if !it.story.is_empty() {
         page.heading(words::STORY);
-        it.story.iter().for_each(|chapter| page.chapter(chapter));
     }
+    let (named, described) = limits.incidents;
+    for (at, chapter) in it.story.iter().enumerate().take(named) {
+        let title = phrase!("{fate}: {headline}", "{fate}：{headline}", fate = chapter.fate.label().phrase(), headline = chapter.headline);
+        if at < described {
+            page.blocks.push(Block::Label(page.translate(&title)));
+            page.points(chapter, limits.changes);
+        } else {
+            page.item(0, &title);
+        }
+    }
+    page.count_rest(it.story.len(), named);
     if !it.differences.is_empty() {
         page.heading(words::DIFFERENCES);
     }
     for trend in [Trend::Worse, Trend::Better, Trend::Neutral] {
         let of: Vec<&Difference> = it.differences.iter().filter(|it| it.trend == trend).collect();
-        page.differences(trend, &of);
+        page.differences(trend, &of, limits.changes);
     }
     if !it.unseen.is_empty() {
         page.heading(words::ONE_SIDED);
     }
-    for unseen in &it.unseen {
+    for unseen in it.unseen.iter().take(limits.changes.0) {
         page.item(0, &unseen.what);
         let command = Command { node: None, command: printable(&unseen.command, MAX_PROSE_CHARS), purpose: String::new() };
         page.blocks.push(Block::Commands(vec![command]));
     }
+    page.count_rest(it.unseen.len(), limits.changes.0);
     page.blocks
 }
 
@@ -71,36 +89,30 @@ pub fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
 }
 
 impl Composer<'_> {
-    fn chapter(&mut self, chapter: &Chapter) {
-        let (word, headline_text) = (chapter.fate.label().get(self.lang), self.translate(&chapter.headline));
-        self.blocks.push(Block::Label(match self.lang {
-            Lang::En => format!("{word}: {headline_text}"),
-            Lang::Zh => format!("{word}：{headline_text}"),
-        }));
-        for (at, point) in chapter.points.iter().enumerate() {
-            // For an unchanged incident, the cause is enough.
-            if point.fate == Turn::Still && at > 0 {
-                continue;
-            }
+    fn points(&mut self, chapter: &Chapter, (listed, quoted): (usize, usize)) {
+        // For an unchanged incident, the cause is enough.
+        let points: Vec<_> = chapter.points.iter().enumerate().filter(|(at, it)| it.fate != Turn::Still || *at == 0).collect();
+        for (at, (_, point)) in points.iter().enumerate().take(listed) {
             self.item(0, &point.what);
-            self.lines(point.before.as_slice(), point.after.as_slice());
+            if at < quoted {
+                self.lines(point.before.as_slice(), point.after.as_slice());
+            }
         }
+        self.count_rest(points.len(), listed);
     }
 
-    fn differences(&mut self, trend: Trend, of: &[&Difference]) {
+    fn differences(&mut self, trend: Trend, of: &[&Difference], (listed, quoted): (usize, usize)) {
         if of.is_empty() {
             return;
         }
         self.label(trend.label());
-        for (at, it) in of.iter().take(MAX_LISTED).enumerate() {
+        for (at, it) in of.iter().take(listed).enumerate() {
             self.item(0, &it.phrase());
-            if at < MAX_WITH_EVIDENCE {
+            if at < quoted {
                 self.lines(&it.before, &it.after);
             }
         }
-        if of.len() > MAX_LISTED {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = of.len() - MAX_LISTED));
-        }
+        self.count_rest(of.len(), listed);
     }
 
     fn lines(&mut self, before: &[Evidence], after: &[Evidence]) {

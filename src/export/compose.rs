@@ -2,6 +2,8 @@
 //! but not formatting.
 
 mod background;
+#[cfg(feature = "internal")]
+pub(crate) mod headlines;
 pub mod summary;
 
 use std::collections::BTreeSet;
@@ -14,7 +16,6 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
 use crate::diagnose::{chain_steps, glance};
 use crate::export::clean::printable;
-use crate::export::compose::background::files;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
 use crate::export::counts::{NodeCounts, pods_by_status};
 use crate::export::document::{Block, Command};
@@ -24,7 +25,7 @@ use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::phrase;
-use crate::report::{BlockReport, Report, SourceReport, has_output_of};
+use crate::report::{Report, has_output_of, stop_notices};
 
 /// Quoted lines for one finding of an incident.
 const MAX_QUOTES: usize = 6;
@@ -46,7 +47,7 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
             page.diagnosis(diagnosis);
             page.changes(&cluster.changes);
         });
-    } else {
+    } else if stop_notices(&report.sources).next().is_none() {
         composer.blocks.push(Block::Paragraph(words::NOT_KUBECTL.get(lang).to_owned()));
         let commands = ["kubectl get nodes -o wide", "kubectl get pods -A -o wide"];
         composer.blocks.push(Block::Commands(
@@ -94,12 +95,11 @@ impl Composer<'_> {
         if let Some(ready) = nodes.ready {
             facts.push(phrase!("{n} Ready", "Ready {n}", n = ready));
         }
-        match cluster.pods.len() {
-            0 => {}
-            1 => facts.push(phrase!("1 pod", "1 个 Pod")),
-            n => facts.push(phrase!("{n} pods", "{n} 个 Pod", n = n)),
+        // A pod that only an event mentions has a presumed status.
+        if cluster.pods.values().any(|it| it.ready.is_some() || it.age_secs.is_some() || !it.containers.is_empty()) {
+            facts.push(phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = cluster.pods.len()));
+            facts.extend(pods_by_status(cluster).into_iter().map(|(status, n)| Phrase::untranslated(format!("{status} {n}"))));
         }
-        facts.extend(pods_by_status(cluster).into_iter().map(|(status, n)| Phrase::untranslated(format!("{status} {n}"))));
         let facts: Vec<String> = facts.iter().map(|fact| self.translate(fact)).collect();
         if !facts.is_empty() {
             self.blocks.push(Block::Title(facts.join(" · ")));
@@ -112,6 +112,11 @@ impl Composer<'_> {
         }
         let (posture, notes) = diagnosis.of_no_incident();
         self.verdict(diagnosis);
+        if diagnosis.headline().verdict == Verdict::Healthy
+            || diagnosis.incidents.is_empty() && diagnosis.limit == Some(Limit::OnlyManifests)
+        {
+            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
+        }
         self.unexplained(diagnosis, usize::MAX);
         self.notes(words::NOTES, &notes, diagnosis);
         self.notes(words::POSTURE, &posture, diagnosis);
@@ -129,12 +134,8 @@ impl Composer<'_> {
         }
         let text = self.translate(&headline.title);
         self.blocks.push(Block::Heading { severity: None, text });
-        match headline.why.filter(|_| headline.verdict == Verdict::NothingJudged) {
-            Some(why) => self.paragraph(&why.into()),
-            None => self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at)),
-        }
-        if diagnosis.limit == Some(Limit::OnlyManifests) {
-            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
+        if let Some(why) = headline.why.filter(|_| headline.verdict != Verdict::Unexplained) {
+            self.paragraph(&why.into());
         }
     }
 
@@ -192,13 +193,13 @@ impl Composer<'_> {
             let quotations = seen.map(|(seen, note)| self.quotation(seen.span, note.get(self.lang).to_owned()));
             self.blocks.push(Block::Quotes(quotations.into()));
         }
-        self.rest(changes.len());
+        self.count_rest(changes.len(), MAX_LISTED);
     }
 
     fn incident(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
         let lines = chain_steps::lines(diagnosis, incident);
         let lines_of = |at: usize| lines.get(&at).into_iter().flatten();
-        self.root(incident, diagnosis, lines_of(incident.root), (MAX_QUOTES, usize::MAX));
+        self.root(incident, diagnosis, lines_of(incident.root), None, (MAX_QUOTES, usize::MAX));
         let mut alike = (0, "");
         for (at, effect) in chain_steps::effects(diagnosis, incident).enumerate() {
             let Some(finding) = diagnosis.findings.get(effect.finding) else { continue };
@@ -211,11 +212,9 @@ impl Composer<'_> {
             if alike.0 >= MAX_SIMILAR_EFFECTS {
                 continue;
             }
-            let because = &effect.because;
-            self.paragraph(&Phrase {
-                en: format!("{}: {}", words::WHY.en(), because.en),
-                zh: format!("{}：{}", words::WHY.zh(), because.zh),
-            });
+            if !effect.because.en.is_empty() {
+                self.paragraph(&phrase!("{why}: {because}", "{why}：{because}", why = words::WHY.phrase(), because = effect.because));
+            }
             self.quotes(lines_of(effect.finding), MAX_QUOTES);
         }
         for (label, items) in [
@@ -239,12 +238,16 @@ impl Composer<'_> {
         incident: &Incident,
         diagnosis: &Diagnosis,
         lines: impl Iterator<Item = &'e Evidence>,
+        impact: Option<&Phrase>,
         (max_quotes, max_steps): (usize, usize),
     ) {
         let Some(root) = diagnosis.findings.get(incident.root) else { return };
         let text = self.translate(&incident.headline);
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
         self.statement(root);
+        if let Some(impact) = impact {
+            self.paragraph(&phrase!("{label}: {impact}", "{label}：{impact}", label = words::HIT.phrase(), impact = impact));
+        }
         self.paragraph(&root.why);
         self.quotes(lines, max_quotes);
         if !root.fix.get(self.lang).is_empty() {
@@ -259,7 +262,7 @@ impl Composer<'_> {
         }
         steps.truncate(max_steps);
         if !steps.is_empty() {
-            self.label(words::NEXT);
+            self.label(if glance::is_proved(diagnosis, incident) { words::CHECKS } else { words::NEXT });
             self.commands(steps.into_iter());
         }
     }
@@ -276,7 +279,8 @@ impl Composer<'_> {
         let mut quotations = Vec::new();
         for it in lines {
             let quotation = self.quotation(it.span, self.translate(&it.note));
-            if seen.insert(quotation.place.clone()) {
+            // A pod that repeats a line proves nothing new.
+            if seen.insert(quotation.place.clone()) && seen.insert([quotation.note.as_str(), &quotation.text].concat()) {
                 quotations.push(quotation);
             }
             if quotations.len() == most {
@@ -315,46 +319,6 @@ impl Composer<'_> {
         Command { node, command: printable(&step.command, MAX_PROSE_CHARS), purpose }
     }
 
-    fn sources(&mut self, sources: &[SourceReport]) {
-        self.heading(words::READ);
-        let sources = files(sources);
-        for source in sources.iter().take(MAX_LISTED) {
-            match (&source.problem, source.blocks.as_slice()) {
-                (Some(problem), _) => self.pair(0, &source.name, problem.get(self.lang)),
-                (None, []) => self.pair(0, &source.name, words::EMPTY.get(self.lang)),
-                (None, [block]) => self.block(0, &source.name, block),
-                (None, blocks) => {
-                    self.item(0, &Phrase::untranslated(source.name.as_str()));
-                    for block in blocks.iter().take(MAX_LISTED) {
-                        let (first, last) = block.lines;
-                        let lines = if first == last {
-                            phrase!("line {first}", "第 {first} 行", first = first)
-                        } else {
-                            phrase!("lines {first}–{last}", "第 {first}–{last} 行", first = first, last = last)
-                        };
-                        self.block(1, lines.get(self.lang), block);
-                    }
-                    self.rest(blocks.len());
-                }
-            }
-        }
-        self.rest(sources.len());
-    }
-
-    fn block(&mut self, depth: usize, place: &str, block: &BlockReport) {
-        let command = match (&block.command, self.lang) {
-            (None, _) => String::new(),
-            (Some(command), Lang::En) => format!(" (`{command}`)"),
-            (Some(command), Lang::Zh) => format!("（`{command}`）"),
-        };
-        self.pair(depth, place, &format!("{}{command}", block.taken_for.get(self.lang)));
-        for issue in block.issues.iter().take(MAX_LISTED) {
-            let line = phrase!("line {n}", "第 {n} 行", n = issue.line);
-            self.pair(depth + 1, line.get(self.lang), issue.message.get(self.lang));
-        }
-        self.rest(block.issues.len());
-    }
-
     /// An item of the form "what: about it".
     fn pair(&mut self, depth: usize, what: &str, about: &str) {
         let text = match self.lang {
@@ -362,12 +326,6 @@ impl Composer<'_> {
             Lang::Zh => format!("{what}：{about}"),
         };
         self.blocks.push(Block::Item { depth, text: printable(&text, MAX_PROSE_CHARS) });
-    }
-
-    fn rest(&mut self, all: usize) {
-        if all > MAX_LISTED {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - MAX_LISTED));
-        }
     }
 
     /// What the text does not cover, each gap once.

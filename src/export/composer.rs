@@ -8,6 +8,7 @@ use crate::export::clean::printable;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::document::{Block, Quotation};
 use crate::export::line::Quote;
+use crate::phrase;
 use crate::report::SourceReport;
 
 /// Longest quoted line: a wide table fits, a log line of JSON is shortened.
@@ -51,6 +52,13 @@ impl<'a> Composer<'a> {
     pub fn item(&mut self, depth: usize, phrase: &Phrase) {
         let text = self.translate(phrase);
         self.blocks.push(Block::Item { depth, text });
+    }
+
+    /// Ends a list that shows only the first of its items.
+    pub fn count_rest(&mut self, all: usize, shown: usize) {
+        if all > shown {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - shown));
+        }
     }
 
     /// The fix of a finding as a diff, if it has one.

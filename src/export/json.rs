@@ -1,6 +1,8 @@
 //! [`Report`] → JSON for programs, schema 1. Fields may be added, but never changed.
 
 pub mod compared;
+#[cfg(feature = "internal")]
+pub(crate) mod handbook;
 mod schema;
 
 use crate::base::i18n::Lang;

@@ -32,7 +32,8 @@ pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     let lines = match diagnosis.incidents.get(incident) {
         Some(it) => of_incident(report, incident, it, lang),
         None => {
-            vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))]
+            let headline = diagnosis.headline();
+            std::iter::once(plain(headline.title.get(lang))).chain(headline.why.map(|it| plain(it.get(lang)))).collect()
         }
     };
     let stop = stop_notices(&report.sources).next().map(|it| plain(it.get(lang)));
@@ -48,8 +49,8 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     let sentences = |phrases: &[Phrase]| plain(&phrases.iter().take(MAX_SENTENCES).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
     let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
     let next = glance::next_steps(diagnosis, incident, &|command| is_redundant(&report.sources, command));
-    let next = next.first().map_or_else(
-        || diagnosis.findings.get(incident.root).map(|it| plain(it.fix.get(lang))).unwrap_or_default(),
+    let next = next.first().filter(|_| !glance::is_proved(diagnosis, incident)).map_or_else(
+        || diagnosis.findings.get(incident.root).map(|it| plain_of_any_length(it.fix.get(lang))).unwrap_or_default(),
         |step| match &step.place {
             Place::Kubectl => format!("`{}`", printable(&step.command, usize::MAX)),
             Place::Node(node) => {
@@ -79,5 +80,10 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
 
 /// Removes mentions and control characters from pasted text.
 fn plain(text: &str) -> String {
-    printable(text, MAX_LINE_CHARS).replace(" @", " @\u{200B}")
+    plain_of_any_length(&printable(text, MAX_LINE_CHARS))
+}
+
+/// A fix is never truncated, because it can end in a command.
+fn plain_of_any_length(text: &str) -> String {
+    printable(text, usize::MAX).replace(" @", " @\u{200B}")
 }

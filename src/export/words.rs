@@ -55,6 +55,8 @@ pub const AT_RISK: Text = text!("At risk", "风险");
 pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的原因");
 /// Heading: commands to run.
 pub const NEXT: Text = text!("Run next", "下一步执行");
+/// Heading: commands that only confirm a proved cause.
+pub(crate) const CHECKS: Text = text!("To double-check", "如需复核");
 /// Heading: the fix.
 pub const FIX: Text = text!("What to do", "处理建议");
 /// Heading: incidents that are only named.

@@ -8,6 +8,8 @@ mod addons;
 pub(crate) mod arrivals;
 mod backends;
 pub(crate) mod chips;
+#[cfg(any(feature = "web", test))]
+pub(crate) mod connections;
 mod control;
 mod fit;
 mod focus;

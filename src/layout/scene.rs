@@ -59,6 +59,16 @@ pub struct Part {
 }
 
 impl Part {
+    /// The id of the component or add-on that it draws.
+    #[cfg(any(feature = "web", test))]
+    pub(crate) fn product(&self) -> Option<&str> {
+        match (&self.id, self.captions.first()) {
+            (PartId::Product(id) | PartId::Component { product: id, .. }, _)
+            | (_, Some(Caption::Product(id) | Caption::ProductCount(id, _))) => Some(id),
+            _ => None,
+        }
+    }
+
     /// Whether it is that object's own part, and does not merely list it.
     pub(crate) fn is(&self, object: &ObjectRef) -> bool {
         match &self.id {

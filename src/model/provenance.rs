@@ -1,6 +1,8 @@
 //! Where the lines of a text came from: the command above them, the file around them, and their place in their log.
 
-use crate::base::span::Span;
+use std::collections::BTreeSet;
+
+use crate::base::span::{SourceId, Span};
 use crate::base::time::Clock;
 use crate::model::unit::Unit;
 
@@ -96,6 +98,11 @@ impl Provenance {
     /// Whether a collector gathered a line, so that nobody chose it.
     pub(crate) fn is_collected(&self, line: Span) -> bool {
         self.origin(line).is_some_and(|it| it.collected)
+    }
+
+    /// The sources that one of Porthole's collectors wrote.
+    pub(crate) fn collections(&self) -> BTreeSet<SourceId> {
+        self.origins.iter().filter(|it| it.is_fetched_log()).map(|it| it.start.source).collect()
     }
 
     /// The origins that follow that of a line in the same source.

@@ -1,5 +1,6 @@
 //! The text that a span refers to, masked and short enough to quote.
 
+use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use crate::base::span::Span;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::ingest::sources::Source;
@@ -14,8 +15,8 @@ const LONG_LINE: usize = 400;
 const LONG_MESSAGE: u32 = 14;
 
 impl Session {
-    /// The source name, 1-based number and text of the line where a span begins. Includes the continuation lines of an event's message; a
-    /// very long line is cut to the part around the span.
+    /// The source name, 1-based number and text of the line where a span begins. Includes the continuation lines of an event's message
+    /// or a folded YAML value; a very long line is cut to the part around the span.
     pub fn line_text(&self, span: Span) -> (String, u32, String) {
         let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
         if is_deep_in_long_line(source, span)
@@ -32,6 +33,10 @@ impl Session {
                 break;
             }
             line = [line.trim_end(), " ", more.trim()].concat();
+        }
+        if last == span.line && continuation_indent(&line).is_some() {
+            let whole = unfold(&line, self.lines(span.source.0, last.saturating_add(1), last.saturating_add(1 + MAX_FOLDED_LINES)));
+            line = if whole.len() > line.len() { shorten_quote(&whole, LONG_LINE) } else { line };
         }
         let text = match line.len() {
             0..=LONG_LINE => line,

@@ -49,6 +49,8 @@ pub mod still;
 pub mod toolbar;
 #[cfg(feature = "web")]
 pub mod view;
+#[cfg(feature = "web")]
+mod viewport;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::modules::ui_diagram::*;

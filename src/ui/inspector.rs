@@ -1,7 +1,11 @@
 //! The inspector: everything about the selected part.
 
 #[cfg(feature = "web")]
+mod connections;
+#[cfg(feature = "web")]
 pub mod facts;
+#[cfg(feature = "web")]
+mod purpose;
 #[cfg(feature = "web")]
 pub mod reach;
 #[cfg(feature = "web")]

@@ -32,6 +32,7 @@ const screens = [
       await page.evaluate(() => {
         location.hash = location.hash.replace(/&s=[^&]*|$/, '&s=pod/kube-system/kube-apiserver-xos-00002-294e');
       });
+      await details(page).locator('.is-configuration > summary').click();
       await details(page).locator('.flags details summary').first().click();
     },
   },

@@ -194,7 +194,7 @@ for (const { lang, read, untold, again, heading } of [
     await paste(page, together);
     await wholePicture(page);
     await part(page, parts.quorum[lang]).click();
-    await details(page).locator('.article').waitFor();
+    await details(page).locator('.article').waitFor({ state: 'attached' });
     await page.keyboard.press('Escape');
     await part(page, parts.ghost[lang]).click();
     const notice = page.getByRole('alert').filter({ visible: true });
@@ -228,7 +228,7 @@ test('Cancel of a further reading: the result before it stays, and its parts are
   await paste(page, together);
   await wholePicture(page);
   await part(page, parts.quorum.en).click();
-  await details(page).locator('.article').waitFor();
+  await details(page).locator('.article').waitFor({ state: 'attached' });
   await paste(page, texts['get-nodes-wide.txt']);
   await page.getByRole('button', { name: 'Cancel', exact: true }).click();
   assert.equal(await details(page).locator('.article').count(), 1, 'what was explained stays');

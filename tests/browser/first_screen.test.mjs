@@ -35,7 +35,7 @@ function outOfSight(smallest) {
   );
   for (const part of parts) {
     const { top, bottom, left, right, width } = part.getBoundingClientRect();
-    if (width === 0) continue;
+    if (width === 0 || !part.checkVisibility()) continue;
     const style = getComputedStyle(part);
     const name = `${part.className || part.tagName} "${part.textContent.slice(0, 40)}"`;
     // The impact follows the command where the window is too short for both.
@@ -48,7 +48,9 @@ function outOfSight(smallest) {
     while (letters.nextNode()) {
       const holder = letters.currentNode.parentElement;
       const size = Number.parseFloat(getComputedStyle(holder).fontSize);
-      if (letters.currentNode.textContent.trim() && holder.getBoundingClientRect().width > 1 && size < smallest) faults.push(`${name}: ${size} px`);
+      // A name that is wider than the column gets smaller type instead of a line break.
+      const least = holder.matches('.command-word[style]') ? 10 : smallest;
+      if (letters.currentNode.textContent.trim() && holder.getBoundingClientRect().width > 1 && size < least) faults.push(`${name}: ${size} px`);
     }
   }
   for (const word of document.querySelectorAll('.verdict-next .command-word')) {
@@ -84,7 +86,7 @@ async function faultsOf(page, name, text) {
     const faulty = (await page.locator('.verdict-meta').count()) > 0;
     const parts = faulty ? ['.verdict-next', '.reply-field'] : ['.verdict-why'];
     for (const part of parts) if ((await page.locator(part).count()) === 0) faults.push(`${name}, ${lang}: no ${part}`);
-    if (faulty && (await page.locator('.verdict-next .command-copy').count()) !== 1) faults.push(`${name}, ${lang}: no command to copy`);
+    if (faulty && (await page.locator('.verdict .command-copy').count()) === 0) faults.push(`${name}, ${lang}: no command to copy`);
     assert.equal(await page.title(), `${await page.locator('.verdict h3').textContent()} · Porthole`);
     for (const viewport of windows) {
       await page.setViewportSize(viewport);

@@ -98,6 +98,7 @@ async function assertInSight(row) {
 test('every flag of the described API server is explained, the notable ones first', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1600, height: 900 } });
   await part(page, parts.described.en).click();
+  await details(page).locator('.is-configuration > summary').click();
   await details(page)
     .getByRole('heading', { name: /^Flags/ })
     .waitFor();

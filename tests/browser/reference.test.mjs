@@ -130,6 +130,7 @@ test('beside a diagnosis, the reference covers the left column and shows matchin
   await details(page).getByRole('heading', { level: 2, name: 'etcd on xos-hnbk692u' }).waitFor();
 
   // Terms in a part's explanation are links too.
+  await details(page).locator('.is-without > summary').click();
   await details(page).locator('.article a').first().click();
   await column.waitFor();
   assert.match(fragment(page), /v=architecture.*s=component.*ref=/, 'what was shown stays in the address');

@@ -150,7 +150,7 @@ test('the inspector has facts before the explanation, tabs, links and a way back
 
   await part(page, parts.described.en).click();
   await heading(page, 'kube-apiserver on xos-00002-294e').waitFor();
-  assert.match(await details(page).innerText(), /Container kube-apiserver.*Image.*Requests.*Labels.*In this cluster.*Flags/s);
+  assert.match(await details(page).innerText(), /How this cluster configures it.*Container kube-apiserver.*Image.*Requests.*Labels.*In this cluster/s);
   const tab = (name) => details(page).locator('.inspector-tabs').getByRole('button', { name });
   await tab('Events').click();
   await details(page).locator('.inspector-events').getByText('Unhealthy').first().waitFor();

@@ -126,9 +126,13 @@ fn wording_errors_are_recognised() {
         ("1 pods are Pending", Some("a plural after 1")),
         ("Not recognised (1 lines)", Some("a plural after 1")),
         ("21 pods are Pending, 0 of 1 nodes fit", None),
+        ("web-7d4b9c6f5d-2x4kz is crash-looping", Some("a pod hash in a title")),
+        ("Service cart: its selector", Some("a stock caption")),
         ("web cannot connect:", Some("a title that breaks off")),
         ("web cannot reach the", Some("a title that breaks off")),
     ] {
         assert_eq!(breach(text, true), expected, "{text}");
     }
+    let step = Block::Item { depth: 0, text: "web is crash-looping".to_owned() };
+    assert_eq!(breaches(&[step.clone(), step]), ["a step that repeats its predecessor: web is crash-looping"]);
 }

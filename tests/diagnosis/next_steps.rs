@@ -186,10 +186,16 @@ fn a_chain_quotes_no_line_twice_and_restates_no_step() {
 }
 
 #[test]
-fn input_notices_have_a_heading_and_do_not_ask_for_a_paste_after_an_answer() {
-    let (short, ..) = reports(&["lorem ipsum dolor\n\n", NO_ETCD].concat());
-    let at = short.iter().position(|it| matches!(it, Block::Heading { text, .. } if text == "About the input")).expect("a heading");
-    assert!(matches!(&short[at + 1..], [Block::Item { text, .. }] if text.starts_with("paste:1") && !text.contains("Paste")), "{short:#?}");
+fn beside_an_answer_only_lost_data_gets_a_notice() {
+    let has_notice = |text: &str| reports(text).0.iter().any(|it| matches!(it, Block::Heading { text, .. } if text == "About the input"));
+    assert!(!has_notice(&["lorem ipsum dolor\n\n", NO_ETCD].concat()));
+    assert!(has_notice(
+        &[
+            NO_ETCD,
+            "\n$ kubectl get service web -o json\n{\n  \"kind\": \"Service\",\n  \"metadata\": {\"name\": \"web\"},\n  \"spec\": {\n"
+        ]
+        .concat()
+    ));
 }
 
 #[test]

@@ -31,14 +31,14 @@ fn a_summary_has_a_line_for_each_known_fact() {
     let worker = worker(EVENTS);
     let message = worker.summary(0, Lang::En, HideOptions::default(), "https://example.org/#d=1").unwrap();
     let lines: Vec<&str> = message.lines().collect();
-    assert_eq!(lines.len(), 5, "{message}");
+    assert_eq!(lines.len(), 4, "a name alone is no impact: {message}");
+    assert!(lines[0].starts_with("mailer: "), "{message}");
     assert!(lines[1].starts_with("Since: ") && lines[1].contains("6h"), "{message}");
-    assert!(lines[2].contains("Pod shop/mailer-6db745bb65-mc99q"), "{message}");
-    assert!(lines[3].starts_with("Next: "), "{message}");
-    assert_eq!(lines[4], "https://example.org/#d=1");
+    assert!(lines[2].starts_with("Next: Add the key password"), "{message}");
+    assert_eq!(lines[3], "https://example.org/#d=1");
     let zh = worker.summary(0, Lang::Zh, HideOptions::default(), "").unwrap();
-    assert_eq!(zh.split('\n').count(), 4, "{zh}");
-    assert!(zh.contains("影响范围：Pod shop/mailer"), "{zh}");
+    assert_eq!(zh.split('\n').count(), 3, "{zh}");
+    assert!(zh.contains("下一步："), "{zh}");
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn a_state_is_not_a_cause_and_an_answered_command_is_not_suggested() {
     let (result, _) = worker.analyze(AnalysisOptions::default());
     let incident = &result.diagnosis.incidents[0];
     assert!(!result.diagnosis.causes.contains(&incident.root));
-    assert_eq!(impact(&result.diagnosis, incident)[0].en, "Pod shop/cart-5d8f7c6b9-2x4kz");
+    assert_eq!(impact(&result.diagnosis, incident), [], "a name alone is no impact");
     let first = next_steps(&result.diagnosis, incident, &|_| false)[0].command.clone();
     let then = next_steps(&result.diagnosis, incident, &|command| command == first);
     assert!(then.iter().all(|it| it.command != first) && !then.is_empty());

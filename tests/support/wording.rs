@@ -1,5 +1,6 @@
 //! Wording errors that only appear once the values are filled in.
 
+use porthole::base::strings::is_generated;
 use porthole::export::document::Block;
 
 const PLACEHOLDERS: [&str; 4] = ["NODE", "POD", "CONTAINER", "NAMESPACE"];
@@ -8,9 +9,35 @@ const COUNTED: &str = "pods nodes lines times restarts replicas containers membe
 /// A title that ends in one of these words is incomplete.
 const DANGLING: [&str; 9] = ["the", "a", "an", "and", "or", "because", "its", "than", "that"];
 
+/// Captions that would fit any command or line.
+const STOCK_CAPTIONS: [&str; 14] = [
+    "the same",
+    "same here",
+    "also affected",
+    "event",
+    "log line",
+    "its selector",
+    "its events",
+    "the pod labels",
+    "more details",
+    "related events",
+    "errors in the log",
+    "status and recent events",
+    "the full spec and status",
+    "which objects exist, and their status",
+];
+
 /// The wording errors in the English sentences of a report.
 pub fn breaches(blocks: &[Block]) -> Vec<String> {
     let mut found = Vec::new();
+    let steps = blocks.iter().take_while(|it| !matches!(it, Block::Heading { severity: None, .. })).filter_map(|block| match block {
+        Block::Heading { text, .. } => Some((text, false)),
+        Block::Item { text, .. } => Some((text, true)),
+        _ => None,
+    });
+    for ((before, _), (step, is_effect)) in steps.clone().zip(steps.skip(1)) {
+        found.extend((is_effect && step == before).then(|| format!("a step that repeats its predecessor: {step}")));
+    }
     for block in blocks {
         let (texts, is_title) = match block {
             Block::Heading { text, .. } | Block::Statement { text, .. } => (vec![text], true),
@@ -28,6 +55,16 @@ pub fn breaches(blocks: &[Block]) -> Vec<String> {
 pub fn breach(text: &str, is_title: bool) -> Option<&'static str> {
     let prose = text.split('`').step_by(2).collect::<Vec<_>>().join("code");
     let words: Vec<&str> = prose.split_whitespace().map(|it| it.trim_matches(['(', ')', ',', '.', ':', ';'])).collect();
+    if STOCK_CAPTIONS.contains(&text.rsplit(": ").next().unwrap_or_default()) {
+        return Some("a stock caption");
+    }
+    // After a colon, a title quotes its message.
+    let lead = prose.split(": ").next().unwrap_or_default();
+    // A pod that a command asked for by name, and that does not exist or is out of reach, has no known workload.
+    let is_asked_for = |word: &&str| word.starts_with("pods/") || lead.contains(&format!("no pod {word}"));
+    if is_title && lead.split([' ', ',', '(', ')']).filter(|it| !is_asked_for(it)).any(is_pod_of_deployment) {
+        return Some("a pod hash in a title");
+    }
     let is_column = |at: usize| words.get(at + 1) == Some(&"column");
     if words.iter().enumerate().any(|(at, word)| PLACEHOLDERS.contains(word) && !is_column(at)) || prose.contains(['‹', '›']) {
         return Some("a placeholder in a sentence");
@@ -50,4 +87,9 @@ pub fn loses_decisive_words(blocks: &[Block], decisive: &[String]) -> bool {
     let quotes = blocks.iter().flat_map(|block| if let Block::Quotes(quotes) = block { quotes.as_slice() } else { &[] });
     let quoted = quotes.map(|it| it.text.to_lowercase()).collect::<Vec<_>>().join("\n");
     quoted.contains('…') && !decisive.is_empty() && !decisive.iter().any(|it| quoted.contains(it))
+}
+
+fn is_pod_of_deployment(word: &str) -> bool {
+    let mut parts = word.rsplit('-');
+    parts.next().is_some_and(|it| is_generated(it, 5..=5)) && parts.next().is_some_and(|it| is_generated(it, 8..=10))
 }

@@ -5,3 +5,4 @@ mod collect;
 mod commands;
 mod conventions;
 mod diagnose;
+mod short_answer;

@@ -79,7 +79,8 @@ fn split(arguments: &[OsString]) -> (Vec<OsString>, Vec<Typed>) {
         };
         let is_long = name.starts_with("--");
         // In `porthole explain --kubeconfig`, the flag is the name to explain.
-        if is_long && words.first().is_some_and(|it| it == explain::EXPLAIN.name) && !ALWAYS_ACCEPTED.iter().any(|it| it.is_named(&name)) {
+        let is_option = ALWAYS_ACCEPTED.iter().chain(explain::EXPLAIN.flags).any(|it| it.is_named(&name));
+        if is_long && words.first().is_some_and(|it| it == explain::EXPLAIN.name) && !is_option {
             drop(parser.optional_value());
             words.push(name.into());
             continue;
@@ -208,7 +209,7 @@ mod tests {
             ("colect -n shop", "(did you mean collect?)"),
             ("frobnicate", "unknown command \"frobnicate\"; see"),
             ("diagnose x --verbos", "unknown option --verbos (did you mean --verbose?); see: porthole help diagnose"),
-            ("diagnose x --quiet", "unknown option --quiet; see"),
+            ("diagnose x --silently", "unknown option --silently; see"),
             ("diagnose x --context a", "--context is an option only of: collect"),
             ("diagnose x --verbose=no", "--verbose does not take a value"),
             ("diagnose x --color", "--color requires a value"),

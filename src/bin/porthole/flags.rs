@@ -125,7 +125,18 @@ pub const VERBOSE: Flag = Flag::new(
     Value::None,
     text!("full report: all evidence, notes, and gaps in the input", "完整报告：全部依据、其他发现、输入中缺少的内容"),
     |it, _| set(&mut it.verbose, true),
-);
+)
+.short('v');
+
+pub const QUIET: Flag =
+    Flag::new("quiet", Value::None, text!("print only one line for each incident", "每起故障只输出一行"), |it, _| {
+        set(&mut it.quiet, true)
+    })
+    .short('q');
+
+pub const JSON: Flag = Flag::new("json", Value::None, text!("the same as --format json", "等同于 --format json"), |it, _| {
+    set(&mut it.format, Format::Json)
+});
 
 pub const COLOR: Flag = Flag::new(
     "color",
@@ -170,8 +181,8 @@ pub const HIDE: Flag = Flag::new(
     "hide",
     Value::Named(text!("WHAT", "内容")),
     text!(
-        "use pseudonyms for any of: addresses,hosts,namespaces,registries",
-        "用化名代替以下任意几项：addresses,hosts,namespaces,registries"
+        "use pseudonyms for any of: addresses,hosts,namespaces,registries; or for all",
+        "用化名代替以下任意几项：addresses,hosts,namespaces,registries；all 表示全部"
     ),
     |it, value| set(&mut it.hide, hidden(value)?),
 );
@@ -285,14 +296,15 @@ fn hidden(words: &OsStr) -> Result<HideOptions, Phrase> {
     let mut hide = HideOptions::default();
     for word in words.to_string_lossy().split(',') {
         match word {
+            "all" => hide = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true },
             "addresses" => hide.addresses = true,
             "hosts" => hide.hosts = true,
             "namespaces" => hide.namespaces = true,
             "registries" => hide.registries = true,
             _ => {
                 return Err(phrase!(
-                    "a comma-separated list of addresses, hosts, namespaces or registries",
-                    "addresses、hosts、namespaces 和 registries，用逗号分隔"
+                    "all, or a comma-separated list of addresses, hosts, namespaces or registries",
+                    "all，或 addresses、hosts、namespaces 和 registries 中的几项，用逗号分隔"
                 ));
             }
         }

@@ -29,6 +29,7 @@ pub struct Options {
 
     pub format: Format,
     pub verbose: bool,
+    pub quiet: bool,
     pub color: ColorChoice,
     pub fail_on: Option<Severity>,
     pub dismissals: Vec<Dismissal>,

@@ -7,7 +7,8 @@ use porthole::base::i18n::{Lang, Phrase};
 use porthole::base::visible::reveal_for_page;
 use porthole::export::document::Block;
 use porthole::export::markdown::markdown;
-use porthole::export::text::{Piece, screen_text, text};
+use porthole::export::text::{Piece, Tone, screen_text, text};
+use porthole::export::wrap::{columns, wrap};
 use porthole::internal::json_text;
 use porthole::phrase;
 
@@ -18,6 +19,8 @@ use crate::progress;
 
 /// Columns of text that goes to a file or a pipe.
 const DEFAULT_WIDTH: usize = 100;
+/// The rows of a small terminal. The prompt takes the last one.
+const SCREEN_ROWS: usize = 24;
 
 /// The columns to wrap text at.
 pub fn width() -> usize {
@@ -36,6 +39,22 @@ pub fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
         Format::Markdown => print(&markdown(blocks, options.lang)),
         Format::Json => Err(phrase!("--format json is not supported by this command", "该命令不支持 --format json")),
     }
+}
+
+/// Prints a report as text, and what `--verbose` would add. If the report is longer than a screen, its verdict is repeated at the end.
+pub fn print_report_text(blocks: &[Block], more: &Phrase, verdict: &str, options: &Options) -> Result<(), Phrase> {
+    let paragraph = |tone: Tone, text: &str| Piece { tone, text: format!("\n{}\n", wrap(text, width()).join("\n")) };
+    let mut pieces = pieces(blocks, options.lang);
+    if !more.en.is_empty() {
+        let hint = phrase!("Use --verbose to see: {more}", "加上 --verbose 可查看：{more}", more = more);
+        pieces.push(paragraph(Tone::Dim, hint.get(options.lang)));
+    }
+    // Commands are not wrapped, but the terminal breaks them.
+    let text: String = pieces.iter().map(|it| it.text.as_str()).collect();
+    if text.lines().map(|line| columns(line).div_ceil(width()).max(1)).sum::<usize>() >= SCREEN_ROWS {
+        pieces.push(paragraph(Tone::Strong, verdict));
+    }
+    print_pieces(&pieces, options.color)
 }
 
 pub fn print_json(value: &impl serde::Serialize) -> Result<(), Phrase> {

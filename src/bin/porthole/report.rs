@@ -8,7 +8,8 @@ use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::json::json;
 use porthole::export::text::{Piece, Tone};
-use porthole::export::wrap::wrap;
+use porthole::export::words;
+use porthole::internal::{closing_line, headlines};
 use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
 use porthole::report::{Report, stop_notices};
@@ -16,7 +17,7 @@ use porthole::session::Session;
 
 use crate::analysis::{analyze_masked, line};
 use crate::options::{Format, Options};
-use crate::output::{notice, pieces, print_blocks, print_json, print_pieces, width};
+use crate::output::{notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
 use crate::{FAILED, FOUND, NOT_KUBECTL, save};
 
@@ -46,17 +47,24 @@ fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Ph
     let (lang, quote) = (options.lang, |span| line(session, span));
     match options.format {
         Format::Json => print_json(&json(report, lang, &quote)),
-        Format::Text if !options.verbose => {
-            let (blocks, more) = summary(report, lang, &quote);
-            let mut pieces = pieces(&blocks, lang);
-            if !more.en.is_empty() {
-                let more = phrase!("Use --verbose to see: {more}", "加上 --verbose 可查看：{more}", more = more.get(lang));
-                pieces.push(Piece { tone: Tone::Dim, text: format!("\n{}\n", wrap(more.get(lang), width()).join("\n")) });
-            }
-            print_pieces(&pieces, options.color)
+        Format::Text if options.quiet => print_headlines(report, options),
+        Format::Text => {
+            let (blocks, more) =
+                if options.verbose { (compose(report, lang, &quote), Phrase::default()) } else { summary(report, lang, &quote) };
+            print_report_text(&blocks, &more, &closing_line(report, lang), options)
         }
-        Format::Text | Format::Markdown => print_blocks(&compose(report, lang, &quote), options),
+        Format::Markdown => print_blocks(&compose(report, lang, &quote), options),
     }
+}
+
+/// Lines are not wrapped, so that other programs can count and search them.
+fn print_headlines(report: &Report, options: &Options) -> Result<(), Phrase> {
+    let mut pieces = Vec::new();
+    for (severity, title) in headlines(report, options.lang) {
+        pieces.extend(severity.map(|it| Piece { tone: Tone::Rank(it), text: format!("{}  ", words::severity(it).get(options.lang)) }));
+        pieces.push(Piece { tone: Tone::Plain, text: title + "\n" });
+    }
+    print_pieces(&pieces, options.color)
 }
 
 /// Refuses a `--dismiss` value that is not a rule id.

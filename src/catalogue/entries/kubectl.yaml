@@ -5285,11 +5285,11 @@
   en:
     title: 'the pod''s service account {account} does not exist in {space}'
     why: A pod cannot be created until its service account exists.
-    fix: Create it with `kubectl create serviceaccount`, or correct serviceAccountName.
+    fix: Create it with `kubectl create serviceaccount {account} -n {space}`, or correct serviceAccountName.
   zh:
     title: Pod 引用的服务账号 {account} 在 {space} 中不存在
     why: 只有在服务账号存在之后才能创建 Pod。
-    fix: 用 `kubectl create serviceaccount` 创建它，或修正 serviceAccountName。
+    fix: 用 `kubectl create serviceaccount {account} -n {space}` 创建它，或修正 serviceAccountName。
   next:
     - run: 'kubectl get serviceaccounts -n {space}'
       en: the existing service accounts

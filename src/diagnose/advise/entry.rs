@@ -1,5 +1,8 @@
 //! The title, reason, fix and commands of a candidate that the catalogue explains.
 
+use std::collections::BTreeSet;
+
+use crate::base::strings::without_minute;
 use crate::catalogue::Meaning;
 use crate::catalogue::chain::{Chain, Fit};
 use crate::catalogue::entry::{Harm, fill_slots};
@@ -112,11 +115,11 @@ fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &
     for id in spoke.filter(|id| !id.is_stand_in()) {
         objects.extend(Some(id).filter(|id| !objects.contains(id)));
     }
-    let (_, workload, _) = workload_key(input.cluster, &candidate.subject);
-    let names = match objects.as_slice() {
-        [one] => one.name.clone(),
-        all if all.iter().all(|id| workload_key(input.cluster, id).1 == workload) => workload,
-        all => list_names(all.iter().map(|id| id.name.as_str())),
+    let workloads: BTreeSet<String> = objects.iter().map(|id| workload_key(input.cluster, id).1).collect();
+    let names = match (objects.as_slice(), workloads.len()) {
+        ([one], _) => one.name.clone(),
+        (all, n @ 3..) if all.iter().all(|id| id.kind == Kind::Pod) => return say!(workloads, n),
+        _ => list_names(workloads.iter().map(|it| without_minute(it).unwrap_or(it))),
     };
     match program.filter(|_| candidate.subject.kind == Kind::Node) {
         Some(program) => say!(program_node, program, node = names),

@@ -9,7 +9,9 @@ en:
   shared_service: Service {name}
   title_possibly: '{title} (possibly)'
   why_similar: This message is not known, but it differs from a known one by only one word.
+  workloads: '{n} workloads'
 zh:
+  workloads: '{n} 个工作负载'
   title_possibly: '{title}（可能）'
   why_similar: 消息库中没有这条消息，但它与一条已知消息只差一个词。
   shared_service: Service {name}

@@ -141,9 +141,8 @@ pub(super) fn find_name(subject: &ObjectRef) -> Suggestion {
 
 /// The command that shows more output from the source of a message; `None` if the text already has all of it.
 pub(crate) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Suggestion> {
-    let state = || say!(status_recent_events);
     let describe = |kind: &str| {
-        command!("kubectl describe {kind} {name}{of}", kind, name = subject.name, of = namespace_flag(subject)).suggest(state())
+        command!("kubectl describe {kind} {name}{of}", kind, name = subject.name, of = namespace_flag(subject)).suggest(Wording::Empty)
     };
     let unit = message.statement.program.filter(|it| !matches!(*it, "kernel" | "systemd"));
     match (&subject.kind, message.speaker, message.statement.carrier) {
@@ -172,28 +171,14 @@ fn is_from_cluster(message: &Message<'_>) -> bool {
         || text.split(|c: char| !c.is_ascii_alphabetic()).any(|word| matches!(word, "pod" | "pods" | "container" | "namespace" | "svc"))
 }
 
-/// The purpose of a command, if the entry does not give one.
+/// What to look for in the output of a command, if the entry does not say. Most commands need no caption.
 fn purpose(command: &Command) -> Wording {
     let has = |word: &str| command.words().any(|it| it == word);
-    let after = |word: &str, nth: usize| command.words().skip_while(|it| *it != word).nth(nth).unwrap_or_default();
-    let getter = command.statements().flatten().map(Call::arguments).find(|words| words.contains(&"get")).unwrap_or_default();
-    let name = getter.iter().skip_while(|it| **it != "get").nth(2);
-    let named = name.is_some_and(|it| !it.starts_with('-')) || after("get", 1).contains('/');
     if has("logs") && has("--previous") {
         say!(last_log_lines)
-    } else if has("logs") {
-        say!(errors_log)
-    } else if has("describe") {
-        say!(status_recent_events)
-    } else if after("get", 1).starts_with("events") {
-        say!(related_events)
-    } else if after("-o", 1) == "yaml" || after("-o", 1).starts_with("json") {
-        say!(full_spec_status)
-    } else if has("get") && named {
-        say!(object_exists_status)
-    } else if has("get") {
-        say!(objects_exist_status)
+    } else if has("describe") && (has("secret") || has("secrets")) {
+        say!(shows_key_names)
     } else {
-        say!(more_details)
+        Wording::Empty
     }
 }

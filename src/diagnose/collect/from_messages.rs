@@ -9,7 +9,6 @@ use crate::diagnose::collect::self_reported;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Input, Message};
-use crate::diagnose::texts::collect_from_messages as texts;
 use crate::diagnose::{DEFINITIONS, entry_title};
 use crate::model::statement::Carrier;
 
@@ -29,7 +28,7 @@ pub(super) fn candidate(input: &Input<'_>, at: usize, message: &Message<'_>, cha
     let subject = subject(message, &chain).unwrap_or_else(ObjectRef::cluster);
     let title = entry_title::without_subject(input, message, &chain);
     let draft = Candidate::with_severity(severity, title).confidence(confidence(message, &chain)).about(&subject);
-    let proved = draft.proof(Proof::new(message.statement.span, note(message.statement.carrier)));
+    let proved = draft.proof(Proof::new(message.statement.span, Wording::Empty));
     Candidate {
         id: chain.outer.entry.id,
         rule: DEFINITIONS.iter().find(|rule| rule.is_entry && rule.id == chain.outer.entry.id),
@@ -103,13 +102,4 @@ fn subject(message: &Message<'_>, chain: &Chain) -> Option<ObjectRef> {
     };
     let reconciled = in_slot().filter(is_reconciled);
     reconciled.or_else(|| statement.object.clone().filter(|it| !it.is_stand_in())).or_else(in_slot).or_else(|| statement.object.clone())
-}
-
-fn note(carrier: Carrier) -> Wording {
-    match carrier {
-        Carrier::Event => say!(event),
-        Carrier::Status => say!(status_message),
-        Carrier::Log => say!(log_line),
-        Carrier::Answer => say!(kubectl_error),
-    }
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::base::span::Seen;
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::families_duplicate_values as texts;
 use crate::model::component::Role;
 
 /// Nodes with the same value.
@@ -52,7 +51,7 @@ pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Wording) -> Vec<D
     several
         .filter_map(|(value, nodes)| {
             let ((_, first), rest) = nodes.split_first()?;
-            let evidence = rest.iter().fold(Proof::new(first.span, label()), |proof, (_, seen)| proof.and(seen.span, say!(note)));
+            let evidence = rest.iter().fold(Proof::new(first.span, label()), |proof, (_, seen)| proof.and(seen.span, Wording::Empty));
             Some(DuplicateValue { value, nodes: nodes.iter().map(|(node, _)| *node).collect(), evidence })
         })
         .collect()

@@ -1,7 +1,6 @@
 //! The title and the proof of a candidate about a group of pods.
 
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::families_group_proof as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::{Group, status_line};
 
@@ -14,12 +13,12 @@ impl Group<'_> {
     /// A proof with the line of each pod.
     pub(crate) fn quote(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(pod_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), say!(note)))
+        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), Wording::Empty))
     }
 
     /// A proof with the STATUS line of each pod. In a description, restarts are on another line.
     pub(crate) fn quote_status(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(status_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), say!(note)))
+        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), Wording::Empty))
     }
 }

@@ -113,5 +113,5 @@ pub fn log_proof(fact: &LogFact) -> Proof<Wording> {
 
 /// The note beside the line of a fact.
 pub fn log_note(fact: &LogFact) -> Wording {
-    if fact.count > 1 { say!(last_such_log, n = fact.count) } else { say!(log_line) }
+    if fact.count > 1 { say!(last_such_log, n = fact.count) } else { Wording::Empty }
 }

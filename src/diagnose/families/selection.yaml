@@ -1,5 +1,5 @@
 en:
-  note_selector: its selector
+  note_selector: the selector that matches no pod
   note_labels_should: the labels that it should match
   only_looks_namespace: only looks in namespace {own}, while {target} is in {other}
   note_other_namespace: the other namespace
@@ -9,7 +9,7 @@ en:
   pods_no_labels: the pods of {target} have no labels
   pods: the pods of {target} have {labels}
 zh:
-  note_selector: 它的选择算符
+  note_selector: 没有匹配到 Pod 的选择算符
   note_labels_should: 它本应匹配的标签
   only_looks_namespace: 只在命名空间 {own} 中查找，而 {target} 位于 {other}
   note_other_namespace: 另一个命名空间

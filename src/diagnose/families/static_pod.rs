@@ -37,7 +37,7 @@ pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wordin
         let severity = if alone { Severity::Critical } else { Severity::Warning };
         let mut found = finding(input, pod, severity, &node, &impact(others));
         if let Some(words) = log_findings::worst_line(input, &pod.id) {
-            found.evidence = found.evidence.and(words.last_span, say!(note_log_line));
+            found.evidence = found.evidence.and(words.last_span, Wording::Empty);
             let log_quote = say!(why_log_says, said = log_findings::excerpt(&words.message));
             found.why = log_quote.then(&found.why);
         }

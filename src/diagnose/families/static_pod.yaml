@@ -1,5 +1,4 @@
 en:
-  note_log_line: log line
   why_log_says: 'Its log says: "{said}".'
   title_not_ready_which: '{name} is not ready on {which}'
   note_not_ready: not ready, STATUS is {state}
@@ -17,7 +16,6 @@ en:
   why_container_probably_longer: The container has probably been failing for longer than the pod's age of {days} ‹day|days›.
   why_kubelet_waits: The kubelet waits up to 5 minutes between restarts, so {count} restarts take about {at_least} ‹day|days›, unless the kubelet itself restarted often.
 zh:
-  note_log_line: 日志原文
   why_log_says: 其日志写道：“{said}”。
   title_not_ready_which: '{name} 在 {which} 上未就绪'
   note_not_ready: 未就绪，STATUS 为 {state}

@@ -82,7 +82,7 @@ pub(super) fn not_understood(cluster: &Cluster) -> Option<(Wording, Suggestion)>
     let objects: Vec<&ObjectRef> = custom.filter(|it| !is_good(cluster, it)).map(|it| &it.id).collect();
     let first = objects.iter().find(|id| can_be_described(id))?;
     let kinds: BTreeSet<&str> = objects.iter().map(|id| id.kind.name()).collect();
-    Some((say!(why, n = objects.len(), kinds = list_names(kinds.into_iter())), describe(first, say!(shows))))
+    Some((say!(why, n = objects.len(), kinds = list_names(kinds.into_iter())), describe(first, Wording::Empty)))
 }
 
 fn has_positive_sign(ranked: &Ranked<'_, '_>) -> bool {

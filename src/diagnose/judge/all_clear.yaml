@@ -1,7 +1,6 @@
 en:
   too_large_checked: '{object} is too large to be checked completely'
   why: '{n} ‹object|objects› whose state is not known to be good: {kinds}.'
-  shows: status and recent events
   warning_may_temporary: 'A warning that may be temporary: {said}'
   not_ready: '{object} is not ready'
   status: '{object} has the status {status}'
@@ -10,7 +9,6 @@ en:
 zh:
   too_large_checked: '{object} 过大，无法完整检查'
   why: '{n} 个无法确认状态正常的对象：{kinds}。'
-  shows: 状态和最近的事件
   warning_may_temporary: 有一条可能是暂时的警告：{said}
   not_ready: '{object} 未就绪'
   status: '{object} 的状态为 {status}'

@@ -1,6 +1,6 @@
 en:
   calls_service: it calls Service {name}, which has this fault
-  calls_dependent: it calls Service {name}, which depends on the failing one
+  calls_dependent: it calls Service {name}, which depends on a failing Service
   same_call: it is the call that fails for this reason
   dns_is_down: no name resolves while cluster DNS is down
   proxy_is_stale: kube-proxy keeps the rules that lead from a Service to its pods up to date

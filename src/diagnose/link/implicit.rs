@@ -62,7 +62,7 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         return None;
     }
     if effect.reading.is_none() && cause.messages.iter().any(|at| effect.messages.contains(at)) {
-        return Some(say!(same_line_gives));
+        return Some(Wording::Empty);
     }
     if is_of_service(effect) && is_logged_by_service(input, cause, effect) {
         return Some(say!(own_messages_report));

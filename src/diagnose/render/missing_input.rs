@@ -1,5 +1,6 @@
 //! What the text does not cover, and the command that would show it.
 
+use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
@@ -102,7 +103,7 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
         } else {
             phrase!("The live state of {kind} {name}.", "{kind} {name} 的实时状态。", kind = it.id.kind.name(), name = it.id.name)
         },
-        step: Command::describe(&it.id.kind.name().to_lowercase(), &it.id).step(phrase!("status and recent events", "状态和最近的事件")),
+        step: Command::describe(&it.id.kind.name().to_lowercase(), &it.id).step(Phrase::default()),
     };
     let scope = cluster.others.keys().find(|id| id.namespace.is_some()).map_or_else(|| command!(" -A"), namespace_flag);
     let pods = Gap {

@@ -3,7 +3,8 @@
 use crate::catalogue::entries::entry;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::{Command, Suggestion};
-use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::depth::Depth;
+use crate::diagnose::finding::{Confidence, Finding, Step};
 use crate::diagnose::render::title::trim_end;
 use crate::diagnose::wording::{Worded, Wording};
 use crate::diagnose::{definition, rule, rule_with_id};
@@ -23,8 +24,16 @@ impl Candidate {
             why: self.why.phrase(),
             fix: self.fix.phrase(),
             next: steps(&self.next),
-            evidence: self.evidence.map(Wording::phrase),
+            evidence: self.evidence.map(Wording::phrase).conclusive_if(self.is_conclusive()),
         }
+    }
+
+    /// A certain symptom is not a proved cause. A likely cause counts if the text shows the exact change that fixes it.
+    fn is_conclusive(&self) -> bool {
+        let has_change = self.fix_commands.is_some() || !self.evidence.edits().is_empty();
+        let is_symptom = self.depth < Depth::Cause || self.is_vague() || self.rule.is_some_and(|it| it.is_symptom);
+        let is_certain_cause = self.confidence == Confidence::Certain && !is_symptom;
+        !self.fix.is_empty() && (is_certain_cause || has_change && self.confidence > Confidence::Possible)
     }
 }
 

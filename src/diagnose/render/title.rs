@@ -14,6 +14,10 @@ pub(super) fn with_subject(title: Phrase, who: &Phrase, is_harmless: bool) -> Ph
         Some((en, zh)) => {
             phrase!("{who}: {it} (harmless)", "{who}：{it}（无害）", who = who, it = Phrase { en: en.to_owned(), zh: zh.to_owned() })
         }
+        None if title.en.starts_with("cannot ") && title.zh.starts_with("无法") => {
+            let space = if who.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
+            Phrase { en: format!("{} {}", who.en, title.en), zh: format!("{}{space}{}", who.zh, title.zh) }
+        }
         None => phrase!("{who}: {title}", "{who}：{title}", who = who, title = title),
     }
 }

@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs, or the error of kubectl",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::ApiServer, Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,

@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get apiservices",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::ApiServer, Site::Service],
     check,
     explains: &[

@@ -7,8 +7,14 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_argo_sync_repeats as texts;
 use crate::model::event::Event;
 
-pub(super) const RULE: Rule =
-    Rule { summary: texts::summary(), needs: "kubectl describe application", depth: Depth::Cause, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule = Rule {
+    summary: texts::summary(),
+    needs: "kubectl describe application",
+    depth: Depth::Cause,
+    is_symptom: true,
+    check,
+    ..Rule::DEFAULT
+};
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_object: BTreeMap<Option<&ObjectRef>, Vec<(&Event, SyncEvent<'_>)>> = BTreeMap::new();

@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pods of calico-node; its log",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Network],
     check,
     explains: &[Link::new("readiness-failing", SAME)],

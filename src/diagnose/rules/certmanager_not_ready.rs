@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get certificates -A",
     depth: Depth::Cause,
+    is_symptom: true,
     check,
     explains: &[
         Link::new("certmanager-not-ready", STEP),

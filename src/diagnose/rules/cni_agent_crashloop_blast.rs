@@ -50,7 +50,7 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Candidate> {
     let first = pods.first()?;
     let mut evidence = Proof::new(pod_line(agent), say!(note_network_agent, name)).and(pod_line(first), say!(note_pod_stuck));
     for pod in pods.iter().skip(1).take(3) {
-        evidence = evidence.and(pod_line(pod), say!(note_same_here));
+        evidence = evidence.and(pod_line(pod), Wording::Empty);
     }
     Some(
         Candidate::critical(say!(title, name, n = pods.len()))

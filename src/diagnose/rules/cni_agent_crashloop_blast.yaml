@@ -4,7 +4,6 @@ en:
   pod_node_failing: the pod is on the node with the failing network agent
   note_network_agent: the network agent on {name}
   note_pod_stuck: a pod stuck on that node
-  note_same_here: same here
   title: The network agent on node {name} is failing, so {n} ‹pod|pods› cannot start there
   why: '{agent} is in {state}. Without it, new pods on {name} get no IP address and stay in ContainerCreating: {which}. Running pods can lose their connections too, if the agent announces their routes.'
   fix: Fix the agent first. The pods then start automatically.
@@ -16,7 +15,6 @@ zh:
   pod_node_failing: 该 Pod 所在节点的网络代理失败
   note_network_agent: '{name} 的网络代理'
   note_pod_stuck: 在该节点上等待的 Pod
-  note_same_here: 同上
   title: 节点 {name} 的网络代理失败，其上有 {n} 个 Pod 无法启动
   why: '{agent} 处于 {state}。没有它，{name} 上新建的 Pod 得不到地址，一直停在 ContainerCreating：{which}。如果路由由该代理通告，已在运行的 Pod 也可能断网。'
   fix: 先修复网络代理，其余 Pod 随后会自行启动。

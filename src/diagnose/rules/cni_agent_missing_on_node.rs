@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Network],
     check,
     ..Rule::DEFAULT

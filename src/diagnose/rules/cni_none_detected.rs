@@ -45,8 +45,7 @@ fn removed(cluster: &Cluster) -> Option<Candidate> {
         cluster.pods.values().filter(needs_network).map(|pod| Some((pod, sandbox(pod)?))).collect::<Option<_>>()?;
     let workloads: BTreeSet<&str> = pods.iter().map(|(pod, _)| workload_name(pod)).collect();
     let ((_, first), rest) = pods.split_first().filter(|_| workloads.len() >= MIN_WORKLOADS)?;
-    let proof =
-        rest.iter().take(3).fold(Proof::new(*first, say!(note_no_sandbox)), |proof, (_, span)| proof.and(*span, say!(note_same_here)));
+    let proof = rest.iter().take(3).fold(Proof::new(*first, say!(note_no_sandbox)), |proof, (_, span)| proof.and(*span, Wording::Empty));
     Some(
         Candidate::critical(say!(title_removed, n = pods.len()))
             .likely()
@@ -78,7 +77,7 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
     let all: Vec<_> = std::iter::once(first).chain(nodes).collect();
     let mut evidence = Proof::new(first.1, say!(note_kubelet_reports));
     for (_, span) in all.iter().skip(1).take(3) {
-        evidence = evidence.and(*span, say!(note_same_here));
+        evidence = evidence.and(*span, Wording::Empty);
     }
     Some(
         Candidate::critical(say!(title, which = list_names(all.iter().map(|(node, _)| node.id.name.as_str()))))

@@ -2,7 +2,6 @@ en:
   summary: No network plugin is installed.
   pods_get_no: pods get no IP address without a pod network
   note_kubelet_reports: the kubelet reports that the network is not ready
-  note_same_here: same here
   title: 'No network plugin is installed: {which} cannot become Ready'
   why: The kubelets are waiting for a pod network, and the full pod list shows no known network plugin. Kubernetes does not ship with one, so this is expected right after `kubeadm init`.
   fix: Install a network plugin, such as Calico, Cilium or Flannel, and configure it with the cluster's pod CIDR.
@@ -17,7 +16,6 @@ zh:
   summary: 没有安装网络插件。
   pods_get_no: 没有 Pod 网络，Pod 就得不到地址
   note_kubelet_reports: kubelet 报告没有网络
-  note_same_here: 同上
   title: 没有安装网络插件：{which} 无法变为 Ready
   why: kubelet 在等待 Pod 网络，而所有 Pod 的列表中没有已知的网络插件。Kubernetes 自身不带网络插件：`kubeadm init` 之后这是正常现象。
   fix: 安装一个网络插件（如 Calico、Cilium 或 Flannel），并使用集群的 Pod 网段。

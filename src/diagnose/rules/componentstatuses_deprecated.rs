@@ -30,7 +30,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut evidence = Proof::new(span, say!(note_check_used));
     let mut also = Vec::new();
     for (it, span) in lines {
-        evidence = evidence.and(span, say!(note_same_here));
+        evidence = evidence.and(span, Wording::Empty);
         also.push(it.id.clone());
     }
     if !down.is_empty() {

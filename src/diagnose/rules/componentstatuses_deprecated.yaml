@@ -1,7 +1,6 @@
 en:
   summary: kubectl get cs shows running components as Unhealthy.
   note_check_used: the check used the old HTTP port
-  note_same_here: same here
   title_kubectl_get: '`kubectl get cs` shows Unhealthy, but the check is obsolete'
   why_check_probes: The check probes the old HTTP ports 10251 and 10252 on the API server's host. The scheduler and controller manager now serve TLS on 10259 and 10257, so a refused connection says nothing about their health. The command has been deprecated since 1.19.
   fix_no_action: No action is needed. Check the leases or the pods instead.
@@ -14,7 +13,6 @@ en:
 zh:
   summary: kubectl get cs 把正常的组件显示为 Unhealthy。
   note_check_used: 访问的是旧的明文端口
-  note_same_here: 同上
   title_kubectl_get: '`kubectl get cs` 显示 Unhealthy，但该检查已过时'
   why_check_probes: 它访问的是 API 服务器本机上旧的明文端口 10251 和 10252。调度器和控制器管理器使用 TLS 端口 10259 和 10257，连接被拒绝与它们的状态无关。该命令自 1.19 起已弃用。
   fix_no_action: 无须修复。请改看 Lease 或 Pod。

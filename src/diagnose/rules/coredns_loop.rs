@@ -37,7 +37,7 @@ fn finding(cluster: &Cluster, facts: &[&LogFact]) -> Option<Candidate> {
     );
     let mut evidence = Proof::new(first.span, say!(note_loop_coredns));
     for fact in facts.iter().skip(1).take(2) {
-        evidence = evidence.and(fact.span, say!(note_same_here));
+        evidence = evidence.and(fact.span, Wording::Empty);
     }
     for pod in &pods {
         evidence = evidence.and(pod_line(pod), say!(note_crash_looping));

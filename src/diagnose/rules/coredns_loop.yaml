@@ -2,7 +2,6 @@ en:
   summary: CoreDNS forwards queries to itself.
   coredns_exits_soon: CoreDNS exits as soon as it detects the loop
   note_loop_coredns: the loop that CoreDNS detected
-  note_same_here: same here
   note_crash_looping: crash-looping
   title: 'CoreDNS forwards queries to itself and exits: the cluster has no DNS'
   why: CoreDNS takes its upstream servers from the node's /etc/resolv.conf, which points to a loopback address, usually 127.0.0.53 (systemd-resolved). Inside the pod, that address is CoreDNS itself, so the loop plugin stops the process.
@@ -13,7 +12,6 @@ zh:
   summary: CoreDNS 把查询转发给了自己。
   coredns_exits_soon: CoreDNS 一检测到环路就会退出
   note_loop_coredns: CoreDNS 检测到的环路
-  note_same_here: 同上
   note_crash_looping: 它反复退出
   title: CoreDNS 把查询转发给自己并退出：集群 DNS 不可用
   why: CoreDNS 的上游来自节点的 /etc/resolv.conf，其中是环回地址，通常为 127.0.0.53（systemd-resolved）。在 Pod 里这个地址就是 CoreDNS 自己，于是 loop 插件终止进程。

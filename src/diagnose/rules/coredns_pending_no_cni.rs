@@ -41,7 +41,7 @@ fn finding(input: &Input<'_>, pods: &[&Pod]) -> Option<Candidate> {
     let name = first.id.name.as_str();
     let mut evidence = Proof::new(pod_line(first), say!(note_waiting_start));
     for pod in rest {
-        evidence = evidence.and(pod_line(pod), say!(note_same_here));
+        evidence = evidence.and(pod_line(pod), Wording::Empty);
     }
     let event = pods.iter().flat_map(|pod| input.events_of(pod)).find(not_ready);
     if let Some(event) = event {

@@ -1,7 +1,6 @@
 en:
   summary: DNS is waiting for a pod network, but none is installed.
   note_waiting_start: waiting to start
-  note_same_here: same here
   note_scheduler_finds: the scheduler finds no Ready node
   title: 'Cluster DNS cannot start: no network plugin is installed'
   why: The full pod list shows no known network plugin, and Kubernetes does not ship with one. Until one is installed, nodes stay NotReady and DNS stays Pending. This is expected right after `kubeadm init`.
@@ -12,7 +11,6 @@ en:
 zh:
   summary: DNS 在等待 Pod 网络，而网络插件尚未安装。
   note_waiting_start: 等待中
-  note_same_here: 同上
   note_scheduler_finds: 调度器找不到就绪的节点
   title: 集群 DNS 在等待 Pod 网络，但集群没有安装网络插件
   why: 所有 Pod 的列表中没有已知的网络插件。Kubernetes 自身不带网络插件：安装之前节点保持 NotReady，DNS 保持 Pending。`kubeadm init` 之后这是正常现象。

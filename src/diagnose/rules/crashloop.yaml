@@ -44,10 +44,10 @@ en:
   liveness_probe: liveness probe
   why_probe_in_time: It ran for {secs} seconds, about as long as its {probe} needs to fail, so the kubelet probably stopped it.
   fix_probe_in_time: Look for `Unhealthy` events of the pod. Check the probe's path and port, and whether the program needs longer to start.
-  note_termination_message: its termination message
+  note_termination_message: the container's termination message
   why_termination_message: 'Its termination message is: "{message}".'
 zh:
-  note_termination_message: 它的终止消息
+  note_termination_message: 容器的终止消息
   why_termination_message: '它的终止消息是：“{message}”。'
   note_probe: 探针的延迟、周期和失败阈值
   startup_probe: 启动探针

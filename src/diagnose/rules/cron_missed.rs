@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe cronjob …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Controllers],
     check,
     ..Rule::DEFAULT

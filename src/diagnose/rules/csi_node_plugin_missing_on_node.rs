@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get events",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check: |input| mount_problems(input, MountProblem::NoDriver).iter().map(finding).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![

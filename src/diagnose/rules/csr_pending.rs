@@ -30,7 +30,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         who.insert(it.requestor());
     }
     for it in rest.iter().take(2) {
-        evidence = evidence.and(line(it), say!(note_same_here));
+        evidence = evidence.and(line(it), Wording::Empty);
     }
     let serving = waiting.iter().all(|it| it.signer() == "kubernetes.io/kubelet-serving");
     let why = if serving {

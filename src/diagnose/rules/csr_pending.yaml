@@ -1,7 +1,6 @@
 en:
   summary: Certificate signing requests are awaiting approval.
   note_awaiting_approval: awaiting approval
-  note_same_here: same here
   why_controller_manager_approve: The controller manager does not approve kubelet serving certificates because it cannot verify their addresses. Until they are approved, metrics-server, `kubectl logs` and `exec` may fail for these nodes.
   why_controller_manager_normally: The controller manager normally approves kubelet client certificates immediately. Either it is not running, or the requestor lacks permission for auto-approval. The node cannot join, or will lose access when its current certificate expires.
   title: '{n} certificate signing ‹request is|requests are› awaiting approval ({who})'
@@ -13,7 +12,6 @@ en:
 zh:
   summary: 证书签名请求在等待批准。
   note_awaiting_approval: 它在等待批准
-  note_same_here: 同上
   why_controller_manager_approve: 控制器管理器不会自动批准 kubelet 的服务证书，因为它无法核实地址。在批准之前，对这些节点的 `kubectl logs`、`exec` 以及 metrics-server 可能失败。
   why_controller_manager_normally: kubelet 的客户端证书通常由控制器管理器立即批准。要么控制器管理器没有运行，要么请求者没有被自动批准的权限。节点将无法加入，或在旧证书到期后失去访问权限。
   title: '{n} 个证书请求在等待批准（{who}）'

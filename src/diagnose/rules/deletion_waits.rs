@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get … -o yaml",
     depth: Depth::Cause,
+    is_symptom: true,
     check: |input| input.others.values().filter_map(|it| finding(input, it)).collect(),
     ..Rule::DEFAULT
 };

@@ -5,7 +5,7 @@ en:
   note_new_replicaset: in the new ReplicaSet, and not ready after more than 10 minutes
   rollout_waiting_new: the rollout is waiting for these new pods
   note_pod_not: a pod that is not ready
-  note_readiness_probe: its readiness probe
+  note_readiness_probe: the readiness probe that the new pods fail
   note_desired_available: desired and available replicas
   why_available_replicas: 'Available replicas, including old ones: {available} of {wanted}. The Deployment is still serving, but the new version is not fully rolled out.'
   why_no_replicas: No replicas are available ({wanted} desired).
@@ -24,7 +24,7 @@ zh:
   note_new_replicaset: 属于新的 ReplicaSet：超过 10 分钟仍未就绪
   rollout_waiting_new: 发布等待的正是这些新 Pod
   note_pod_not: 未就绪的 Pod
-  note_readiness_probe: 它的就绪探针
+  note_readiness_probe: 新 Pod 未通过的就绪探针
   note_desired_available: 期望与可用的副本数
   why_available_replicas: 可用副本（含旧版本）：{available}/{wanted}。Deployment 仍在提供服务，但新版本尚未完全上线。
   why_no_replicas: 它的 {wanted} 个副本都不可用。

@@ -5,7 +5,7 @@ en:
   why_host_network: The Service exists. On the host network, `ClusterFirst` gives the pod the DNS settings of its node, which do not know Services.
   fix: Set `dnsPolicy` to {right}.
   shows: '`dnsPolicy`, `dnsConfig` and `hostNetwork`'
-  note_policy: its DNS policy
+  note_policy: the DNS policy that bypasses cluster DNS
   note_service: the Service exists
 zh:
   summary: Pod 的 dnsPolicy 不使用集群 DNS，因此无法解析已存在的 Service。
@@ -14,5 +14,5 @@ zh:
   why_host_network: 该 Service 是存在的。使用主机网络时，`ClusterFirst` 会让 Pod 使用节点的 DNS 设置，而节点无法解析 Service。
   fix: 把 `dnsPolicy` 改为 {right}。
   shows: '`dnsPolicy`、`dnsConfig` 与 `hostNetwork`'
-  note_policy: 它的 DNS 策略
+  note_policy: 绕过集群 DNS 的 DNS 策略
   note_service: 该 Service 存在

@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,

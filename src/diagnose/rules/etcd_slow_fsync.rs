@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs -n kube-system etcd-…",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,

@@ -27,7 +27,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         }
         if let Some(first) = res.first_mut() {
             first.also.push(pod.id.clone());
-            first.evidence = first.evidence.clone().and(image.span, say!(note_same_here));
+            first.evidence = first.evidence.clone().and(image.span, Wording::Empty);
             continue;
         }
         let found = Candidate::info(say!(title, version))

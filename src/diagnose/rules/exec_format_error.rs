@@ -66,6 +66,6 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
                 )
                 .suggest(say!(shows_pod_node)),
             )
-            .proof(Proof::new(error_line(input, pod)?, say!(note_error)).and(pod_line(pod), say!(note_pod))),
+            .proof(Proof::new(error_line(input, pod)?, Wording::Empty).and(pod_line(pod), Wording::Empty)),
     )
 }

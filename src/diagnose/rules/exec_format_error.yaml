@@ -8,8 +8,6 @@ en:
   fix: Build the image for the nodes' architecture, build a multi-arch image (`docker buildx build --platform linux/amd64,linux/arm64`), or select nodes by `kubernetes.io/arch`.
   shows_architecture_each: the architecture of each node
   shows_pod_node: the pod's node and image
-  note_error: the error
-  note_pod: the pod
 zh:
   summary: 程序无法在该节点的 CPU 上运行（exec format error）。
   binary_cannot_executed: 它的程序无法启动
@@ -20,5 +18,3 @@ zh:
   fix: 为节点的架构构建镜像，或构建多平台镜像（`docker buildx build --platform linux/amd64,linux/arm64`），或按 `kubernetes.io/arch` 选择节点。
   shows_architecture_each: 各节点的架构
   shows_pod_node: Pod 的节点与镜像
-  note_error: 报错原文
-  note_pod: 该 Pod

@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe pod …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Pod],
     check,
     explains: &[

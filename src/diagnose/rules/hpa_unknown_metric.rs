@@ -125,7 +125,7 @@ fn blind(input: &Input<'_>) -> Vec<Blind> {
         let event = event_of(&hpa.id);
         let proof = match (event, span) {
             (Some(event), span) => {
-                let proof = Proof::new(event.span, say!(note_reason));
+                let proof = Proof::new(event.span, Wording::Empty);
                 span.map_or(proof.clone(), |span| proof.and(span, note()))
             }
             (None, Some(span)) if !young => Proof::new(span, note()),
@@ -141,7 +141,7 @@ fn blind(input: &Input<'_>) -> Vec<Blind> {
             continue;
         }
         if let Some(event) = event_of(id) {
-            found.push((id.clone(), Proof::new(event.span, say!(note_reason)), true));
+            found.push((id.clone(), Proof::new(event.span, Wording::Empty), true));
         }
     }
     found

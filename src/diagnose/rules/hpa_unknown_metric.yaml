@@ -14,7 +14,6 @@ en:
   why_replicas_stays: REPLICAS stays 0 if the HPA cannot read its target. An HPA also stops working while its target has no replicas.
   note_no_replicas: no replicas and no metric
   note_metric_unknown: the metric is unknown
-  note_reason: the reason
   title_hpa_cannot_metric: HPA {name} cannot read its metric
   title_hpas_including: '{n} HPAs, including {name}, cannot read their metrics'
   why_no_metrics: With no metrics, an HPA keeps the current replica count. If only some metrics are missing, it can scale up but not down.
@@ -37,7 +36,6 @@ zh:
   why_replicas_stays: HPA 读不到目标时，REPLICAS 会一直是 0。目标没有副本时，HPA 也会停止工作。
   note_no_replicas: 没有副本，也没有指标
   note_metric_unknown: 指标未知
-  note_reason: 原因
   title_hpa_cannot_metric: HPA {name} 读不到指标
   title_hpas_including: '{n} 个 HPA 读不到指标：{name} 等'
   why_no_metrics: 一个指标都读不到时，HPA 会保持副本数不变；如果还能读到其他指标，则只能扩容，不能缩容。

@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -A -o wide; kubectl describe pod …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Runtime, Site::Registry],
     check,
     explains: &[Link::new("image-pull", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],

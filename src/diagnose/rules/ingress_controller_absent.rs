@@ -41,7 +41,7 @@ fn finding(waiting: &[&Other]) -> Option<Candidate> {
     let first = waiting.first()?;
     let mut evidence = Proof::new(first.sightings.first().copied()?, say!(note_no_address));
     for it in waiting.iter().skip(1).take(3) {
-        evidence = evidence.and(it.sightings.first().copied().unwrap_or_default(), say!(note_same_here));
+        evidence = evidence.and(it.sightings.first().copied().unwrap_or_default(), Wording::Empty);
     }
     let which = list_names(waiting.iter().map(|it| it.id.name.as_str()));
     Some(

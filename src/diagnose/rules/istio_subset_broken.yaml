@@ -12,7 +12,7 @@ en:
   fix_make_subset: Make the subset's labels match the pod template's labels.
   shows_any_pod: whether any pod has the subset's labels
   note_label_subset: the label that the subset selects
-  note_pod_labels: the pod labels
+  note_pod_labels: the labels that the pods have
 zh:
   summary: VirtualService 使用的子集未定义或没有 Pod。
   fix_add_subset_subsets: 在 DestinationRule 的 `subsets` 中添加该子集。
@@ -27,4 +27,4 @@ zh:
   fix_make_subset: 让子集与 Pod 模板使用相同的标签。
   shows_any_pod: 是否有 Pod 带有该子集的标签
   note_label_subset: 子集选择的标签
-  note_pod_labels: Pod 的标签
+  note_pod_labels: Pod 实际带有的标签

@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "the error of kubectl logs or exec",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::ApiServer, Site::Kubelet],
     check,
     ..Rule::DEFAULT

@@ -2,6 +2,7 @@
 
 use crate::base::span::Span;
 use crate::base::time::Stamp;
+use crate::diagnose::duration::duration;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_lease_stale as texts;
 
@@ -9,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get lease -n kube-system -o yaml",
     depth: Depth::Cause,
+    is_symptom: true,
     check,
     explains: &[
         Link::new("scheduler-down-symptoms", WAITS),
@@ -54,8 +56,8 @@ fn renewed(lease: &Other) -> Option<(Stamp, Span)> {
 fn finding(lease: &Other, behind: i64, span: Span, newest: Span) -> Candidate {
     let name = lease.id.name.as_str();
     let impact = if name == "kube-scheduler" { say!(why_new_pods) } else { say!(why_workloads_not) };
-    let lead = say!(why_leader_normally, minutes = behind / 60);
-    Candidate::critical(say!(title, name, minutes = behind / 60))
+    let lead = say!(why_leader_normally, age = duration(behind));
+    Candidate::critical(say!(title, name, age = duration(behind)))
         .likely()
         .about(&lease.id)
         .why(lead.then(&impact))

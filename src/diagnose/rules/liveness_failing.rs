@@ -73,7 +73,7 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Candidate> {
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
     let evidence = Proof::new(code.span, say!(note_stopped_signal))
         .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count))
-        .and(probe.span, say!(note_probe));
+        .and(probe.span, Wording::Empty);
     Some(
         Candidate::warning(say!(title_keeps_being, name, code = code.value))
             .possible()
@@ -119,7 +119,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
         .and(kill.span, say!(note_kubelet_kills))
         .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count));
     if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(input, pod))) {
-        evidence = evidence.and(shown.span, say!(note_probe));
+        evidence = evidence.and(shown.span, Wording::Empty);
     }
     Some(
         Candidate::with_severity(

@@ -2,7 +2,6 @@ en:
   summary: A container is killed because its liveness or startup probe fails.
   note_stopped_signal: stopped by a signal
   note_restart_count: the restart count
-  note_probe: the probe
   title_keeps_being: '{name} keeps being killed (exit code {code}), probably by its liveness probe'
   why_container_stopped: The container was stopped by a signal, and an out-of-memory kill would normally show as OOMKilled. This matches how the kubelet stops a container that keeps failing its liveness probe.
   fix_find_failing: Find the failing probe in the events. If the application is just slow, add a startup probe or raise the timeout.
@@ -23,7 +22,6 @@ zh:
   summary: 容器因存活探针或启动探针失败而被终止。
   note_stopped_signal: 被信号终止
   note_restart_count: 它的重启次数
-  note_probe: 探针定义
   title_keeps_being: '{name} 反复被终止（退出码 {code}），多半是存活探针所致'
   why_container_stopped: 容器是被信号终止的，而内存不足通常会显示为 OOMKilled。这符合 kubelet 在存活探针持续失败时停止容器的方式。
   fix_find_failing: 从事件中找出失败的探针。如果程序只是较慢，添加启动探针或调大超时。

@@ -85,7 +85,7 @@ fn wrong_version(spec: &Spec, version_field: &Node, kind_field: &Node, served: &
     let is_v1 = spec.root.at("spec.targetCPUUtilizationPercentage").is_some();
     let right = if is_v1 { "autoscaling/v1" } else { served.api_version };
     let title = say!(title_apiversion_but, object = described(&spec.id), version = truncate(version, 80), right);
-    let proof = Proof::new(version_field.span, say!(note_api_version)).and(kind_field.span, say!(note_kind));
+    let proof = Proof::new(version_field.span, say!(note_api_version)).and(kind_field.span, Wording::Empty);
     Some(not_served(spec, title).fix(set_version(right)).proof(proof.with_edit(Edit::set(spec, version_field, right))))
 }
 
@@ -95,7 +95,7 @@ fn wrong_kind(spec: &Spec, version: &str, field: &Node) -> Option<Candidate> {
     let is_near = |other: &str| edit_distance(&kind.to_ascii_lowercase(), &other.to_ascii_lowercase()) <= allowed;
     let right = served_kinds().iter().find(|it| it.api_version == version && is_near(it.kind))?.kind;
     let title = say!(title_unknown_kind, name = spec.name(), kind, right);
-    let proof = Proof::new(field.span, say!(note_kind)).with_edit(Edit::set(spec, field, right));
+    let proof = Proof::new(field.span, Wording::Empty).with_edit(Edit::set(spec, field, right));
     Some(not_served(spec, title).fix(say!(fix_set_kind, kind = right)).proof(proof))
 }
 

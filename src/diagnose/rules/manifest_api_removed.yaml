@@ -8,7 +8,6 @@ en:
   why_later_kubectl: With {release} or later, kubectl fails with `no matches for kind`, and the object is not created.
   title_apiversion_but: '{object} has apiVersion {version}, but its kind is in {right}'
   note_api_version: the API version
-  note_kind: the kind
   title_unknown_kind: '{name} has the unknown kind {kind}: the correct spelling is {right}'
   fix_set_kind: 'Set `kind: {kind}`.'
   why_kubectl_fails: kubectl fails with `no matches for kind`, and the object is not created.
@@ -24,7 +23,6 @@ zh:
   why_later_kubectl: 在 {release} 及更高版本中，kubectl 会报错 `no matches for kind`，对象不会被创建。
   title_apiversion_but: '{object} 的 apiVersion 是 {version}，但该类型属于 {right}'
   note_api_version: API 版本
-  note_kind: 类型
   title_unknown_kind: '{name} 的类型 {kind} 不存在：正确的拼写是 {right}'
   fix_set_kind: '设置 `kind: {kind}`。'
   why_kubectl_fails: kubectl 会报错 `no matches for kind`，对象不会被创建。

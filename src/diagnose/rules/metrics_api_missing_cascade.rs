@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl top",
     depth: Depth::Cause,
+    is_symptom: true,
     check,
     explains: &[Link::new("hpa-unknown-metric", crate::diagnose::families::metrics::link_unread_metrics)],
     ..Rule::DEFAULT

@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get namespaces; kubectl describe namespace …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Controllers],
     check: |input| input.others_of(&Kind::Namespace).filter_map(|it| finding(input, it)).collect(),
     ..Rule::DEFAULT

@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Node],
     check,
     explains: crate::diagnose::families::causal_links::of_nodes![

@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes; kubectl get pods -A -o wide; journalctl -u kubelet",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Kubelet, Site::Network],
     check,
     explains: crate::diagnose::families::causal_links::of_nodes![

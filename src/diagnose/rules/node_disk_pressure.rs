@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Node],
     check: |input| check(input, "node-disk-pressure", "DiskPressure", &WORDS),
     explains: &[

@@ -14,6 +14,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe node …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Kubelet],
     check,
     explains: &[Link::new("node-disk-pressure", |_, cause, effect| is_about(effect, &cause.subject).then(|| say!(because)))],

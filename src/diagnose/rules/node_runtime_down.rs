@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes; journalctl -u kubelet",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Kubelet, Site::Runtime],
     check,
     explains: crate::diagnose::families::causal_links::of_nodes![

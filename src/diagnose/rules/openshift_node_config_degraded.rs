@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "oc describe nodes",
     depth: Depth::Cause,
+    is_symptom: true,
     check,
     explains: &[
         Link::new("openshift-operator-degraded", OPERATOR),

@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "oc get clusteroperators,machineconfigpools",
     depth: Depth::Cause,
+    is_symptom: true,
     check,
     relays: true,
     explains: &[Link::new("openshift-operator-degraded", ROUTE)],

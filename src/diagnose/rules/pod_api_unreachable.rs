@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Pod, Site::ApiServer],
     check,
     explains: &[

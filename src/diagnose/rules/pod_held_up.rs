@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods; kubectl describe pod …",
     depth: Depth::Cause,
+    is_symptom: true,
     check: |input| {
         groups_by(input.noteworthy_pods().filter(|pod| held_up(input, pod)).collect(), pod_status).iter().filter_map(finding).collect()
     },

@@ -85,7 +85,7 @@ fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Candidate> {
     let ((first, event), rest) = pods.split_first()?;
     let mut evidence = Proof::new(event.span, say!(note_kubelet_message)).and(pod_line(first), say!(note_pod_still));
     for (pod, _) in rest.iter().take(3) {
-        evidence = evidence.and(pod_line(pod), say!(note_also_affected));
+        evidence = evidence.and(pod_line(pod), Wording::Empty);
     }
     let name = first.id.name.as_str();
     let is_unread = pods.iter().all(|(_, it)| it.reason == "FailedPodSandBoxStatus");

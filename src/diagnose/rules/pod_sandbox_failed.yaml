@@ -2,7 +2,6 @@ en:
   summary: A pod's sandbox cannot be created.
   note_kubelet_message: the kubelet's message
   note_pod_still: the pod still has not started
-  note_also_affected: also affected
   why_container_runtime: The container runtime did not return the status of the pod's sandbox, so the kubelet cannot start its containers.
   fix_check_container: Check that the container runtime on that node is responding, and read the kubelet's log.
   why_runtime_failed: The runtime failed to create the pod's sandbox (its network and pause container), which must exist before any container can start.
@@ -18,7 +17,6 @@ zh:
   summary: 无法创建 Pod 的沙箱。
   note_kubelet_message: kubelet 报告的原因
   note_pod_still: 此后一直没有启动
-  note_also_affected: 同上
   why_container_runtime: 容器运行时没有返回 Pod 沙箱的状态，因此 kubelet 无法启动其容器。
   fix_check_container: 检查该节点上的容器运行时是否有响应，并查看 kubelet 的日志。
   why_runtime_failed: 启动容器之前，运行时要先创建 Pod 的沙箱：网络和一个 pause 容器。失败的是这一步。

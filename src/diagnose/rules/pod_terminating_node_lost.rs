@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
+    is_symptom: true,
     check: |input| input.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(input, &node.id.name)).collect(),
     ..Rule::DEFAULT
 };
@@ -23,7 +24,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Candidate> {
     let fixed: Vec<&Pod> = pods.iter().copied().filter(|pod| of_stateful_set(pod)).collect();
     let mut evidence = Proof::new(status_line(first), say!(note_being_deleted));
     for pod in rest {
-        evidence = evidence.and(status_line(pod), say!(note_also_affected));
+        evidence = evidence.and(status_line(pod), Wording::Empty);
     }
     // Source: kubernetes.io, "Force Delete StatefulSet Pods".
     let why =

@@ -1,6 +1,7 @@
 //! A pod is being deleted, but does not disappear.
 
 use crate::base::span::Span;
+use crate::diagnose::duration::duration;
 use crate::diagnose::families::hanging_links::holds;
 use crate::diagnose::hanging::{leaving, since, together};
 use crate::diagnose::prelude::*;
@@ -31,7 +32,7 @@ fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Candidate {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);
-    let minutes = secs / 60;
+    let age = duration(secs);
     let mut next = vec![
         command!("kubectl get pod{of} {name} -o jsonpath='{{.metadata.deletionTimestamp}} {{.metadata.finalizers}}'", of, name)
             .suggest(say!(shows_deletion_time)),
@@ -44,7 +45,7 @@ fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Candidate {
         );
     }
     let who = group.one_or_several(say!(title_name, name), |n, workload| say!(title_pods, n, workload));
-    Candidate::warning(say!(title_terminating_least, who, minutes))
+    Candidate::warning(say!(title_terminating_least, who, age))
         .likely()
         .about(&pod.id)
         .also(group.also())
@@ -53,5 +54,5 @@ fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Candidate {
         // Source: kubernetes.io, "Force Delete StatefulSet Pods".
         .last_resort(LastResort::if_node_lost(say!(last_resort)))
         .steps(next)
-        .proof(group.quote(say!(note_being_deleted)).and(line, say!(note_minutes_ago, minutes)))
+        .proof(group.quote(say!(note_being_deleted)).and(line, say!(note_minutes_ago, age)))
 }

@@ -87,9 +87,8 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Ca
         }
     }
     let n = here.len();
-    let evidence = rest
-        .iter()
-        .fold(Proof::new(status_line(first), say!(note_unhealthy)), |proof, pod| proof.and(status_line(pod), say!(note_also_affected)));
+    let evidence =
+        rest.iter().fold(Proof::new(status_line(first), say!(note_unhealthy)), |proof, pod| proof.and(status_line(pod), Wording::Empty));
     let draft = match node {
         Some(node) => Candidate::warning(say!(title_pods_failing, n, node))
             .about(&ObjectRef::node(node))

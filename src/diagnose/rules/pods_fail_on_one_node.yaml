@@ -3,7 +3,6 @@ en:
   alternative: The pods have another dependency in common, such as a volume or Service that only they use.
   failing_along_other: it is failing along with other pods on that node
   note_unhealthy: unhealthy
-  note_also_affected: also affected
   title_pods_failing: '{n} pods are failing on {node} and few elsewhere: the node is the likely cause'
   shows_node_conditions: the node's conditions and events
   shows_node_network: are the node's network agent and kube-proxy running?
@@ -17,7 +16,6 @@ zh:
   alternative: 它们还有其他共同点，例如只有它们使用的卷或 Service。
   failing_along_other: 它与该节点上的其他 Pod 同时出现故障
   note_unhealthy: 状态异常
-  note_also_affected: 同上
   title_pods_failing: '{node} 上有 {n} 个 Pod 出现故障，其他节点几乎没有：问题可能在该节点'
   shows_node_conditions: 它的状况与事件
   shows_node_network: 该节点的网络代理和 kube-proxy 是否正常？

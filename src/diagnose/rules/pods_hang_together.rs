@@ -1,5 +1,6 @@
 //! Pods of several workloads have been Terminating since the same minute: most likely they share a node that was lost.
 
+use crate::diagnose::duration::duration;
 use crate::diagnose::families::hanging_links::holds;
 use crate::diagnose::hanging::together;
 use crate::diagnose::prelude::*;
@@ -32,11 +33,11 @@ fn replaced(cluster: &Cluster, root: &Candidate) -> Vec<Wording> {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(it) = together(input) else { return Vec::new() };
     let Some((first, rest)) = it.pods.split_first() else { return Vec::new() };
-    let minutes = it.since.0 / 60;
+    let age = duration(it.since.0);
     let n = it.pods.len();
     let proof = rest
         .iter()
-        .fold(Proof::new(status_line(first), say!(note_being_deleted)), |proof, pod| proof.and(status_line(pod), say!(note_also_affected)));
+        .fold(Proof::new(status_line(first), say!(note_being_deleted)), |proof, pod| proof.and(status_line(pod), Wording::Empty));
     let (title, confidence) = match it.node {
         Some(node) => (say!(pods_got_stuck_all, n, node), Confidence::Certain),
         None => (say!(pods_got_stuck_node, n), if it.apart { Confidence::Likely } else { Confidence::Possible }),
@@ -55,9 +56,9 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .confidence(confidence)
             .about(&first.id)
             .also(rest.iter().map(|pod| pod.id.clone()).collect())
-            .why(say!(why_pods_belong, workloads = it.workloads, minutes))
+            .why(say!(why_pods_belong, workloads = it.workloads, age))
             .fix(say!(fix))
             .steps(next)
-            .proof(proof.and(it.since.1, say!(note_minutes_ago, minutes))),
+            .proof(proof.and(it.since.1, say!(note_minutes_ago, age))),
     ]
 }

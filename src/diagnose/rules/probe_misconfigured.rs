@@ -39,7 +39,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let result = if found.probe == "Readiness" { say!(why_until_probe) } else { say!(why_kubelet_restarts) };
     let mut evidence = Proof::new(found.failure.span, say!(note_probe_failure));
     if let Some(definition) = found.definition {
-        evidence = evidence.and(definition.span, say!(note_probe));
+        evidence = evidence.and(definition.span, Wording::Empty);
     }
     if let Some(kill) = found.kill {
         evidence = evidence.and(kill.span, say!(note_kubelet_kills));
@@ -54,7 +54,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
             .why(why.then(&result))
             .fix(fix)
             .run(command!("kubectl logs{of} {name} --tail=50", of, name).suggest(say!(shows)))
-            .proof(evidence.and(pod_line(pod), say!(note_pod))),
+            .proof(evidence.and(pod_line(pod), Wording::Empty)),
     )
 }
 

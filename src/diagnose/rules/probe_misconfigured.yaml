@@ -4,10 +4,8 @@ en:
   why_until_probe: Until the probe passes, the pod gets no traffic from its Services.
   why_kubelet_restarts: The kubelet restarts the container each time this probe reaches its failure threshold.
   note_probe_failure: the probe failure
-  note_probe: the probe
   note_kubelet_kills: the kubelet kills the container
   shows: which port the application listens on, and how long it takes to start
-  note_pod: the pod
   liveness_probe: liveness probe
   readiness_probe: readiness probe
   startup_probe: startup probe
@@ -29,10 +27,8 @@ zh:
   why_until_probe: 探针通过之前，该 Pod 不会从 Service 收到流量。
   why_kubelet_restarts: 该探针每次达到失败阈值，kubelet 就会重启容器。
   note_probe_failure: 失败的检查
-  note_probe: 探针定义
   note_kubelet_kills: kubelet 终止容器
   shows: 程序监听哪个端口，以及多久开始监听
-  note_pod: 该 Pod
   liveness_probe: 存活探针
   readiness_probe: 就绪探针
   startup_probe: 启动探针

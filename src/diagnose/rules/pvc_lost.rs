@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pvc -A, kubectl get pv",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check,
     explains: crate::diagnose::families::storage_links::WAITING_PODS,
@@ -44,5 +45,5 @@ fn finding(other: &Other) -> Candidate {
         .why(why)
         .fix(fix)
         .run(command.suggest(say!(shows)))
-        .proof(Proof::new(state_line(other), say!(note)))
+        .proof(Proof::new(state_line(other), Wording::Empty))
 }

@@ -7,7 +7,6 @@ en:
   why_volume_claim: The volume's claim is gone, but the backing disk could not be deleted and still takes up space.
   fix: Fix the error in the volume's status message.
   shows: the status message and events
-  note: the status
 zh:
   summary: PVC 绑定的卷已不存在。
   pvc_lost_volume: PVC {name} 处于 Lost 状态：它的卷 {volume} 已不存在
@@ -17,4 +16,3 @@ zh:
   why_volume_claim: 它的 PVC 已删除，但后端磁盘清理失败，仍占用空间。
   fix: 修复该卷状态消息中的错误。
   shows: 它的消息与事件
-  note: 它的状态

@@ -8,6 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pvc …, kubectl get pods -A",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
     explains: crate::diagnose::families::storage_links::WAITING_PODS,

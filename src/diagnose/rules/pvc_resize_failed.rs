@@ -58,6 +58,6 @@ fn finding(input: &Input<'_>, id: &ObjectRef) -> Option<Candidate> {
             .fix(say!(fix_fix_error))
             .run(command!("kubectl describe {resource}{of} {name}", resource, of, name).suggest(say!(shows_resize_conditions)))
             .run(command!("kubectl get storageclass").suggest(say!(shows_allowvolumeexpansion_claim)))
-            .proof(Proof::new(event.span, say!(note_event))),
+            .proof(Proof::new(event.span, Wording::Empty)),
     )
 }

@@ -12,7 +12,6 @@ en:
   fix_fix_error: Fix the error in the message. Since 1.32, you can also lower the request, as long as it stays above the volume's current size.
   shows_resize_conditions: the resize conditions and events
   shows_allowvolumeexpansion_claim: ALLOWVOLUMEEXPANSION for the claim's class
-  note_event: the event
 zh:
   summary: 卷扩容失败。
   title_disk_expanded: '{name} 的磁盘已扩大，文件系统尚未扩大'
@@ -27,4 +26,3 @@ zh:
   fix_fix_error: 修复消息中的错误。自 1.32 起也可以重新申请较小的容量，但必须大于卷的现有容量。
   shows_resize_conditions: 扩容的状况与事件
   shows_allowvolumeexpansion_claim: 其存储类的 ALLOWVOLUMEEXPANSION
-  note_event: 该事件

@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pvc -A",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check: |input| {
         let mut by_class: BTreeMap<String, Vec<Other>> = BTreeMap::new();

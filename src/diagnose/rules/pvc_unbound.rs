@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get pvc",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Scheduler, Site::Storage],
     check: |input| pending_by_verdict(input, Verdict::Claim).iter().map(|it| finding(input, it)).collect(),
     explains: crate::diagnose::families::causal_links::of_pods![

@@ -143,7 +143,7 @@ fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Optio
                     .suggest(say!(shows)),
             )
             .proof(
-                Proof::new(command.span, say!(note_command))
+                Proof::new(command.span, Wording::Empty)
                     .and(role.root.get("rules").map_or(role.span, |it| it.span), say!(note_role_allows))
                     .and(binding.span, say!(note_binding)),
             ),

@@ -9,7 +9,6 @@ en:
   title: '{workload} runs kubectl, but service account {account} cannot {verb} {resource} {place}'
   why: The command needs permission to {verb} {resource}. It fails with Forbidden unless a binding that you did not paste grants that permission.
   shows: other bindings for the service account
-  note_command: the command
   note_role_allows: what the role allows
   note_binding: the binding
 zh:
@@ -23,6 +22,5 @@ zh:
   title: '{workload} 会运行 kubectl，但 ServiceAccount {account} 无权{place} {verb} {resource}'
   why: 该命令需要 {verb} {resource} 的权限。除非有未粘贴的绑定授予了该权限，否则它会因 Forbidden 而失败。
   shows: 该 ServiceAccount 的其他绑定
-  note_command: 该命令
   note_role_allows: 角色允许的操作
   note_binding: 该绑定

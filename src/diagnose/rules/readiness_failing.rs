@@ -94,6 +94,6 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
             .why(why)
             .fix(say!(fix))
             .steps(next)
-            .proof(others.fold(Proof::new(event.span, say!(note_event)), |proof, it| proof.and(it.span, say!(note_same)))),
+            .proof(others.fold(Proof::new(event.span, Wording::Empty), |proof, it| proof.and(it.span, Wording::Empty))),
     )
 }

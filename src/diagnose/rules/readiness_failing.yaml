@@ -11,8 +11,6 @@ en:
   shows_event_repeats: whether the event repeats
   shows_errors_logged: errors logged when the probe runs
   fix: If the failures continue, find out why the health check fails before changing the probe.
-  note_event: the event
-  note_same: the same
 zh:
   summary: 就绪探针失败。
   why_pod_receives: 探针成功之前，该 Pod 不会从 Service 收到流量。
@@ -26,5 +24,3 @@ zh:
   shows_event_repeats: 该事件是否重复出现
   shows_errors_logged: 探针执行时日志中的错误
   fix: 如果反复出现，先查明检查为何失败，再考虑修改探针。
-  note_event: 该事件
-  note_same: 同上

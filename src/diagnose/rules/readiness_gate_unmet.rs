@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -o wide; kubectl describe pod …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Pod],
     check: |input| groups_by(input.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(finding).collect(),
     explains: &[

@@ -7,7 +7,7 @@ en:
   title_pods_not: '{n} pods of {workload} are not ready: a readiness gate is not met'
   fix: Check the logs of the controller that sets this condition, and the load balancer's health check.
   shows: the status and message of the condition listed in `readinessGates`
-  note: its readiness gates
+  note: the readiness gates that must be True
 zh:
   summary: 就绪门控（readiness gate）使 Pod 无法就绪。
   because: Service 只把流量发给就绪的 Pod
@@ -17,4 +17,4 @@ zh:
   title_pods_not: '{workload} 的 {n} 个 Pod 未就绪：就绪门控未满足'
   fix: 查看负责设置该状况的控制器的日志，以及其负载均衡器的健康检查。
   shows: '`readinessGates` 指定的状况及其消息'
-  note: 它的就绪门控
+  note: 必须为 True 的就绪门控

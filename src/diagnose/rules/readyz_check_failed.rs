@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get --raw '/readyz?verbose'",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::ApiServer],
     tags: &[Tag::BlocksApi],
     check,

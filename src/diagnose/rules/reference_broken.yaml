@@ -15,7 +15,7 @@ en:
   fix_use_key: Use a key that exists, or add {wanted} to {target}.
   note_referenced_key: the referenced key
   note_key_exists: a key that exists
-  shows: its keys in the cluster
+  shows: which keys exist in the cluster
 zh:
   summary: 对象引用了不存在的名称或键。
   why_api_server_rejects: ServiceAccount 不存在时，API 服务器会拒绝创建 Pod。
@@ -33,4 +33,4 @@ zh:
   fix_use_key: 改用已有的键，或在 {target} 中添加 {wanted}。
   note_referenced_key: 它读取的键
   note_key_exists: 实际存在的键
-  shows: 它在集群中的键
+  shows: 集群中实际有哪些键

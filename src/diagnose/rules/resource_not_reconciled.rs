@@ -50,7 +50,7 @@ fn finding(cluster: &Cluster, group: &[(&Other, (bool, Span), i64)]) -> Option<C
             .also(rest.iter().map(|(it, ..)| it.id.clone()).collect())
             .why(why)
             .fix(say!(fix))
-            .run(describe(&first.id, say!(shows)))
-            .proof(Proof::new(line, say!(note))),
+            .run(describe(&first.id, Wording::Empty))
+            .proof(Proof::new(line, Wording::Empty)),
     )
 }

@@ -5,8 +5,6 @@ en:
   no_status_after: '{object} has no status, {since} after it was created'
   why_ready_empty: READY is empty, so no controller has reported on it. The controller may be down, not watch this namespace, or fail before it writes a status.
   fix: Read its status and events, then the log of its controller.
-  shows: status and recent events
-  note: the state
 zh:
   summary: 自定义资源一直处于等待状态，或没有状态。
   still_pending_after: '{object} 创建 {since} 后仍处于 pending 状态'
@@ -14,5 +12,3 @@ zh:
   no_status_after: '{object} 创建 {since} 后仍没有状态'
   why_ready_empty: READY 为空，说明还没有控制器报告过它的状态。控制器可能没有运行、没有监视该命名空间，或在写入状态之前就失败了。
   fix: 先查看它的状态和事件，再查看其控制器的日志。
-  shows: 状态和最近的事件
-  note: 它的状态

@@ -4,7 +4,7 @@ en:
   title_pods_keep: '{n} pods of {workload} keep restarting: up to {count} ‹time|times› in {days} ‹day|days›'
   title_container_running: The container is running again after exiting with code {code}
   note_last_exit: the last exit code
-  shows_probes_events: its probes and events
+  shows_probes_events: the exit code under `Last State`, and failed probes under `Events`
   shows_log_before: the log before the last exit
   title_restarted_times: '{name} has restarted {count} times, but has now been up for {minutes} ‹minute|minutes›'
   title_ready_but: '{name} is ready but keeps restarting: {count} times, most recently {minutes} ‹minute|minutes› ago'
@@ -27,7 +27,7 @@ zh:
   title_pods_keep: '{workload} 的 {n} 个 Pod 反复重启：{days} 天内最多 {count} 次'
   title_container_running: 容器已重新运行，上一次以退出码 {code} 退出
   note_last_exit: 上次运行的结束方式
-  shows_probes_events: 它的探针与事件
+  shows_probes_events: '`Last State` 中的退出码，以及 `Events` 中失败的探针'
   shows_log_before: 上次退出前的日志
   title_restarted_times: '{name} 重启过 {count} 次，此后已持续运行 {minutes} 分钟'
   title_ready_but: '{name} 在运行，但反复重启：已 {count} 次，最近一次在 {minutes} 分钟前'

@@ -56,7 +56,7 @@ fn finding(input: &Input<'_>, node: &str) -> Option<Candidate> {
         .find(|it| it.reason == "Rebooted" && it.object.as_ref().is_some_and(|object| object.kind == Kind::Node && object.name == node));
     let near = rebooted.filter(|it| it.age_secs.is_none_or(|age| (age - latest).abs() <= REBOOT_SECS));
     let first_line = Proof::new(pod_line(first), say!(note_restarted_time));
-    let mut evidence = rest.iter().fold(first_line, |proof, pod| proof.and(pod_line(pod), say!(note_same)));
+    let mut evidence = rest.iter().fold(first_line, |proof, pod| proof.and(pod_line(pod), Wording::Empty));
     if let Some(event) = near {
         evidence = evidence.and(event.span, say!(note_node_reports));
     }

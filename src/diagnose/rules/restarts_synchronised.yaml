@@ -2,7 +2,6 @@ en:
   summary: Many pods on one node restarted together.
   ago: ' {time} ago'
   note_restarted_time: restarted at that time
-  note_same: the same
   note_node_reports: the node reports that it was rebooted
   title_rebooted_pods: '{node} was rebooted{when}: {n} of its pods restarted together'
   title_probably_rebooted: '{node} was probably rebooted{when}: {n} of its pods restarted together'
@@ -14,7 +13,6 @@ zh:
   summary: 同一节点上的许多 Pod 同时重启。
   ago: 在 {time} 前
   note_restarted_time: 当时重启
-  note_same: 同上
   note_node_reports: 节点报告它重启过
   title_rebooted_pods: '{node} {when}重启过：其上 {n} 个 Pod 同时重启'
   title_probably_rebooted: '{node} 很可能{when}重启过：其上 {n} 个 Pod 同时重启'

@@ -3,7 +3,7 @@ en:
   title_cannot_create: '{name} cannot create pods'
   why_api_server_pods: The API server rejects the pods, usually because of a quota, Pod Security, a webhook or a missing service account. The ReplicaSet's events give the reason.
   fix_fix_error: Fix the error in the ReplicaSet's FailedCreate event.
-  note_condition: its condition
+  note_condition: why no pod can be created
   shows: what is rejecting the pods, and why
   title_cannot_create_api: '{name} cannot create pods: the API server rejects them'
   why_api_server_each: 'The API server rejects each pod at creation, so there is no pod to describe. The controller keeps retrying. The event says: `{said}`.'
@@ -14,7 +14,7 @@ zh:
   title_cannot_create: '{name} 无法再创建 Pod：创建请求失败'
   why_api_server_pods: API 服务器拒绝了这些 Pod，通常是因为配额、Pod 安全标准、Webhook 或缺少 ServiceAccount。ReplicaSet 的事件中有具体原因。
   fix_fix_error: 修复 ReplicaSet 的 FailedCreate 事件报告的错误。
-  note_condition: 它的状况
+  note_condition: 无法创建 Pod 的原因
   shows: 是谁拒绝了 Pod，为什么
   title_cannot_create_api: '{name} 无法再创建 Pod：API 服务器拒绝了创建请求'
   why_api_server_each: API 服务器在 Pod 创建之前就拒绝了，因此看不到 Pod；控制器会不断重试。事件原文：`{said}`。

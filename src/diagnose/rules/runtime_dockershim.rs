@@ -27,10 +27,8 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let nodes: Vec<&Node> = input.nodes.values().filter(|node| affected(node)).collect();
     let Some(first) = nodes.first() else { return Vec::new() };
     let span = |node: &Node| node.runtime.as_ref().map(|it| it.span).unwrap_or_default();
-    let evidence = nodes
-        .iter()
-        .skip(1)
-        .fold(Proof::new(span(first), say!(note_version_runtime)), |proof, node| proof.and(span(node), say!(note_same)));
+    let evidence =
+        nodes.iter().skip(1).fold(Proof::new(span(first), say!(note_version_runtime)), |proof, node| proof.and(span(node), Wording::Empty));
     vec![
         Candidate::info(say!(title))
             .likely()

@@ -61,7 +61,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
     let namespace = first.id.namespace.as_deref();
     let mut evidence = Proof::new(pod_line(first), say!(note_pending_since));
     for pod in rest.iter().take(4) {
-        evidence = evidence.and(pod_line(pod), say!(note_same));
+        evidence = evidence.and(pod_line(pod), Wording::Empty);
     }
     let claims: Vec<_> = storage::pending_claims(cluster).into_iter().filter(|it| it.id.namespace.as_deref() == namespace).collect();
     let workloads: BTreeSet<String> = pods.iter().map(|pod| workload_of(pod)).collect();

@@ -1,7 +1,6 @@
 en:
   summary: A pod is Pending, and the text does not show why.
   note_pending_since: Pending since it was created
-  note_same: the same
   note_node_list: the node list is empty
   why_cluster_no: The cluster has no node to run pods on.
   note_pvc_same: a PVC in the same namespace is also Pending
@@ -20,7 +19,6 @@ en:
 zh:
   summary: Pod 在等待节点，而文本没有说明原因。
   note_pending_since: 自创建起一直是 Pending
-  note_same: 同上
   note_node_list: 节点列表为空
   why_cluster_no: 集群里没有任何可以运行 Pod 的节点。
   note_pvc_same: 同一命名空间里有 PVC 也在等待

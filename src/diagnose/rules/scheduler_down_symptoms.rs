@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Scheduler],
     check: |input| groups_by(input.noteworthy_pods().filter(|pod| unseen(input, pod)).collect(), pod_reason).iter().map(finding).collect(),
     explains: &[

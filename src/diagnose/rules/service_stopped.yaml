@@ -12,7 +12,7 @@ en:
   note_not_running: not running
   note_not_start: does not start at boot
   why_earlier_run: 'An earlier run exited with: "{error}".'
-  note_last_error: its last error
+  note_last_error: the last error before the service stopped
   shows: when the unit stopped, and any errors before that
   why_without_service: Without this service, the node becomes NotReady and cannot start pods.
   why_without_container: Without the container runtime, the kubelet cannot start or stop containers, and the node becomes NotReady.
@@ -36,7 +36,7 @@ zh:
   note_not_running: 它没有运行
   note_not_start: 它不会在开机时启动
   why_earlier_run: 之前的一次运行退出时报错：“{error}”。
-  note_last_error: 它最后的错误
+  note_last_error: 服务停止前的最后一条错误
   shows: 它何时停止，之前是否有报错
   why_without_service: 没有它，节点会变为 NotReady，也不会启动 Pod。
   why_without_container: 没有容器运行时，kubelet 无法启动或停止容器，节点会变为 NotReady。

@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe volumesnapshot …",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check,
     ..Rule::DEFAULT

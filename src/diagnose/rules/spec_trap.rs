@@ -53,7 +53,7 @@ fn first_site<'a>(context: &'a Context<'a>, trap: &Trap, spec: &'a Spec) -> Opti
 }
 
 fn finding(trap: &Trap, site: &Site<'_>) -> Candidate {
-    let mut proof = Proof::new(site.field.span, say!(note_value)).with_edit((trap.edit)(site));
+    let mut proof = Proof::new(site.field.span, Wording::Empty).with_edit((trap.edit)(site));
     if let Some(span) = (trap.other_end)(site) {
         proof = proof.and(span, say!(note_conflicting_setting));
     }

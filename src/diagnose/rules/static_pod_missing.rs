@@ -60,7 +60,7 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
     let is_rke2 = cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2");
     let manifests = if is_rke2 { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
     let evidence =
-        Proof::new(pod_line(one), say!(note_another_static)).and(pod_line(other), say!(note_same)).and(list.span, say!(note_list_no, name));
+        Proof::new(pod_line(one), say!(note_another_static)).and(pod_line(other), Wording::Empty).and(list.span, say!(note_list_no, name));
     Some(
         Candidate::with_severity(severity, say!(title, name, node))
             .confidence(if list.command_seen { Confidence::Likely } else { Confidence::Possible })

@@ -5,7 +5,6 @@ en:
   why_list_shows_controller: The list shows no other controller manager. If none is running, pods are not created or replaced.
   why_component_still: The component is still running on other nodes, but with less redundancy.
   note_another_static: another static pod on that node
-  note_same: the same
   note_list_no: the list has no {name} pod for that node
   title: The {name} pod is missing on {node}
   fix: Check that {manifests}/{name}.yaml exists on {node} and is valid. The kubelet's log shows why it rejects a manifest or cannot create a mirror pod.
@@ -19,7 +18,6 @@ zh:
   why_list_shows_controller: 列表中没有其他控制器管理器。如果没有实例在运行，Pod 不会被创建或替换。
   why_component_still: 它仍在其他节点上运行，但冗余已减少。
   note_another_static: 该节点的另一个静态 Pod
-  note_same: 同上
   note_list_no: 列表中没有该节点的 {name} Pod
   title: '{node} 上缺少 {name} Pod'
   fix: 检查 {node} 上的 {manifests}/{name}.yaml 是否存在且有效。kubelet 的日志会说明它为何拒绝清单或无法创建镜像 Pod。

@@ -3,7 +3,7 @@ en:
   title_service_targets: Service {service} targets port {target}, but the {image} image of {workload} listens on {right}
   why_no_argument: No argument, variable or configuration file overrides the image's default port, and `containerPort` does not change it. Connections are refused.
   fix_point_targetport: Point `targetPort` at port {right}.
-  shows_target_port: its target port and endpoints
+  shows_target_port: whether the target port is the one that the image listens on
   note_port_receives: the port that receives the traffic
   note_image_default: the image, with its default port
   title_runs_image: '{workload} runs the {image} image without {variable}'
@@ -26,7 +26,7 @@ zh:
   title_service_targets: Service {service} 把流量发往端口 {target}，但 {workload} 的 {image} 镜像监听的是 {right}
   why_no_argument: 容器没有任何修改端口的参数、变量或配置文件，`containerPort` 也不会改变监听端口。连接会被拒绝。
   fix_point_targetport: 让 `targetPort` 指向端口 {right}。
-  shows_target_port: 它的目标端口和端点
+  shows_target_port: 目标端口是否就是镜像监听的端口
   note_port_receives: 接收流量的端口
   note_image_default: 使用默认端口的镜像
   title_runs_image: '{workload} 运行 {image} 镜像，但没有设置 {variable}'

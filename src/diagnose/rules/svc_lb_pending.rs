@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get svc",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Entry],
     check,
     explains: &[Link::new("hostport-conflict", own_pods), Link::new("sched-no-event", own_pods)],
@@ -43,14 +44,14 @@ fn of_conditions(conditions: &[&Statement<'_>]) -> Option<Candidate> {
     let service = first.object.as_ref()?;
     let name = service.name.as_str();
     let title = if rest.is_empty() { say!(title_service_no, name) } else { say!(title_services_no, n = conditions.len()) };
-    let proof = rest.iter().take(3).fold(Proof::new(first.span, say!(note_reason)), |proof, it| proof.and(it.span, say!(note_reason)));
+    let proof = rest.iter().take(3).fold(Proof::new(first.span, Wording::Empty), |proof, it| proof.and(it.span, Wording::Empty));
     Some(
         Candidate::warning(title.with_reason(Wording::value(shorten_message(first.text))))
             .about(service)
             .also(rest.iter().filter_map(|it| it.object.clone()).collect())
             .why(say!(why_condition))
             .fix(say!(fix_fix_error))
-            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(service), name).suggest(say!(shows_events)))
+            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(service), name).suggest(Wording::Empty))
             .proof(proof),
     )
 }
@@ -78,7 +79,7 @@ fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
     let nobody = !giver && !on_cloud(input) && input.scope.covers_all(&Kind::Pod);
     let mut evidence = Proof::new(service.column("status.loadBalancer.ingress").unwrap_or(kind).span, say!(note_no_address));
     if let Some(event) = event {
-        evidence = evidence.and(event.span, say!(note_reason));
+        evidence = evidence.and(event.span, Wording::Empty);
     }
     if let Some((holder, port)) = port_holder(input, service).filter(|_| event.is_none()) {
         return Some(port_in_use(service, holder, port, evidence));
@@ -106,7 +107,7 @@ fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
             .about(&service.id)
             .why(why)
             .fix(fix)
-            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).suggest(say!(shows_events)))
+            .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).suggest(Wording::Empty))
             .proof(evidence),
     )
 }
@@ -124,7 +125,7 @@ fn still_waits(service: &Other, line: Span) -> Candidate {
         .about(&service.id)
         .why(say!(why_service_new))
         .fix(say!(fix_check_again))
-        .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).suggest(say!(shows_events)))
+        .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).suggest(Wording::Empty))
         .proof(Proof::new(line, say!(note_no_address)))
 }
 

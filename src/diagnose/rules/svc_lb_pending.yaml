@@ -1,7 +1,6 @@
 en:
   summary: A load balancer has no address yet.
   note_no_address: no address assigned
-  note_reason: the reason
   load_balancer_could: 'The load balancer could not be set up: {message}'
   fix_fix_error: Correct what the message names, usually an annotation of the Service, an address pool or a cloud quota. The controller retries automatically.
   why_minikube_loadbalancer: On minikube, a LoadBalancer Service has an address only while `minikube tunnel` is running.
@@ -13,7 +12,6 @@ en:
   why_cloud_providers: Cloud providers usually assign an address within a minute or two. The load balancer controller may be down, lack permissions or quota, or have no free address.
   fix_check_service: Check the Service's events, then the logs of the cloud controller or MetalLB.
   title_service_no: Service {name} has no load balancer address yet
-  shows_events: its events
   title_service_waiting: Service {name} is waiting for its load balancer address
   why_service_new: The Service is new, and cloud providers usually take a minute or two. Outside a cloud, it stays pending unless MetalLB, kube-vip or an equivalent is installed.
   fix_check_again: Check again in a few minutes. If the Service is still pending, check its events.
@@ -29,7 +27,6 @@ zh:
   why_condition: 负载均衡器控制器已收到请求，并在 Service 的状况中说明了无法分配地址的原因。
   summary: 负载均衡器还没有地址。
   note_no_address: 没有分配地址
-  note_reason: 原因
   load_balancer_could: 负载均衡器创建失败：{message}
   fix_fix_error: 修正消息中提到的内容，通常是 Service 的注解、地址池或云配额。控制器会自动重试。
   why_minikube_loadbalancer: 在 minikube 上，只有 `minikube tunnel` 运行期间，这类 Service 才有地址。
@@ -41,7 +38,6 @@ zh:
   why_cloud_providers: 云平台通常在一两分钟内分配地址。负载均衡器控制器可能没有运行、权限或配额不足，或已没有空闲地址。
   fix_check_service: 查看该 Service 的事件，再看云控制器或 MetalLB 的日志。
   title_service_no: Service {name} 还没有负载均衡器地址
-  shows_events: 它的事件
   title_service_waiting: Service {name} 正在等待负载均衡器地址
   why_service_new: 它刚刚创建，云平台通常需要一两分钟。在云平台之外，如果没有 MetalLB、kube-vip 之类的组件，它会一直等待。
   fix_check_again: 几分钟后再次查看。如果仍在等待，请查看它的事件。

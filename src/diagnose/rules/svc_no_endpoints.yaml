@@ -10,8 +10,8 @@ en:
   why_namespace_pods: The namespace has {n} ‹pod, which is ready|pods, all ready›, but the Service has no endpoints. Either its selector matches no pod, or it targets a port name that no matching pod declares.
   title_service_no: Service {name} has no endpoints
   fix: Compare the Service's selector with the pod labels, and any named targetPort with the container port names.
-  shows_selector_target: its selector and target port
-  shows_pod_labels: the pod labels
+  shows_selector_target: whether the selector and the target port match the pods
+  shows_pod_labels: whether a pod has every label of the selector
   why_no_pods: The Service selects {kind} {name}, which has no running pod.
   fix_missing_pods: The selector is correct. Find out why {kind} {name} has no pods.
   shows_why_missing: why pods were not created or were removed
@@ -30,5 +30,5 @@ zh:
   why_namespace_pods: 其命名空间的 {n} 个 Pod 全部就绪，却没有一个是它的端点：选择算符不匹配，或引用了 Pod 没有的命名端口。
   title_service_no: Service {name} 没有端点
   fix: 对比选择算符与 Pod 的标签；若 targetPort 是名称，再对比容器端口的名称。
-  shows_selector_target: 它的选择算符与目标端口
-  shows_pod_labels: Pod 实际的标签
+  shows_selector_target: 选择算符和目标端口是否与 Pod 一致
+  shows_pod_labels: 是否有 Pod 带有选择算符中的全部标签

@@ -4,7 +4,7 @@ en:
   title: 'Service {name} matches no pods: it selects {wanted}, but {but}'
   why: A Service sends traffic only to pods in its own namespace that have every label in its selector. With no such pods it has no endpoints, and clients get "connection refused".
   fix: Make the selector match the pod template's labels, in the same namespace.
-  shows_pod_labels: the pod labels
+  shows_pod_labels: whether a pod has every label of the selector
   shows_service_selector: the Service's selector
   why_scraping: Monitoring charts add headless Services to kube-system to collect metrics. On k3s and managed clusters, the control plane does not run as pods.
   fix_scraping: If this Service is for metrics, turn off that component in the chart's values, or list its addresses there.
@@ -16,5 +16,5 @@ zh:
   title: Service {name} 没有选中任何 Pod：它选择 {wanted}；{but}
   why: Service 只把流量发给同一命名空间中带有选择算符全部标签的 Pod。没有这样的 Pod 就没有端点，客户端会得到 "connection refused"。
   fix: 让选择算符与同一命名空间中 Pod 模板的标签一致。
-  shows_pod_labels: Pod 实际的标签
+  shows_pod_labels: 是否有 Pod 带有选择算符中的全部标签
   shows_service_selector: Service 的选择算符

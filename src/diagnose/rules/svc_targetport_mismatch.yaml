@@ -11,7 +11,7 @@ en:
   service_targets_port: Service {name} targets port {wanted}, but {workload} declares only {list}
   why_containerport_informational: '`containerPort` is informational, so the application may still listen on {wanted}. If it does not, clients get "connection refused" even though the Service has endpoints.'
   why_selector_matches: The selector matches, but a named targetPort only resolves to pods that declare a container port with that name.
-  note_target_port: its target port
+  note_target_port: the port to which connections are forwarded
   note_ports_selected: the ports that a selected pod declares
   fix_set_targetport: Set `targetPort` to the port that the application listens on, or to that port's name in the pod template.
   shows_addresses_ports: the addresses and ports of its endpoints
@@ -37,7 +37,7 @@ zh:
   service_targets_port: Service {name} 指向端口 {wanted}，但 {workload} 只声明了 {list}
   why_containerport_informational: '`containerPort` 只是声明，应用仍可能在监听 {wanted}。如果没有监听，即使 Service 有端点，客户端也会收到“connection refused”。'
   why_selector_matches: 选择算符是匹配的，但 targetPort 为名称时，只有容器声明了同名端口的 Pod 才会成为端点。
-  note_target_port: 它的目标端口
+  note_target_port: 连接被转发到的端口
   note_ports_selected: 所选 Pod 声明的端口
   fix_set_targetport: 把 `targetPort` 改为程序监听的端口，或 Pod 模板中该端口的名称。
   shows_addresses_ports: 它的端点地址与端口

@@ -11,7 +11,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(version) = &input.version else { return Vec::new() };
     let day = day(input.now.as_ref().map(|it| it.value));
     let Some(end) = end_of_life(&version.value).filter(|end| *end < day.as_str()) else { return Vec::new() };
-    let mut evidence = Proof::new(version.span, say!(note_version));
+    let mut evidence = Proof::new(version.span, Wording::Empty);
     for node in input.nodes.values().filter_map(|node| node.version.as_ref()) {
         evidence = evidence.and(node.span, say!(note_kubelet_version));
     }

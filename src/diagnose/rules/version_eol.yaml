@@ -1,6 +1,5 @@
 en:
   summary: The Kubernetes release is past its end of life.
-  note_version: the version
   note_kubelet_version: a kubelet's version
   title: '{version} reached end of life on {end}'
   why: This release no longer receives upstream fixes, including security patches. Your vendor may still support it (dates as of {as_of}).
@@ -8,7 +7,6 @@ en:
   shows: the API server's version
 zh:
   summary: 该 Kubernetes 版本已停止维护。
-  note_version: 版本号
   note_kubelet_version: kubelet 的版本
   title: '{version} 已于 {end} 停止维护'
   why: 社区不再修复该版本的任何问题，包括安全漏洞。厂商可能仍在自行维护（数据截至 {as_of}）。

@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pvc -A, kubectl get pv",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::Storage],
     check,
     explains: &[Link::new("volume-terminating-stuck", |input, cause, effect| {
@@ -68,6 +69,6 @@ fn volume(all: &[&Other]) -> Option<Candidate> {
                 .suggest(say!(shows_volume_pvc)),
             )
             .run(command!("kubectl get volumeattachments").suggest(say!(shows_volume_still)))
-            .proof(rest.iter().take(3).fold(proof, |proof, it| proof.and(state_line(it), say!(note_same)))),
+            .proof(rest.iter().take(3).fold(proof, |proof, it| proof.and(state_line(it), Wording::Empty))),
     )
 }

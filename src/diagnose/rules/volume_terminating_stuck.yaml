@@ -13,7 +13,6 @@ en:
   fix_check_pvc: Check whether the PVC still exists, then check the driver's controller. Do not remove the finalizer while the volume may still be attached to a node.
   shows_volume_pvc: the volume's PVC and finalizers
   shows_volume_still: whether the volume is still attached to a node
-  note_same: the same
 zh:
   summary: PVC 或 PV 一直处于 Terminating。
   volume_deleted_only: 卷在其 PVC 之后才会删除
@@ -29,4 +28,3 @@ zh:
   fix_check_pvc: 先看 PVC 是否还在，再看驱动的控制器。只要节点上可能还挂接着它，就不要去掉 finalizer。
   shows_volume_pvc: 它的 PVC 与 finalizer
   shows_volume_still: 是否有节点仍挂接着它
-  note_same: 同上

@@ -9,6 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get events -A, or the error of kubectl apply",
     depth: Depth::Cause,
+    is_symptom: true,
     site: &[Site::ApiServer, Site::Service],
     check,
     explains: &[Link::new("deploy-rollout-stuck", rejected_by_webhook)],

@@ -12,7 +12,7 @@ en:
   shows_classes_exist: which classes exist
   shows_drivers_installed: which drivers are installed
   shows_labels_nodes: which labels the nodes have
-  shows_labels_annotations: its labels and annotations
+  shows_labels_annotations: the spelling of each label and annotation
   title: The {what} {name} of {object} is probably a typo for {right}
   fix: Change it to `{right}`.
   note: the misspelt name
@@ -30,7 +30,7 @@ zh:
   shows_classes_exist: 存在哪些类
   shows_drivers_installed: 安装了哪些驱动
   shows_labels_nodes: 节点有哪些标签
-  shows_labels_annotations: 它的标签和注解
+  shows_labels_annotations: 各标签和注解的拼写
   title: '{object} 的{what} {name} 很可能是 {right} 的拼写错误'
   fix: 把它改为 `{right}`。
   note: 拼错的名称

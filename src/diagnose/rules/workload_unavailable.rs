@@ -120,7 +120,7 @@ fn finding(all: &[Short<'_>]) -> Option<Candidate> {
     let name = it.id.name.as_str();
     let mut evidence = Proof::new(*span, say!(note_ready, ready, wanted));
     for other in rest.iter().take(5) {
-        evidence = evidence.and(other.span, say!(note_same));
+        evidence = evidence.and(other.span, Wording::Empty);
     }
     let of = namespace_flag(&it.id);
     let resource = it.id.kind.name();

@@ -1,13 +1,12 @@
 //! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
-use crate::base::i18n::{Phrase, Text};
+use crate::base::i18n::{Lang, Phrase, Text};
 use crate::diagnose::diagnosis::Resolved;
 use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::words;
-use crate::parse::unrecognised::not_recognised;
-use crate::report::{SourceReport, stop_notices};
+use crate::report::{BlockReport, SourceReport, stop_notices};
 use crate::{phrase, text};
 
 /// Up to this many unread files are named one by one.
@@ -17,7 +16,6 @@ const MAX_NAMED_ISSUES: usize = 2;
 
 const INCOMPLETE: Text = text!("Reading stopped early", "读取提前停止");
 const INPUT: Text = text!("About the input", "关于输入内容");
-const PARTLY_USED: Text = text!("this part was skipped or is incomplete", "这部分已跳过或不完整");
 const UNUSED: Text = text!("skipped: empty or not kubectl output", "已跳过：内容为空，或不是 kubectl 的输出");
 
 /// How much the report has answered. A notice asks for another paste only if that could improve the answer.
@@ -28,7 +26,7 @@ pub(super) enum Answer {
     Cause,
 }
 
-impl Composer<'_> {
+impl<'a> Composer<'a> {
     /// Why reading stopped, under a heading. Everything that follows is about a part of the input only.
     pub(super) fn stop_notices(&mut self) {
         for (at, notice) in stop_notices(self.inputs).take(MAX_LISTED).enumerate() {
@@ -47,7 +45,7 @@ impl Composer<'_> {
         let quotations =
             history.iter().take(MAX_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
         self.blocks.push(Block::Quotes(quotations));
-        self.rest(history.len());
+        self.count_rest(history.len(), MAX_LISTED);
     }
 
     pub(super) fn reasoning(&mut self, reasoning: &[Phrase]) {
@@ -59,18 +57,60 @@ impl Composer<'_> {
         }
     }
 
-    /// What was not read, under a heading. Returns how many notices about lines are left out.
+    /// What each input was read as.
+    pub(super) fn sources(&mut self, sources: &[SourceReport]) {
+        self.heading(words::READ);
+        let sources = files(sources);
+        for source in sources.iter().take(MAX_LISTED) {
+            match (&source.problem, source.blocks.as_slice()) {
+                (Some(problem), _) => self.pair(0, &source.name, problem.get(self.lang)),
+                (None, []) => self.pair(0, &source.name, words::EMPTY.get(self.lang)),
+                (None, [block]) => self.block(0, &source.name, block),
+                (None, blocks) => {
+                    self.item(0, &Phrase::untranslated(source.name.as_str()));
+                    for block in blocks.iter().take(MAX_LISTED) {
+                        let (first, last) = block.lines;
+                        let lines = if first == last {
+                            phrase!("line {first}", "第 {first} 行", first = first)
+                        } else {
+                            phrase!("lines {first}–{last}", "第 {first}–{last} 行", first = first, last = last)
+                        };
+                        self.block(1, lines.get(self.lang), block);
+                    }
+                    self.count_rest(blocks.len(), MAX_LISTED);
+                }
+            }
+        }
+        self.count_rest(sources.len(), MAX_LISTED);
+    }
+
+    fn block(&mut self, depth: usize, place: &str, block: &BlockReport) {
+        let command = match (&block.command, self.lang) {
+            (None, _) => String::new(),
+            (Some(command), Lang::En) => format!(" (`{command}`)"),
+            (Some(command), Lang::Zh) => format!("（`{command}`）"),
+        };
+        self.pair(depth, place, &format!("{}{command}", block.taken_for.get(self.lang)));
+        for issue in block.issues.iter().take(MAX_LISTED) {
+            let line = phrase!("line {n}", "第 {n} 行", n = issue.line);
+            self.pair(depth + 1, line.get(self.lang), issue.message.get(self.lang));
+        }
+        self.count_rest(block.issues.len(), MAX_LISTED);
+    }
+
+    /// What was not read, under a heading. Beside an answer, typed commands and prose are not worth a notice. Returns how many notices about lines are left out.
     pub(super) fn input_notices(&mut self, answer: Answer) -> usize {
         let start = self.blocks.len();
         self.unread_files(answer);
         let read = self.inputs.iter().filter(|source| source.problem.is_none());
-        let issues = read.flat_map(|source| source.blocks.iter().flat_map(|block| &block.issues).map(move |issue| (source, issue)));
-        let issues: Vec<_> = issues.filter(|(_, issue)| answer != Answer::Cause || !issue.is_read()).collect();
+        let of_source = |source: &'a SourceReport| {
+            let blocks = source.blocks.iter().filter(|block| answer == Answer::None || block.may_have_lost_data());
+            blocks.flat_map(|block| &block.issues).map(move |issue| (source, issue))
+        };
+        let issues: Vec<_> = read.flat_map(of_source).filter(|(_, issue)| answer != Answer::Cause || !issue.is_read()).collect();
         let is_few = issues.len() <= MAX_NAMED_ISSUES;
         for (source, issue) in issues.iter().filter(|_| is_few) {
-            let is_needless = answer == Answer::Cause || answer == Answer::Symptom && issue.message == not_recognised();
-            let message = if is_needless { PARTLY_USED.get(self.lang) } else { issue.message.get(self.lang) };
-            self.pair(0, &format!("{}:{}", source.name, issue.line), message);
+            self.pair(0, &format!("{}:{}", source.name, issue.line), issue.message.get(self.lang));
         }
         if self.blocks.len() > start {
             self.blocks.insert(start, Block::Heading { severity: None, text: INPUT.get(self.lang).to_owned() });
@@ -104,7 +144,7 @@ impl Composer<'_> {
 }
 
 /// The sources without the notices at their end.
-pub(super) fn files(sources: &[SourceReport]) -> &[SourceReport] {
+fn files(sources: &[SourceReport]) -> &[SourceReport] {
     let notices = sources.iter().rev().take_while(|it| it.stop_notice().is_some()).count();
     sources.get(..sources.len() - notices).unwrap_or(sources)
 }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::chain_steps;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::{chain_steps, glance};
 use crate::export::compose::background::Answer;
 use crate::export::compose::compose;
 use crate::export::composer::Composer;
@@ -40,8 +40,8 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     let mut omitted = Omitted::default();
     page.stop_notices();
     page.clusters(report, |page, cluster, diagnosis| {
-        page.short(cluster, diagnosis, &mut omitted);
-        page.few_changes(&cluster.changes, &mut omitted);
+        page.short(diagnosis, &mut omitted);
+        page.few_changes(cluster, &mut omitted);
     });
     let clusters = report.clusters();
     let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
@@ -96,7 +96,7 @@ impl Omitted {
 }
 
 impl Composer<'_> {
-    fn short(&mut self, cluster: &Cluster, diagnosis: &Diagnosis, omitted: &mut Omitted) {
+    fn short(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
         let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
         let (posture, notes) = diagnosis.of_no_incident();
         omitted.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
@@ -111,16 +111,11 @@ impl Composer<'_> {
         omitted.errors += unexplained.len();
         let named = notes.len() <= MAX_NOTES;
         omitted.notes += posture.len() + if named { 0 } else { notes.len() };
-        let has_routes = cluster.graph.links().iter().any(|link| !cluster.graph.hosts(link).is_empty());
         for incident in incidents.iter().take(MAX_DETAILED_INCIDENTS) {
             let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
-            self.root(incident, diagnosis, lines, (MAX_LINES, MAX_LINES));
+            let max_steps = if glance::is_proved(diagnosis, incident) { 1 } else { MAX_LINES };
+            self.root(incident, diagnosis, lines, glance::impact(diagnosis, incident).first(), (MAX_LINES, max_steps));
             self.effects(incident, diagnosis);
-            // Where the text shows the hosts that users visit, the impact begins with them.
-            if let Some(first) = incident.hit.first().filter(|_| has_routes) {
-                self.label(words::HIT);
-                self.item(0, first);
-            }
         }
         for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MAX_DETAILED_INCIDENTS).enumerate() {
             if at == 0 {
@@ -128,10 +123,8 @@ impl Composer<'_> {
             }
             self.pair(0, words::severity(incident.severity).get(self.lang), incident.headline.get(self.lang));
         }
-        if incidents.len() > MAX_LISTED_INCIDENTS {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = incidents.len() - MAX_LISTED_INCIDENTS));
-            omitted.incidents += incidents.len() - MAX_LISTED_INCIDENTS;
-        }
+        self.count_rest(incidents.len(), MAX_LISTED_INCIDENTS);
+        omitted.incidents += incidents.len().saturating_sub(MAX_LISTED_INCIDENTS);
         if named && !notes.is_empty() {
             self.heading(words::NOTES);
             for note in notes.iter().filter_map(|at| findings.get(*at)) {
@@ -140,8 +133,11 @@ impl Composer<'_> {
         }
     }
 
-    /// What differs between outputs of the same object, without the lines.
-    fn few_changes(&mut self, changes: &[Change], omitted: &mut Omitted) {
+    /// What differs between outputs of the same object, without the lines. The outputs of one collection count as one moment.
+    fn few_changes(&mut self, cluster: &Cluster, omitted: &mut Omitted) {
+        let collections = cluster.provenance.collections();
+        let is_within_collection = |it: &Change| it.from.span.source == it.to.span.source && collections.contains(&it.to.span.source);
+        let changes: Vec<&Change> = cluster.changes.iter().filter(|it| !is_within_collection(it)).collect();
         if !changes.is_empty() {
             self.heading(words::CHANGED);
         }
@@ -160,8 +156,6 @@ impl Composer<'_> {
             }
             self.item(0, &effect.title);
         }
-        if all.len() > MAX_EFFECTS {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all.len() - MAX_EFFECTS));
-        }
+        self.count_rest(all.len(), MAX_EFFECTS);
     }
 }

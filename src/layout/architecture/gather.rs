@@ -82,7 +82,10 @@ pub fn notes(report: &Report) -> Option<Card> {
                 Reach::All | Reach::Unknown => None,
             })
             .collect();
-        captions.push(Caption::OnlyNamespaces(names.into_iter().collect()));
+        // Without `--all-namespaces`, a dump has only `kube-system` and the current namespace.
+        if scope.dumps.is_empty() || names.len() <= 2 {
+            captions.push(Caption::OnlyNamespaces(names.into_iter().collect()));
+        }
     }
     if cluster.nodes.is_empty() && !cluster.pods.is_empty() {
         captions.push(Caption::NotPasted(Kind::Node));

@@ -18,11 +18,11 @@ pub(crate) const HIGH: f32 = 46.0;
 /// Font size of everything but titles.
 pub(crate) const SMALL: f32 = 12.0;
 pub(super) const GAP: f32 = 8.0;
-pub(super) const PAD: f32 = 10.0;
+pub(crate) const PAD: f32 = 10.0;
 /// Height of a band's heading.
 pub(super) const HEADING: f32 = 28.0;
 /// Height of a node's heading, which has two lines.
-pub(super) const NODE_HEADING: f32 = 46.0;
+pub(crate) const NODE_HEADING: f32 = 46.0;
 /// Width of a heading beside the chips of its band.
 const HEADING_BESIDE: f32 = 140.0;
 /// Below this width, chips go below their heading and flows run downwards.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::layout::canvas::Canvas;
+use crate::layout::diagram::chips::NARROW;
 use crate::layout::geometry::{Point, Size};
 
 /// Space around the diagram, in which lines can run.
@@ -168,7 +169,8 @@ impl<'a> Stack<'a> {
         }
         let gaps = drawn.len().saturating_sub(1) as f32;
         let extra = ((height - used) / gaps.max(1.0)).min(MAX_GAP - GAP).floor();
-        let mut y = MARGIN + ((height - used - extra * gaps) / 2.0).floor();
+        // On a phone the page scrolls, and a diagram that begins lower would begin outside the first screen.
+        let mut y = MARGIN + if width < NARROW { 0.0 } else { ((height - used - extra * gaps) / 2.0).floor() };
         let mut canvas = Canvas::default();
         for band in drawn {
             let bottom = band.bottom();

@@ -16,6 +16,8 @@ const MAX_MARKERS: usize = 6;
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
 const BELOW_HEADING: f32 = 6.0;
+/// In a narrower chip, the name reaches to where the number would be.
+const NARROW_CHIP: f32 = 180.0;
 
 /// Findings of one rule that share a cause.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -114,8 +116,10 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Ve
         // The left corner of a chip has its icon, and the title of its lane is above it. There, numbers are placed from the right.
         let (x, y, step) = if scene.is_fitted() { (rect.right() - 30.0, rect.y - 1.0, -1.0) } else { (rect.x, rect.y, 1.0) };
         let is_card = scene.parts.get(located.part).is_some_and(|it| matches!(it.shape, Shape::App(_)));
-        let x = if is_card { rect.right() - 8.0 } else { x };
-        let y = if scene.is_fitted() && located.cell.is_none() && covers_heading(scene, x, y) { y + BELOW_HEADING } else { y };
+        let is_narrow = scene.is_fitted() && located.cell.is_none() && !is_card && rect.w < NARROW_CHIP;
+        let x = if is_card || is_narrow { rect.right() - 8.0 } else { x };
+        let lower = if is_narrow { rect.bottom() - 2.0 } else { y + BELOW_HEADING };
+        let y = if scene.is_fitted() && located.cell.is_none() && covers_heading(scene, x, y) { lower } else { y };
         let mut at = Point { x: (x - camera.corner.x) * camera.scale + 2.0, y: (y - camera.corner.y) * camera.scale + 2.0 };
         let meets = |at: Point| taken.iter().any(|it| (it.x - at.x).abs() < 2.0 * RADIUS && (it.y - at.y).abs() < 2.0 * RADIUS);
         while meets(at) {

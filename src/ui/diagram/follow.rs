@@ -9,10 +9,12 @@ use crate::base::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::camera::Camera;
+use crate::ui::diagram::focus::element;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::sheet::Sheet;
+use crate::ui::widgets::scroll::scroll_above_inspector;
 
-/// Pans to the selected part if it is off screen.
+/// Pans to the selected part if it is off screen, and scrolls it out from under the inspector.
 #[hook]
 pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
     let (scene, latest, set) = (scene.clone(), latest.clone(), set.clone());
@@ -23,6 +25,9 @@ pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<
             && !before.sees(rect)
         {
             set.emit(before.showing(scene.size, rect));
+        }
+        if let Some(part) = located.and_then(|it| element(it.part)) {
+            scroll_above_inspector(&part);
         }
     });
 }

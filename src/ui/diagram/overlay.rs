@@ -4,12 +4,13 @@ use yew::prelude::*;
 
 use crate::base::i18n::Lang;
 use crate::base::visible::reveal_for_page;
+use crate::explain::purpose::purpose;
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::line;
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::{health, label};
 use crate::export::svg::shapes::{circle, n, path, text_at};
-use crate::layout::geometry::Point;
+use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -29,6 +30,8 @@ const MAX_NAMED_NODES: usize = 6;
 const MIN_READABLE_SCALE: f32 = 0.8;
 /// Space reserved for a label at the right edge of the viewport, in pixels.
 const NAME_WIDTH: f32 = 130.0;
+/// The height of a tooltip with four lines, and its distance from the part.
+const TOOLTIP_HEIGHT: f32 = 92.0;
 
 /// What is under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,7 +42,7 @@ pub enum PointerTarget {
     Line(usize),
 }
 
-/// The tooltip: the name of a part, or the purpose of an edge.
+/// The tooltip: the name and purpose of a part, or the purpose of an edge.
 pub fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) -> Html {
     let words = match under {
         PointerTarget::Line(at) => scene.edges.get(at).and_then(|it| line(scene, it, lang)),
@@ -54,7 +57,21 @@ pub fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) ->
             )
         }),
     };
-    html! { <div class="dg-tip" aria-hidden="true" style={format!("left:{}px;top:{}px", tenths(place.x + 14.0), tenths(place.y + 14.0))}>{ words }</div> }
+    let part = if let PointerTarget::Part(Located { part, cell: None }) = under { scene.parts.get(part) } else { None };
+    let purpose = part.and_then(|it| purpose(&it.id, it.product())).map(|it| it.sentence);
+    html! {
+        <div class="dg-tip" aria-hidden="true" style={format!("--x:{}px;top:{}px", tenths(place.x + 14.0), tenths(place.y + 14.0))}>
+            { words }
+            if let Some(it) = purpose { <span class="dg-tip-purpose">{ it.get(lang).replace('`', "") }</span> }
+        </div>
+    }
+}
+
+/// Where the tooltip of a part goes: below it, or above it near the lower edge of the window.
+pub(super) fn tooltip_place(rect: Rect, camera: Camera) -> Point {
+    let (top, bottom) = ((rect.y - camera.corner.y) * camera.scale, (rect.bottom() - camera.corner.y) * camera.scale);
+    let y = if bottom + TOOLTIP_HEIGHT > camera.window.h { top - TOOLTIP_HEIGHT } else { bottom - 8.0 };
+    Point { x: (rect.x - camera.corner.x) * camera.scale - 14.0, y }
 }
 
 /// Pins the names of timeline lanes to the left edge once they have scrolled out of view.

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Lang;
+use crate::explain::purpose::purpose;
 use crate::export::svg::edge::edge_in;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, part_classes};
@@ -11,12 +12,13 @@ pub use crate::export::svg::parts::{is_ground, shape_class};
 use crate::export::svg::shapes::{grown, rect};
 use crate::export::svg::tree::Svg;
 use crate::layout::diagram::arrivals::is_arrival;
+use crate::layout::diagram::connections;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Edge, Part, Shape};
 use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::locate::Located;
-use crate::ui::diagram::path::{lines, touched};
+use crate::ui::diagram::path::{ends_of, lines, touched};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;
 
@@ -52,9 +54,16 @@ pub fn Picture(props: &PictureProps) -> Html {
         props.selected.map(|it| it.part).filter(|at| scene.parts.get(*at).is_some_and(|it| matches!(it.shape, Shape::App(_))));
     let touches =
         selected_card.filter(|_| !props.emphasis.searched && simulated.is_none()).map(|at| (touched(scene, at), lines(scene, at)));
+    // A what-if changes who can connect, and a search has its own highlights.
+    let component = props.selected.filter(|it| it.cell.is_none() && !props.emphasis.searched && simulated.is_none() && scene.is_fitted());
+    let overlay = use_memo((props.scene.clone(), component), |(scene, component)| {
+        component.and_then(|it| scene.parts.get(it.part)).map(|part| connections::draw(scene, part)).unwrap_or_default()
+    });
+    let touches = touches.or_else(|| (!overlay.edges.is_empty()).then(|| (ends_of(scene, &overlay.edges), Vec::new())));
     let lifted = touches.as_ref().map_or_else(|| props.emphasis.lifted(scene), |(parts, _)| parts.clone());
     // Highlight the path of the hovered part, or else of the selected one.
-    let path = hovered.or(props.selected.map(|it| it.part)).map_or_else(Vec::new, |part| lines(scene, part));
+    let path =
+        hovered.or(props.selected.map(|it| it.part)).filter(|_| overlay.edges.is_empty()).map_or_else(Vec::new, |part| lines(scene, part));
     let edge_class = |at: usize, edge: &Edge| {
         if path.contains(&at) || props.line == Some(at) {
             "is-near"
@@ -88,16 +97,18 @@ pub fn Picture(props: &PictureProps) -> Html {
         // Voice control users say the visible text, so the accessible name starts with it even if it is truncated.
         let written = written(&inner);
         let name = if scene.is_fitted() && written.contains('…') { format!("{}, {words}", written.trim()) } else { words.clone() };
+        let description = purpose(&part.id, part.product()).map(|it| it.sentence.get(props.lang).to_owned());
         let (on_pick, on_focus) = (props.on_pick.clone(), props.on_focus.clone());
         let (enter, leave) = (hovered.clone(), hovered.clone());
         html! {
-            <g {key} {class} id={element_id(i)} role="button" aria-label={name} aria-pressed={if selected { "true" } else { "false" }}
+            <g {key} {class} id={element_id(i)} role="button" aria-label={name} aria-description={description} aria-pressed={if selected { "true" } else { "false" }}
                 tabindex={if props.active == i { "0" } else { "-1" }}
                 onclick={Callback::from(move |event: MouseEvent| { event.stop_propagation(); on_pick.emit((i, event)); })}
                 onfocus={Callback::from(move |_: FocusEvent| on_focus.emit(i))}
                 onpointerenter={Callback::from(move |_: PointerEvent| enter.set(Some(i)))}
                 onpointerleave={Callback::from(move |_: PointerEvent| leave.set(None))}>
-                <title>{ words }</title>
+                // The other parts have the diagram's own tooltip.
+                if is_ground(part.shape) { <title>{ words }</title> }
                 { inner }
                 { ring(part, located) }
             </g>
@@ -111,6 +122,11 @@ pub fn Picture(props: &PictureProps) -> Html {
             { for groups.map(|(i, part)| draw(i, part)) }
             <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| edge_in(scene, it, edge_class(i, it), props.lang)) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
+            // Screen readers get these from the inspector.
+            <g key="connections" class="dg-connections" aria-hidden="true">
+                { for overlay.edges.iter().map(|it| edge_in(scene, it, "", props.lang)) }
+                { for overlay.parts.iter().map(|it| html! { <g class={part_classes(it)}>{ content(scene, it, props.lang) }</g> }) }
+            </g>
             // Marks are drawn last. Screen readers get them from the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
                 { for scene.parts.iter().filter_map(|part| Some(badge::mark(part, &props.emphasis.marks.mark_of(part)?, props.lang))) }

@@ -9,7 +9,7 @@ use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::is_ground;
 use crate::export::svg::shapes::hatch;
-use crate::layout::geometry::{Point, Size};
+use crate::layout::geometry::Point;
 use crate::layout::scene::Shape;
 use crate::model::part::PartId;
 use crate::text;
@@ -19,18 +19,19 @@ use crate::ui::diagram::chain::places;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
 use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
-use crate::ui::diagram::glide::{GLIDING, bounds, transform, use_glide, use_stable};
+use crate::ui::diagram::glide::{GLIDING, transform, use_glide, use_stable};
 use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::minimap::minimap;
 use crate::ui::diagram::mirror::mirror;
-use crate::ui::diagram::overlay::{PointerTarget, beyond_marks, chain, fault_names, lane_names, tooltip};
+use crate::ui::diagram::overlay::{PointerTarget, beyond_marks, chain, fault_names, lane_names, tooltip, tooltip_place};
 use crate::ui::diagram::picture::Picture;
 use crate::ui::diagram::pixels::Pixels;
 use crate::ui::diagram::pointer::Pointers;
 use crate::ui::diagram::raster::part_at;
 use crate::ui::diagram::steer::{self, Direction};
 use crate::ui::diagram::toolbar::{Move, toolbar};
+use crate::ui::diagram::viewport::{pixel, px, window_of};
 use crate::ui::widgets::focus::is_focus_lost;
 use crate::ui::widgets::resize::ResizeListener;
 use crate::ui::widgets::scroll::page_scrolls;
@@ -157,19 +158,22 @@ pub fn View(props: &ViewProps) -> Html {
             set.emit(now.zoomed(size, pixel(&canvas, &event), factor));
         })
     };
-    // SVG parts have their own hover events. Squares, edges and parts on a canvas need a hit test.
     let look_up = {
         let (latest, scene, hovered) = (latest.clone(), scene.clone(), hovered.clone());
-        move |at: Point| {
+        move |at: Point, is_touch: bool| {
             let Some(now) = *latest.borrow() else { return };
             let point = now.to_scene(at);
             let on = part_at(&scene, point);
             let free = on.and_then(|(part, _)| scene.parts.get(part)).is_none_or(|it| is_ground(it.shape));
             let under = line_at(&scene, point, 6.0 / now.scale).filter(|_| free).map(PointerTarget::Line);
-            let part = || on.map(|(part, cell)| Located { part, cell }).filter(|it| large || it.cell.is_some()).map(PointerTarget::Part);
-            let under = under.or_else(part);
+            let part = on.map(|(part, cell)| Located { part, cell });
+            // A tap opens the inspector, which says all that the tooltip of a card would.
+            let card = part
+                .filter(|it| !large && !free && !is_touch && it.cell.is_none() && scene.parts.get(it.part).is_some_and(|it| it.focusable));
+            let under = under.or(part.filter(|it| large || it.cell.is_some()).or(card).map(PointerTarget::Part));
             if under != hovered.map(|(it, _)| it) {
-                hovered.set(under.map(|it| (it, at)));
+                let place = card.and_then(|it| it.rect(&scene)).map_or(at, |rect| tooltip_place(rect, now));
+                hovered.set(under.map(|it| (it, place)));
             }
         }
     };
@@ -179,7 +183,7 @@ pub fn View(props: &ViewProps) -> Html {
             if let Some(canvas) = canvas.cast::<Element>().filter(|_| event.button() == 0) {
                 let at = pixel(&canvas, &event);
                 // Touch has no hover, so a press shows the tooltip.
-                look_up(at);
+                look_up(at, event.pointer_type() == "touch");
                 pointers.borrow_mut().press(event.pointer_id(), at);
             }
         })
@@ -193,7 +197,7 @@ pub fn View(props: &ViewProps) -> Html {
                 return;
             }
             let at = pixel(&canvas, &event);
-            look_up(at);
+            look_up(at, event.pointer_type() == "touch");
             let moved = pointers.borrow_mut().moved(event.pointer_id(), at, now, size);
             if let Some(next) = moved {
                 // Capture lets the drag continue outside the diagram. It fails only if the pointer is gone.
@@ -266,14 +270,16 @@ pub fn View(props: &ViewProps) -> Html {
         })
     };
     let on_focus = {
-        let (active, scene, latest, set) = (active.clone(), scene.clone(), latest.clone(), set.clone());
+        let (active, scene, latest, set, hovered) = (active.clone(), scene.clone(), latest.clone(), set.clone(), hovered.clone());
         Callback::from(move |index: usize| {
             active.set(index);
             let before = *latest.borrow();
             // Pan for keyboard focus only, so that a clicked part does not move under the pointer.
             let by_key = element(index).is_some_and(|it| it.matches(":focus-visible").unwrap_or(false));
             if let (Some(part), Some(before), true) = (scene.parts.get(index), before, by_key) {
-                set.emit(before.showing_if_cut(size, part.rect));
+                let next = before.showing_if_cut(size, part.rect);
+                set.emit(next);
+                hovered.set(Some((PointerTarget::Part(Located { part: index, cell: None }), tooltip_place(part.rect, next))));
             }
         })
     };
@@ -302,6 +308,15 @@ pub fn View(props: &ViewProps) -> Html {
             }
         })
     };
+    let onfocusout = {
+        let hovered = hovered.clone();
+        Callback::from(move |_: FocusEvent| hovered.set(None))
+    };
+    {
+        // A new scene has other parts.
+        let hovered = hovered.clone();
+        use_effect_with(scene.clone(), move |_| hovered.set(None));
+    }
     let onclick = select.reform(|event: MouseEvent| (None, event));
     let (on_pick, on_focus) = (use_stable(select.reform(|(at, event)| (Some(at), event))), use_stable(on_focus));
     let pick = {
@@ -336,7 +351,7 @@ pub fn View(props: &ViewProps) -> Html {
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
             <svg key="shapes" ref={canvas} {class} {style} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
-                {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick}>
+                {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick} {onfocusout}>
                 { hatch() }
                 <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} {line}
                     {on_pick} {on_focus} />
@@ -359,7 +374,8 @@ pub fn View(props: &ViewProps) -> Html {
                 { surface }
                 { shown(*camera, |camera| lane_names(scene, camera, *lang)) }
                 { shown(*camera, |camera| chain(scene, &emphasis.steps, &chained, camera)) }
-                { shown(*hovered, |(at, place)| tooltip(scene, at, place, *lang)) }
+                // The tooltip of the selected part would cover its connections.
+                { shown(hovered.filter(|(it, _)| large || located.is_none_or(|own| own.cell.is_some() || *it != PointerTarget::Part(own))), |(at, place)| tooltip(scene, at, place, *lang)) }
                 { shown(*camera, |camera| beyond_marks(scene, camera, *lang, &pick)) }
                 { shown(*camera, |camera| fault_names(scene, camera, *lang, &pick)) }
                 { shown(*camera, |camera| minimap(scene, camera, *lang, &on_go)) }
@@ -375,19 +391,4 @@ pub fn View(props: &ViewProps) -> Html {
 
 fn shown<T>(it: Option<T>, draw: impl FnOnce(T) -> Html) -> Html {
     it.map(draw).unwrap_or_default()
-}
-
-fn window_of(canvas: &Element) -> Size {
-    let rect = bounds(canvas);
-    Size { w: px(rect.width()), h: px(rect.height()) }
-}
-
-fn pixel(canvas: &Element, event: &MouseEvent) -> Point {
-    let rect = bounds(canvas);
-    Point { x: event.client_x() as f32 - px(rect.x()), y: event.client_y() as f32 - px(rect.y()) }
-}
-
-#[expect(clippy::cast_possible_truncation, reason = "a screen has no coordinate that f32 could not hold to a hundredth of a pixel")]
-fn px(value: f64) -> f32 {
-    value as f32
 }

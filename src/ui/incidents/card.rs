@@ -29,8 +29,8 @@ pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
             <h4>{ app.t(headline_strings::WHY) }</h4>
             { chain(app, index, incident, false) }
             if app.state.view == View::Fault { { fault_view(app) } }
-            // Without a command, the verdict shows the fix.
-            if !next.is_empty() { { fix(app, incident) } }
+            // Otherwise the verdict shows the fix.
+            if !next.is_empty() && !app.state.is_proved() { { fix(app, incident) } }
             { copy_summary(app) }
             <details class="incident-more">
                 <summary>{ app.t(label) }</summary>

@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::ui::context::App;
@@ -33,9 +32,7 @@ pub struct Row {
 /// The rows that have something to say.
 pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
     let Some(analysis) = &app.state.analysis else { return Vec::new() };
-    let subject = analysis.finding(incident.root).map(|root| &root.subject);
-    let is_unnamed = incident.hit.is_empty() && subject.is_some_and(|it| it.kind != Kind::Cluster && it.is_stand_in());
-    let hit = if is_unnamed { Vec::new() } else { glance::impact(&analysis.brief.diagnosis, incident) };
+    let hit = glance::impact(&analysis.brief.diagnosis, incident);
     let row = |class: &'static str, label: Text, all: &[Phrase], first: usize| {
         let (skip, take) = match which {
             Rows::First => (0, first),

@@ -58,7 +58,7 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
                         // The title of the root is usually the headline.
                         if number > 1 || link.finding.title != incident.headline { { prose(&app.p(&link.finding.title)) } }
                     </p>
-                    <p class="chain-why">{ prose(&app.p(link.because)) }</p>
+                    if !link.because.en.is_empty() { <p class="chain-why">{ prose(&app.p(link.because)) }</p> }
                     { proof(app, &link.evidence) }
                 </>
             }

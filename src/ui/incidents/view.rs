@@ -57,7 +57,7 @@ pub fn findings(app: &App) -> Html {
             </div>
             <div class="others">
                 { secrets_card(app) }
-                { unread(app, sources) }
+                { unread(app, sources, !diagnosis.incidents.is_empty()) }
                 { notes(app, diagnosis) }
                 if gaps_matter { { gaps(app) } }
                 { history(app, &diagnosis.history) }
@@ -71,18 +71,22 @@ pub fn findings(app: &App) -> Html {
                     { unread_files(app, sources) }
                     { reasoning(app, &diagnosis.reasoning) }
                     if !comparing { { compared(app) } }
+                    <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
                 </details>
-                <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
             </div>
         </section>
     }
 }
 
-/// A button that counts the unrecognised lines and opens the first.
-fn unread(app: &App, sources: &[SourceReport]) -> Html {
+/// A button that counts the unrecognised lines and opens the first. Beside an answer, commands and prose do not count.
+fn unread(app: &App, sources: &[SourceReport], has_answer: bool) -> Html {
     let is_folded = has_many_unread_files(sources);
     let issues = sources.iter().zip(0..).filter(|(source, _)| !is_folded || source.problem.is_none()).flat_map(|(source, index)| {
-        source.blocks.iter().flat_map(move |block| block.issues.iter().filter(|it| !it.is_read()).map(move |issue| (index, issue.line)))
+        source
+            .blocks
+            .iter()
+            .filter(move |block| !has_answer || block.may_have_lost_data())
+            .flat_map(move |block| block.issues.iter().filter(|it| !it.is_read()).map(move |issue| (index, issue.line)))
     });
     let mut issues = issues.peekable();
     let Some(&(source, line)) = issues.peek() else { return Html::default() };

@@ -7,22 +7,19 @@ use crate::explain::article::Article;
 use crate::explain::explanation::Explanation;
 use crate::explain::reference::entry::{CHECK, WITHOUT};
 use crate::explain::reference::topic;
-use crate::export::edge_purposes::line;
-use crate::layout::scene::Edge;
-use crate::model::part::PartId;
 use crate::ui::compare::view::of_selected;
 use crate::ui::context::App;
 use crate::ui::incidents::finding_note::finding_note;
 use crate::ui::incidents::stages::fault_of_part;
+use crate::ui::inspector::connections::connections;
 use crate::ui::inspector::facts::section;
+use crate::ui::inspector::purpose::own_article;
 use crate::ui::inspector::reach::reach;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::Column;
-use crate::ui::state::msg::Msg;
 use crate::ui::whatif::view::what_can_happen;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::evidence_list;
-use crate::ui::widgets::flags::flags;
 use crate::ui::widgets::prose::{Seen, linked};
 
 pub fn summary(app: &App, explanation: &Explanation) -> Html {
@@ -39,6 +36,7 @@ pub fn summary(app: &App, explanation: &Explanation) -> Html {
             }
             { of_selected(app) }
             { fault_of_part(app, inspection) }
+            { connections(app, &explanation.part) }
             { for inspection.sections.iter().map(|it| section(app, it)) }
             { reach(app, inspection) }
             { sentences(app, details::HERE, rest, &seen) }
@@ -50,16 +48,14 @@ pub fn summary(app: &App, explanation: &Explanation) -> Html {
                 <h3>{ app.t(details::NEXT) }</h3>
                 { steps(app, &explanation.next) }
             }
-            if let Some(it) = explanation.article { { article(app, it, &seen) } }
-            { lines(app, &explanation.part) }
-            if !explanation.flags.is_empty() { { flags(app, &explanation.flags) } }
+            if let Some(it) = explanation.article.filter(|_| own_article(explanation).is_none()) { { article(app, it, &seen) } }
             { sentences(app, details::WHAT_IF, &explanation.what_if, &seen) }
             if !inspection.is_down { { what_can_happen(app, &explanation.part) } }
         </>
     }
 }
 
-/// What it is, what happens without it, and how to check it.
+/// The article about the state of a pod: what it means, why it matters, and how to find the cause.
 fn article(app: &App, article: &Article, seen: &Seen) -> Html {
     html! {
         <section class="article">
@@ -71,27 +67,6 @@ fn article(app: &App, article: &Article, seen: &Seen) -> Html {
             <h4>{ app.t(CHECK) }</h4>
             <p>{ linked(app.t(article.check), seen) }</p>
         </section>
-    }
-}
-
-/// The purposes of the part's edges, for users who cannot point at them. Those of the map lead to their proof.
-fn lines(app: &App, part: &PartId) -> Html {
-    let Some(scene) = app.state.scene() else { return Html::default() };
-    let entry = |edge: &Edge| {
-        let words = line(&scene, edge, app.lang())?;
-        Some(match edge.proof() {
-            Some(proof) => {
-                html! { <li><button type="button" class="link-button" onclick={app.on(Msg::Select(Some(proof.clone())))}>{ words }</button></li> }
-            }
-            None => html! { <li>{ words }</li> },
-        })
-    };
-    let connections: Vec<Html> = scene.edges.iter().filter(|it| it.from == *part || it.to == *part).filter_map(entry).collect();
-    html! {
-        if !connections.is_empty() {
-            <h3>{ app.t(details::LINES) }</h3>
-            <ul class="plain-list">{ for connections }</ul>
-        }
     }
 }
 

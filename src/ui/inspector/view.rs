@@ -9,6 +9,7 @@ use crate::explain::inspection::Inspection;
 use crate::ui::context::App;
 use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::facts::status;
+use crate::ui::inspector::purpose::about;
 use crate::ui::inspector::records::{events, excerpts};
 use crate::ui::inspector::strings as details;
 use crate::ui::inspector::summary::summary;
@@ -123,6 +124,7 @@ fn Inspector(props: &InspectorProps) -> Html {
                 { for inspection.status.iter().map(|it| status(app, it)) }
                 <span>{ app.p(&explanation.subtitle) }</span>
             </p>
+            { about(app, explanation) }
             if has_tabs {
                 <div class="inspector-tabs" role="group" aria-label={app.t(details::TABS)}>{ for tabs.iter().copied().map(button) }</div>
             }

@@ -93,7 +93,14 @@ fn board(app: &App, class: &Class, steps: &[Step]) -> Html {
         let board = Board::new(scene, class, steps);
         still_with(&board.scene, app.lang(), &Marks::default(), &|part: &Part| board.class_of(part), wrapped::content)
     });
-    html! { <div class="class-board"><Room app={app.clone()} zoom={1.34}>{ drawing }</Room></div> }
+    html! { <div class="class-board"><Room app={app.clone()} zoom={board_zoom()}>{ drawing }</Room></div> }
+}
+
+/// The factor at which the diagram's 12-pixel text is as large as the panel's, whose size `class.css` derives from the window's width.
+#[expect(clippy::cast_possible_truncation, reason = "a factor between 1 and 3")]
+fn board_zoom() -> f32 {
+    let width = web_sys::window().and_then(|it| it.inner_width().ok()?.as_f64()).unwrap_or_default();
+    ((width * 0.013).clamp(16.0, 32.0) / 12.0) as f32
 }
 
 /// A reference entry beside the diagram, with a button back to the lesson.

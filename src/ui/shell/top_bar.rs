@@ -12,8 +12,7 @@ use crate::ui::saved::strings as saved;
 use crate::ui::share::export_menu::export_panel;
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
-use crate::ui::sources::chips::{chips, output_count};
-use crate::ui::sources::strings as sources;
+use crate::ui::sources::chips::{chips, input_count};
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
@@ -54,7 +53,7 @@ fn open(app: &App, overlay: Overlay) -> Callback<MouseEvent> {
 
 fn outputs_menu(app: &App) -> Html {
     html! {
-        <Menu id="outputs" glyph={Glyph::Text} label={app.p(&sources::outputs(&output_count(app)))}>
+        <Menu id="outputs" glyph={Glyph::Text} label={app.p(&input_count(app))}>
             { chips(app) }
             if app.state.analysis.is_some() { { item(Glyph::Text, app.t(page::YOUR_TEXT), app.on(Msg::Open(0, None))) } }
             { item(Glyph::Bin, app.t(page::CLEAR), app.on(Msg::Clear)) }

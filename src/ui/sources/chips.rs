@@ -2,11 +2,16 @@
 
 use yew::prelude::*;
 
+use crate::base::i18n::Phrase;
 use crate::base::visible::reveal_for_page;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::components::output_count;
+use crate::phrase;
 use crate::report::{BlockReport, IssueReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::input::{Input, human_size, ids};
+use crate::ui::input::{Input, Origin, human_size, ids};
 use crate::ui::shell::strings as page;
 use crate::ui::sources::strings as sources;
 use crate::ui::state::Run;
@@ -15,11 +20,16 @@ use crate::ui::state::msg::Msg;
 /// An input with more blocks than this is shown as a single chip.
 const MAX_BLOCK_CHIPS: usize = 4;
 
-/// The number of recognised outputs, but at least the number of inputs.
-pub fn output_count(app: &App) -> usize {
-    let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter());
-    let known = sources.flat_map(|it| &it.blocks).filter(|it| it.format != "unknown").count();
-    known.max(app.state.inputs.len())
+/// The label of the inputs' menu: `1 file`, `3 pastes`. The files in an archive are counted.
+pub(crate) fn input_count(app: &App) -> Phrase {
+    let inputs = &app.state.inputs;
+    let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter()).filter(|it| it.stop_notice().is_none());
+    let n = sources.count().max(inputs.len());
+    if inputs.iter().all(|it| it.origin == Origin::Paste) {
+        phrase!("{n} ‹paste|pastes›", "{n} 段粘贴", n = n)
+    } else {
+        sources::files(&n)
+    }
 }
 
 /// The chips, newest first, grouped by input. The files of a folder form one group.
@@ -67,7 +77,7 @@ fn source_chips(app: &App, index: usize, source: &SourceReport) -> Html {
     let index = u32::try_from(index).unwrap_or(u32::MAX);
     let known: Vec<&BlockReport> = source.blocks.iter().filter(|block| block.format != "unknown").collect();
     if known.is_empty() || known.len() > MAX_BLOCK_CHIPS {
-        let what = if known.is_empty() { AttrValue::from(app.t(sources::UNKNOWN)) } else { app.p(&sources::outputs(&known.len())) };
+        let what = if known.is_empty() { AttrValue::from(app.t(sources::UNKNOWN)) } else { human_size(source.bytes).into() };
         return chip(app, Msg::Open(index, None), None, &source.name, &what, known.is_empty());
     }
     html! {

@@ -42,7 +42,7 @@ pub fn outputs(count: &usize) -> Phrase {
 
 /// `318 files`.
 pub fn files(count: &usize) -> Phrase {
-    phrase!("{count} files", "{count} 个文件", count = count)
+    phrase!("{count} ‹file|files›", "{count} 个文件", count = count)
 }
 
 pub fn more_files(more: usize) -> Phrase {

@@ -58,6 +58,15 @@ impl AppState {
         Some(Headline { verdict: first.verdict, severity, title, why: first.why })
     }
 
+    /// Whether the text proves the cause of the open incident.
+    #[cfg(feature = "web")]
+    pub(crate) fn is_proved(&self) -> bool {
+        self.analysis
+            .as_ref()
+            .zip(self.shown_incident())
+            .is_some_and(|(it, (_, incident))| glance::is_proved(&it.brief.diagnosis, incident))
+    }
+
     /// Whether a paste without a command line looks like the output of `command`.
     fn fits(&self, input: u32, command: &str) -> bool {
         let (Some(at), Some(analysis)) = (self.inputs.iter().position(|it| it.id == input), &self.analysis) else { return false };

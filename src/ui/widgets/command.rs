@@ -11,13 +11,13 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
-use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::prose::{prose, unbroken};
 
 /// One command.
 pub fn command_line(app: &App, command: &str) -> Html {
     // Copy exactly what is displayed, so that no invisible character reaches a terminal.
     let command = reveal_for_page(command);
-    html! { <div class="command"><code>{ words(&command) }</code>{ copy_button(app, &command, &command) }</div> }
+    html! { <div class="command"><code>{ unbroken(&command) }</code>{ copy_button(app, &command, &command) }</div> }
 }
 
 /// A fixed command that is too long to show whole, or to read aloud as the label of its button.
@@ -55,22 +55,14 @@ pub fn steps(app: &App, steps: &[Step]) -> Html {
             <li>
                 if let Some(heading) = heading { <p class={classes!("step-place", (step.place != Place::Kubectl).then_some("is-node"))}>{ heading }</p> }
                 { command_line(app, &step.command) }
-                <p class="step-purpose">
-                    { prose(&app.p(&step.purpose)) }
-                    if !step.safe { <span class="tag is-look">{ icon(Glyph::Look) }{ app.t(incidents::CHANGES) }</span> }
-                </p>
+                if !step.safe || !step.purpose.en.is_empty() {
+                    <p class="step-purpose">
+                        { prose(&app.p(&step.purpose)) }
+                        if !step.safe { <span class="tag is-look">{ icon(Glyph::Look) }{ app.t(incidents::CHANGES) }</span> }
+                    </p>
+                }
             </li>
         }
     });
     html! { <ol class="steps">{ for items }</ol> }
-}
-
-/// Each word in a box of its own, because browsers otherwise break a line after the dash of a flag.
-fn words(command: &str) -> Html {
-    let word = |piece: &str| {
-        let word = piece.trim_end();
-        let space = piece.strip_prefix(word).unwrap_or_default();
-        html! { <><span class="command-word">{ word.to_owned() }</span>{ space.to_owned() }</> }
-    };
-    command.split_inclusive(char::is_whitespace).map(word).collect()
 }

@@ -16,8 +16,14 @@ use crate::ui::incidents::strings as incidents;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
 
-/// The diff under its heading; nothing until its lines have been fetched.
+/// The diff under its heading.
 pub(crate) fn diff(app: &App, finding: &Finding) -> Html {
+    let hunks = hunks_of(app, finding);
+    html! { if hunks != Html::default() { <h4>{ app.t(incidents::DIFF) }</h4>{ hunks } } }
+}
+
+/// The diff; nothing until its lines have been fetched.
+pub(crate) fn hunks_of(app: &App, finding: &Finding) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let quote = |span: Span| {
         want_lines(app, span.source.0, span.line, span.line + 1);
@@ -29,18 +35,15 @@ pub(crate) fn diff(app: &App, finding: &Finding) -> Html {
     if hunks.is_empty() {
         return Html::default();
     }
-    html! {
-        <>
-            <h4>{ app.t(incidents::DIFF) }</h4>
-            { for hunks.iter().map(|it| hunk(app, it)) }
-        </>
-    }
+    hunks.iter().map(|it| hunk(app, it)).collect()
 }
 
 fn hunk(app: &App, hunk: &Hunk) -> Html {
     let place = reveal_for_page(&hunk.place());
+    // The column is narrow, so the indentation that all lines share is not shown. The copy keeps it.
+    let indent = hunk.rows().iter().map(|(_, text)| text.len() - text.trim_start_matches(' ').len()).min().unwrap_or_default();
     let rows = hunk.rows().into_iter().map(|(sign, text)| {
-        let text = reveal_for_page(&format!("{sign} {text}"));
+        let text = reveal_for_page(&format!("{sign} {}", text.get(indent..).unwrap_or(text)));
         match sign {
             '-' => html! { <del>{ text }</del> },
             '+' => html! { <ins>{ text }</ins> },

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::export::telling::{highlights, pieces};
@@ -15,12 +16,15 @@ use crate::ui::state::msg::Msg;
 /// A longer line is shortened around its decisive words.
 const MAX_QUOTE_BYTES: usize = 260;
 
-/// The number of the evidence's first line, and its text once fetched.
-fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
-    let span = evidence.span;
-    let first = app.state.analysis.as_ref().and_then(|analysis| analysis.lines_of(span)).map_or(1, |(first, _)| first);
-    want_lines(app, span.source.0, first, first + 1);
-    (first, app.state.lines.get(span.source.0, first).map(|it| &**it))
+/// The number of the evidence's first line, and its text once fetched. A folded YAML value is joined.
+fn first_line(app: &App, evidence: &Evidence) -> (u32, Option<String>) {
+    let source = evidence.span.source.0;
+    let first = app.state.analysis.as_ref().and_then(|analysis| analysis.lines_of(evidence.span)).map_or(1, |(first, _)| first);
+    want_lines(app, source, first, first + 1);
+    let Some(line) = app.state.lines.get(source, first) else { return (first, None) };
+    let following = first + 1..first + 1 + continuation_indent(line).map_or(0, |_| MAX_FOLDED_LINES);
+    want_lines(app, source, following.start, following.end);
+    (first, Some(unfold(line, following.map_while(|at| app.state.lines.get(source, at)))))
 }
 
 /// One line with its number and, if `with_note` is set, the note below it.
@@ -44,7 +48,7 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
 pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
     let Some(evidence) = evidence.iter().find(|it| has_highlights(app, it)).or_else(|| evidence.first()) else { return Html::default() };
     let note = app.p(&evidence.note);
-    let quote = match first_line(app, evidence).1.map(str::trim) {
+    let quote = match first_line(app, evidence).1.as_deref().map(str::trim) {
         None => html! { <code>{ app.t(sources::LOADING) }</code> },
         // The header of a table proves only that a row is absent, which the note says.
         Some(text) if !note.is_empty() && (text.starts_with("NAME ") || text.starts_with("NAMESPACE ")) => Html::default(),
@@ -73,9 +77,9 @@ pub fn quoted(app: &App, evidence: &Evidence) -> Html {
     }
     // `Restart Count: 31` does not name its container, but the note does.
     let whose = app.p(&evidence.note);
-    let alone = text.len() < MAX_FIELD_LEN && !text.contains(&*whose);
+    let alone = !whose.is_empty() && text.len() < MAX_FIELD_LEN && !text.contains(&*whose);
     // There is no room for the extra columns of `-o wide`.
-    let cells = cells(text);
+    let cells = cells(&text);
     let row = if cells.len() > MAX_NARROW_COLUMNS { cells.get(..6).unwrap_or_default().join("  ") } else { text.trim().to_owned() };
     html! { <code class="quoted">if alone { <span class="soft">{ whose }{ app.t(page::COLON) }</span> }{ marked(&row) }</code> }
 }

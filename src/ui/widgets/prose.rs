@@ -6,6 +6,9 @@ use yew::prelude::*;
 
 use crate::explain::reference::terms;
 
+/// A word of up to this length fits into a line of the column.
+const MAX_WORD_LEN: usize = 28;
+
 /// The reference entries that a text is about or has already linked.
 pub type Seen = RefCell<Vec<&'static str>>;
 
@@ -27,6 +30,21 @@ pub fn link(id: &str, text: &str) -> Html {
     html! { <a href={["#ref=", id].concat()}>{ text.to_owned() }</a> }
 }
 
+/// Code that breaks only between words, and in a long word after a comma, a slash or an equals sign. Browsers would break at any dash.
+pub(crate) fn unbroken(code: &str) -> Html {
+    let unit = |text: &str| {
+        // The style sheet sets a longer name in smaller type, so that it fits into one line.
+        let style = (text.len() > MAX_WORD_LEN).then(|| format!("--length:{}", text.chars().count()));
+        html! { <span class="command-word" {style}>{ text.to_owned() }</span> }
+    };
+    let word = |piece: &str| {
+        let word = piece.trim_end();
+        let units: Html = if word.len() > MAX_WORD_LEN { word.split_inclusive([',', '/', '=']).map(unit).collect() } else { unit(word) };
+        html! { <>{ units }{ piece.strip_prefix(word).unwrap_or_default().to_owned() }</> }
+    };
+    code.split_inclusive(char::is_whitespace).map(word).collect()
+}
+
 fn set(sentence: &str, plain: impl Fn(&str) -> Html) -> Html {
     let pieces: Vec<&str> = sentence.split('`').collect();
     if pieces.len().is_multiple_of(2) {
@@ -34,7 +52,7 @@ fn set(sentence: &str, plain: impl Fn(&str) -> Html) -> Html {
     }
     let one = |(index, piece): (usize, &&str)| {
         if index % 2 == 1 {
-            html! { <code class="name">{ *piece }</code> }
+            html! { <code class="name">{ unbroken(piece) }</code> }
         } else {
             plain(piece)
         }

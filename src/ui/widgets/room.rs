@@ -25,7 +25,7 @@ pub struct RoomProps {
 pub fn Room(props: &RoomProps) -> Html {
     let node = use_node_ref();
     let (app, room, zoom, reserved) = (props.app.clone(), node.clone(), props.zoom, props.reserved);
-    use_effect_with((), move |()| {
+    use_effect_with(zoom.to_bits(), move |_| {
         let element = room.cast::<Element>();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the size of a window, not negative")]
         let scaled = move |pixels: i32| (pixels.max(0) as f32 / zoom) as u32;

@@ -32,3 +32,15 @@ pub fn page_scrolls() -> bool {
     let root = web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element());
     root.is_some_and(|root| root.scroll_height() > root.client_height() + 1)
 }
+
+/// In one column, the inspector covers the lower part of the window. Scrolls the page until an element is above it.
+pub(crate) fn scroll_above_inspector(element: &web_sys::Element) {
+    /// The share of the window that `layout.css` leaves free.
+    const FREE: f64 = 0.45;
+    let Some(window) = web_sys::window().filter(|_| page_scrolls()) else { return };
+    let free = window.inner_height().ok().and_then(|it| it.as_f64()).unwrap_or_default() * FREE;
+    let rect = element.get_bounding_client_rect();
+    if rect.bottom() > free {
+        window.scroll_by_with_x_and_y(0.0, rect.top() - ((free - rect.height()) / 2.0).max(8.0));
+    }
+}

@@ -10,7 +10,7 @@ use crate::collector::flags::{
     AS, AS_GROUP, AUTHORITY, CERTIFICATE, CERTIFICATE_KEY, CLIENT, CLUSTER, CONTEXT, INSECURE, KUBECONFIG, SERVER, TOKEN, USER,
 };
 use crate::collector::{Ending, collect};
-use crate::flags::{ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FORMAT, MASK, NAMESPACE, OPEN, SAVE, TIMEOUT, VERBOSE};
+use crate::flags::{ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, NAMESPACE, OPEN, QUIET, SAVE, TIMEOUT, VERBOSE};
 use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
 use crate::save::{self, Content};
@@ -50,7 +50,9 @@ pub const COLLECT: Command = Command {
         )),
         OPEN,
         VERBOSE,
+        QUIET,
         FORMAT,
+        JSON,
         FAIL_ON,
         DISMISS,
         MASK,

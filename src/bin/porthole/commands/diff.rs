@@ -7,17 +7,19 @@ use porthole::base::span::Span;
 use porthole::compare::compare;
 use porthole::compare::comparison::{Comparison, Turn};
 use porthole::diagnose::finding::Severity;
+use porthole::export::clean::printable;
 use porthole::export::compared::compose_comparison;
 use porthole::export::json::compared::compared_json;
+use porthole::internal::short_comparison;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, line, session, warn_of_stops, warn_of_unused_masks};
-use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, MASK};
+use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, VERBOSE};
 use crate::options::{Format, Options};
-use crate::output::{print_blocks, print_json};
+use crate::output::{print_blocks, print_json, print_report_text};
 use crate::report::check_dismissals;
 use crate::{FOUND, NOT_KUBECTL};
 
@@ -40,7 +42,9 @@ pub const DIFF: Command = Command {
         ),
     ],
     flags: &[
+        VERBOSE.with_help(text!("list more incidents and changes, with their evidence", "列出更多故障和变化，以及它们的依据")),
         FORMAT,
+        JSON,
         FAIL_ON.with_help(text!(
             "exit with code 3 if an incident of this severity or higher is new or worse",
             "有达到该严重程度的故障新出现或变差时，以退出码 3 退出"
@@ -81,6 +85,12 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
     let names = if comparison.swapped { (&*after, &*before) } else { (&*before, &*after) };
     match options.format {
         Format::Json => print_json(&compared_json(&comparison, names, lang, &quote)),
+        Format::Text if !options.verbose => {
+            let blocks = short_comparison(&comparison, names, lang, &quote);
+            let is_whole = blocks.len() == compose_comparison(&comparison, names, lang, &quote).len();
+            let more = if is_whole { Phrase::default() } else { phrase!("more changes and evidence", "更多变化和依据") };
+            print_report_text(&blocks, &more, &printable(comparison.headline.get(lang), usize::MAX), options)
+        }
         Format::Text | Format::Markdown => print_blocks(&compose_comparison(&comparison, names, lang, &quote), options),
     }?;
     Ok(if first.understood() && second.understood() { verdict(&comparison, options.fail_on) } else { NOT_KUBECTL })

@@ -3,12 +3,13 @@
 use porthole::base::i18n::Phrase;
 use porthole::export::clean::printable;
 use porthole::export::handbook;
+use porthole::internal::{explanation_json, rules_json};
 use porthole::{phrase, text};
 
 use super::{Command, Operands};
-use crate::flags::{COLOR, PROSE_FORMAT};
-use crate::options::Options;
-use crate::output::print_blocks;
+use crate::flags::{COLOR, FORMAT, JSON};
+use crate::options::{Format, Options};
+use crate::output::{print_blocks, print_json};
 use crate::typos::{nearest, with_suggestion};
 
 pub const EXPLAIN: Command = Command {
@@ -19,7 +20,7 @@ pub const EXPLAIN: Command = Command {
         "Explains a component, a kind, a state, an exit code, a rule or a flag of a Kubernetes component.",
         "说明一个组件、资源类型、状态、退出码、规则，或 Kubernetes 组件的参数。"
     )],
-    flags: &[PROSE_FORMAT, COLOR],
+    flags: &[FORMAT, JSON, COLOR],
     tables: &[],
     examples: &["porthole explain etcd", "porthole explain CrashLoopBackOff", "porthole explain kube-apiserver --etcd-servers"],
     run: explain,
@@ -30,11 +31,19 @@ pub const RULES: Command = Command {
     operands: Operands::None,
     summary: text!("list the diagnostic rules", "列出检查的所有问题"),
     paragraphs: &[text!("Lists each rule with its id and the output that it needs.", "列出每条规则的 id 及其所需的输出。")],
-    flags: &[PROSE_FORMAT, COLOR],
+    flags: &[FORMAT, JSON, COLOR],
     tables: &[],
     examples: &[],
-    run: |options| print_blocks(&handbook::rules(options.lang), options).map(|()| 0),
+    run: rules,
 };
+
+fn rules(options: &Options) -> Result<u8, Phrase> {
+    match options.format {
+        Format::Json => print_json(&rules_json(options.lang)),
+        Format::Text | Format::Markdown => print_blocks(&handbook::rules(options.lang), options),
+    }
+    .map(|()| 0)
+}
 
 fn explain(options: &Options) -> Result<u8, Phrase> {
     if options.words.is_empty() {
@@ -54,5 +63,9 @@ fn explain(options: &Options) -> Result<u8, Phrase> {
             program = options.program(),
         ));
     }
-    print_blocks(&blocks, options).map(|()| 0)
+    match options.format {
+        Format::Json => print_json(&explanation_json(&name, options.lang)),
+        Format::Text | Format::Markdown => print_blocks(&blocks, options),
+    }
+    .map(|()| 0)
 }

@@ -109,6 +109,6 @@ fn unset(quota: &Spec, limits: &[&Node], workload: &Workload<'_>) -> Option<Cand
         .why(say!(why_api_server_omit))
         .fix(say!(fix_set_under, keys))
         .run(command!("kubectl describe limitrange{of}", of = namespace_flag(&quota.id)).suggest(say!(shows_namespace_defaults)))
-        .proof(Proof::new(name.span, say!(note_container)).and(absent.first()?.span, say!(note_quota))),
+        .proof(Proof::new(name.span, Wording::Empty).and(absent.first()?.span, say!(note_quota))),
     )
 }

@@ -12,7 +12,6 @@ en:
   why_api_server_omit: The API server rejects pods that omit a request or limit tracked by a quota, unless a LimitRange supplies a default.
   fix_set_under: Set {keys} under `resources` in every container, or add a LimitRange with defaults.
   shows_namespace_defaults: whether the namespace has defaults
-  note_container: the container
 zh:
   needs: '{name} 需要'
   replicas_need: '{name} 的 {n} 个副本共需要'
@@ -27,4 +26,3 @@ zh:
   why_api_server_omit: 如果 Pod 缺少配额所统计的 requests 或 limits，且没有 LimitRange 提供默认值，API 服务器会拒绝它。
   fix_set_under: 在每个容器的 `resources` 中设置 {keys}，或添加带默认值的 LimitRange。
   shows_namespace_defaults: 命名空间是否有默认值
-  note_container: 该容器

@@ -1,5 +1,6 @@
 //! The diagram for one step of a class: which parts are drawn, highlighted or powered off, and whose states are revealed.
 
+use crate::layout::diagram::chips::{NODE_HEADING, PAD};
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::{PartId, Section};
 use crate::phrase;
@@ -43,6 +44,10 @@ impl Board {
             classes.push(inherited.unwrap_or_else(|| css_class(part, class, steps, step)));
         }
         let mut board = Self { scene, classes };
+        board.shrink_nodes();
+        if step.id == HALVES {
+            board.name_worker_half();
+        }
         if !step.lost.is_empty() {
             board.cut_power(&step.lost, all_states);
         }
@@ -53,6 +58,30 @@ impl Board {
     pub fn class_of(&self, part: &Part) -> &'static str {
         let mut all = self.scene.parts.iter().zip(&self.classes);
         all.find(|(it, _)| it.id == part.id && it.rect == part.rect).map_or("", |(_, class)| *class)
+    }
+
+    /// Ends each node below its last visible part, so that the parts of later steps leave no empty space.
+    fn shrink_nodes(&mut self) {
+        let parts = &self.scene.parts;
+        let bottom_of = |node: usize| {
+            let inside = || parts.iter().zip(&self.classes).filter(move |(it, _)| it.parent == Some(node));
+            let shown = inside().filter(|(_, class)| **class != HIDDEN).map(|(it, _)| it.rect.bottom());
+            inside().any(|(_, class)| *class == HIDDEN).then(|| shown.fold(0.0, f32::max))
+        };
+        let bottoms: Vec<Option<f32>> = (0..parts.len()).map(bottom_of).collect();
+        for (part, bottom) in self.scene.parts.iter_mut().zip(bottoms) {
+            if let Some(bottom) = bottom.filter(|_| matches!(part.id, PartId::Node(_)) && part.cells.is_none()) {
+                part.rect.h = (bottom - part.rect.y).max(NODE_HEADING) + PAD;
+            }
+        }
+    }
+
+    /// Where the same nodes do both jobs, the second half has no band of its own.
+    fn name_worker_half(&mut self) {
+        for caption in self.scene.parts.iter_mut().flat_map(|it| &mut it.captions).filter(|it| **it == Caption::Section(Section::EveryNode))
+        {
+            *caption = Caption::Words(phrase!("As a worker node", "作为工作节点"));
+        }
     }
 
     /// Removes every sign of health from the lost node. With `effects`, what fails because of the loss is drawn as broken.

@@ -1,4 +1,0 @@
-en:
-  note: the same
-zh:
-  note: 同上
