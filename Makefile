@@ -72,7 +72,7 @@ bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" 
 	@scripts/tools.sh bench
 	@scripts/bench.sh $(OPTIONS)
 
-screenshot: test-tools dist ## retakes the README's screenshots
+screenshot: test-tools dist ## retakes the pictures of the README and the walkthrough
 	@node scripts/screenshot.mjs
 
 docs: ## regenerates docs/rules.md
