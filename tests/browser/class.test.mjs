@@ -126,7 +126,8 @@ test('the board never shows the drawing of the stage', async (t) => {
   });
   await page.getByRole('button', { name: 'Teach with this cluster' }).click();
   const zoom = Number(await page.locator('body[data-first-zoom]').getAttribute('data-first-zoom'));
-  assert.ok(Math.abs(zoom - 1.34) < 0.01, `zoom ${zoom}`);
+  // In a window of 1280 pixels, the panel's text has 16.64 pixels and the diagram's 12.
+  assert.ok(Math.abs(zoom - 16.64 / 12) < 0.01, `zoom ${zoom}`);
 });
 
 test('the step about Services draws a line from kube-dns to each CoreDNS pod', async (t) => {

@@ -17,7 +17,7 @@ test('a proved cause shows its diff and its whole command in the first screen', 
   const box = await command.boundingBox();
   assert.ok(box.y + box.height <= viewport.height, `the command ends at ${box.y + box.height}`);
   assert.equal(await command.getByRole('button', { name: /^Copy: kubectl patch/ }).count(), 1);
-  assert.equal(await page.getByRole('button', { name: '1 file' }).count(), 1);
+  assert.equal(await page.locator('#outputs-open').textContent(), '1 file');
 });
 
 test('a component states its purpose on hover, on focus and in the inspector, and draws its connections', async (t) => {

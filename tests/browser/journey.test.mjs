@@ -24,6 +24,7 @@ for (const scheme of ['http', 'file']) {
 
       await part(page, parts.ghost.en).click();
       await details(page).getByRole('heading', { name: 'etcd on xos-hnbk692u' }).waitFor();
+      await details(page).locator('.is-without > summary').click();
       const told = await details(page).innerText();
       assert.match(told, /etcd is the key-value store.*Like a ledger/s, 'what etcd is');
       assert.match(told, /2 of 3 members up, 2 needed/, 'how it fares here');

@@ -37,7 +37,7 @@ test('a misspelt selector is fixed by a diff of its line', async (t) => {
   const diff = page.locator('.findings .diff').first();
   await diff.waitFor();
   assert.match((await diff.locator('.diff-head > span').textContent()) ?? '', /:24$/);
-  assert.equal(await diff.locator('del').textContent(), '-     app: catalogue');
-  assert.equal(await diff.locator('ins').textContent(), '+     app: catalog');
+  assert.equal(await diff.locator('del').textContent(), '- app: catalogue');
+  assert.equal(await diff.locator('ins').textContent(), '+ app: catalog');
   await diff.getByRole('button', { name: 'Copy new text' }).waitFor();
 });
