@@ -110,6 +110,7 @@ lint: ## clippy for the host and for the page
 native-checks: override SLOW_TESTS :=
 native-checks: check
 	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAMS)/porthole"
+	@$(STEP) "tests: the MCP client, the JSON Schema" node --test --test-reporter=$(REPORTER) tests/clients/*.test.mjs
 	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
 	@# With the same options as the other tests, only the examples are compiled.
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet

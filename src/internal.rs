@@ -5,16 +5,28 @@
 
 pub use crate::collect::logs::{MAX_SAMPLED_WORKLOADS, is_absent, unread_logs};
 pub use crate::collect::table::table_of;
+pub use crate::export::compose::assistant::{ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
 pub use crate::export::compose::headlines::{closing_line, headlines};
+pub use crate::export::compose::object::object_blocks;
 pub use crate::export::json::handbook::{explanation_json, rules_json};
 pub use crate::export::json_text::json_text;
 pub use crate::export::short_comparison::short_comparison;
-pub use crate::export::svg::svg_file;
 pub use crate::layout::scene::face::{Face, Symbol};
+pub use crate::link::scope::{Scope, shareable_session};
 pub use crate::model::calls::{calls, references};
+pub use crate::ui::diagram::poster::Poster;
 pub use crate::ui::diagram::simulated::simulated;
+pub use crate::ui::diagram::steps::markdown_map;
 
 /// Adds a file that the user has named, so that it is read whatever its type.
 pub fn add_named(session: &mut crate::session::Session, name: &str, origin: Box<dyn crate::ingest::origin::Origin>) {
     session.add_named(name, origin);
+}
+
+/// The JSON Schema of the JSON report. A test compares it with the types.
+pub const REPORT_SCHEMA: &str = include_str!("export/json/report.schema.json");
+
+/// Whether a report is about the link for one incident.
+pub fn is_incident_excerpt(report: &crate::report::Report) -> bool {
+    crate::report::excerpt::Totals::carried_by(&report.sources).is_some()
 }

@@ -7,6 +7,7 @@
 pub mod architecture;
 pub mod canvas;
 pub mod card;
+mod counts;
 pub mod diagram;
 pub mod edge_purpose;
 pub mod geometry;
@@ -38,7 +39,7 @@ pub use crate::compat::{spaces, squares};
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
         Picture::Architecture | Picture::Traffic | Picture::Workloads => diagram::layout(report, request),
-        Picture::Nodes => nodes::layout(report, request),
+        Picture::Nodes => counts::without_partial_counts(report, nodes::layout(report, request)),
         Picture::Timeline => timeline::layout(report, request),
     }
 }

@@ -2,15 +2,21 @@
 //!
 //! A link carries text, not the model, and is parsed like any other paste, so model changes cannot break old links. If a link is too long,
 //! healthy pods are reduced to table rows, and then only the incidents and related objects are kept. Every excerpt is verified by
-//! analysing it again, and more text is kept if its incidents differ.
+//! analysing it again, and more text is kept if its incidents differ. Last, free text that nothing shown depends on is left out.
 
 pub mod contents;
 pub mod excerpt;
+mod free_text;
 mod incidents;
 pub mod names;
 pub mod notes;
+#[cfg(feature = "internal")]
+mod one_incident;
 pub mod qr;
+mod reduce;
 pub mod review;
+#[cfg(feature = "internal")]
+pub(crate) mod scope;
 mod touched;
 
 use serde::{Deserialize, Serialize};
@@ -73,7 +79,7 @@ impl ShareInput {
 /// incidents, provided that the findings stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
     let whole = verified(session, report, notes);
-    shortened(session, report, notes, &whole.parcel).unwrap_or(whole).hidden(session, report, hide)
+    shortened(session, report, notes, &whole.parcel).unwrap_or(whole).trimmed().hidden(session, report, hide)
 }
 
 /// A smaller payload, if `whole` is too long and a smaller one gives the same findings.
@@ -102,7 +108,7 @@ fn includes(payload: &Payload, other: &Payload) -> bool {
 
 /// The content of a shared file, which has no size limit.
 pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    verified(session, report, notes).hidden(session, report, hide)
+    verified(session, report, notes).trimmed().hidden(session, report, hide)
 }
 
 /// Deterministic pseudonyms for the names in all clusters of a report.
@@ -125,6 +131,10 @@ pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
 }
 
 impl ShareInput {
+    fn trimmed(self) -> Self {
+        Self { parcel: free_text::without_free_text(self.parcel), ..self }
+    }
+
     /// Applies the pseudonyms and lists what was replaced.
     fn hidden(mut self, session: &Session, report: &Report, hide: HideOptions) -> Self {
         self.replaced = masked_secrets(session);
@@ -166,14 +176,24 @@ fn payload(session: &Session, report: &Report, notes: &Notes, detail: Detail, ex
 
 /// The report that the recipient of a payload will see.
 fn opened(payload: &Payload) -> Report {
+    let mut opened = session_of(payload).analyze();
+    opened.select_cluster(Notes::read(&payload.notes, contents::NAME).cluster);
+    opened
+}
+
+fn session_of(payload: &Payload) -> Session {
     let mut session = Session::default();
     let notes = Notes::read(&payload.notes, contents::NAME);
     session.correct(notes.corrections);
     session.dismiss(notes.dismissals);
-    session.add(contents::NAME, payload.loose_file());
-    let mut opened = session.analyze();
-    opened.select_cluster(notes.cluster);
-    opened
+    if payload.is_too_large() {
+        for it in &payload.texts {
+            session.add(&[contents::PREFIX, &it.name].concat(), it.text.clone().into_bytes());
+        }
+    } else {
+        session.add(contents::NAME, payload.loose_file());
+    }
+    session
 }
 
 /// Whether an excerpt reports the same faults as its input, and no all-clear that the input lacks. Informational findings may differ.

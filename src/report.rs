@@ -1,5 +1,7 @@
 //! The result of an analysis, as the page and the terminal program show it.
 
+pub(crate) mod excerpt;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;

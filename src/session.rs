@@ -37,6 +37,7 @@ use crate::phrase;
 use crate::redact::hit::{Found, Tally, tally};
 use crate::redact::scan::Scan;
 use crate::redact::{self, masked};
+use crate::report::excerpt::Totals;
 use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices};
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
@@ -219,6 +220,13 @@ impl Session {
         let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
         if stop_notices(sources).next().is_some() && diagnosis.limit != Some(Limit::NotCollected) {
             diagnosis.limit = Some(Limit::Stopped);
+        }
+        // The excerpt for one incident lacks the objects that work.
+        if Totals::carried_by(sources).is_some() {
+            for incident in &mut diagnosis.incidents {
+                incident.still_works.clear();
+                incident.at_risk.clear();
+            }
         }
         diagnosis
     }

@@ -11,7 +11,7 @@
     for (const sheet of document.styleSheets) {
       for (const rule of sheet.cssRules) {
         const of = rule.selectorText || '';
-        if (/\.dg-/.test(of) && !/:(hover|focus|active)|dg-(bar|tool|legend|focus|selected|chain|step)/.test(of)) css += rule.cssText;
+        if (/\.dg-/.test(of) && !/:(hover|focus|active)|dg-(bar|tool|legend[^-]|legend$|focus|selected|chain)/.test(of)) css += rule.cssText;
       }
     }
     return css

@@ -31,6 +31,10 @@ const MAX_CHANGES: usize = 12;
 
 /// The facts about a cluster, general ones first.
 pub fn overview(cluster: &Cluster) -> Vec<Fact> {
+    counts(cluster).into_iter().chain(properties(cluster)).collect()
+}
+
+fn counts(cluster: &Cluster) -> Vec<Fact> {
     let mut facts = Vec::new();
     if !cluster.nodes.is_empty() {
         let control_plane = cluster.nodes.values().filter(|node| node.is_control_plane()).count();
@@ -40,6 +44,12 @@ pub fn overview(cluster: &Cluster) -> Vec<Fact> {
     if !cluster.pods.is_empty() {
         facts.push(read(text!("Pods in the text", "文本中的 Pod"), Phrase::untranslated(cluster.pods.len().to_string()), None));
     }
+    facts
+}
+
+/// The facts that do not count objects, and so also hold for an excerpt.
+pub(crate) fn properties(cluster: &Cluster) -> Vec<Fact> {
+    let mut facts = Vec::new();
     if let Some(Seen { value, span }) = &cluster.version {
         facts.push(read(text!("Kubernetes", "Kubernetes"), Phrase::untranslated(value), Some(*span)));
     }

@@ -1,9 +1,13 @@
 //! [`Report`] → [`Block`]s in one language: incidents, then notes, then what was read and what it does not cover. Decides order and length,
 //! but not formatting.
 
+#[cfg(feature = "internal")]
+pub(crate) mod assistant;
 mod background;
 #[cfg(feature = "internal")]
 pub(crate) mod headlines;
+#[cfg(feature = "internal")]
+pub(crate) mod object;
 pub mod summary;
 
 use std::collections::BTreeSet;
@@ -25,6 +29,7 @@ use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::phrase;
+use crate::report::excerpt::{Totals, is_excerpt};
 use crate::report::{Report, has_output_of, stop_notices};
 
 /// Quoted lines for one finding of an incident.
@@ -82,27 +87,15 @@ impl Composer<'_> {
         }
         let named = [&cluster.distribution, &cluster.cni, &cluster.runtime];
         facts.extend(named.into_iter().flatten().map(|it| Phrase::untranslated(products::name(&it.value))));
-        let nodes = NodeCounts::new(cluster);
-        match nodes.total {
-            0 => {}
-            1 => facts.push(phrase!("1 node", "1 个节点")),
-            n => facts.push(phrase!("{n} nodes", "{n} 个节点", n = n)),
-        }
-        if let (Some(control_planes), Some(workers)) = (nodes.control_plane, nodes.worker) {
-            facts.push(phrase!("{n} control-plane", "控制平面 {n}", n = control_planes));
-            facts.push(phrase!("{n} ‹worker|workers›", "工作节点 {n}", n = workers));
-        }
-        if let Some(ready) = nodes.ready {
-            facts.push(phrase!("{n} Ready", "Ready {n}", n = ready));
-        }
-        // A pod that only an event mentions has a presumed status.
-        if cluster.pods.values().any(|it| it.ready.is_some() || it.age_secs.is_some() || !it.containers.is_empty()) {
-            facts.push(phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = cluster.pods.len()));
-            facts.extend(pods_by_status(cluster).into_iter().map(|(status, n)| Phrase::untranslated(format!("{status} {n}"))));
+        if !is_excerpt(self.inputs) {
+            facts.extend(counts(cluster));
         }
         let facts: Vec<String> = facts.iter().map(|fact| self.translate(fact)).collect();
         if !facts.is_empty() {
             self.blocks.push(Block::Title(facts.join(" · ")));
+        }
+        if let Some(totals) = Totals::carried_by(self.inputs) {
+            self.paragraph(&totals.notice());
         }
     }
 
@@ -341,4 +334,28 @@ impl Composer<'_> {
             self.commands(std::iter::once(&gap.step));
         }
     }
+}
+
+/// The numbers of nodes and pods, for the title.
+fn counts(cluster: &Cluster) -> Vec<Phrase> {
+    let mut facts = Vec::new();
+    let nodes = NodeCounts::new(cluster);
+    match nodes.total {
+        0 => {}
+        1 => facts.push(phrase!("1 node", "1 个节点")),
+        n => facts.push(phrase!("{n} nodes", "{n} 个节点", n = n)),
+    }
+    if let (Some(control_planes), Some(workers)) = (nodes.control_plane, nodes.worker) {
+        facts.push(phrase!("{n} control-plane", "控制平面 {n}", n = control_planes));
+        facts.push(phrase!("{n} ‹worker|workers›", "工作节点 {n}", n = workers));
+    }
+    if let Some(ready) = nodes.ready {
+        facts.push(phrase!("{n} Ready", "Ready {n}", n = ready));
+    }
+    // A pod that only an event mentions has a presumed status.
+    if cluster.pods.values().any(|it| it.ready.is_some() || it.age_secs.is_some() || !it.containers.is_empty()) {
+        facts.push(phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = cluster.pods.len()));
+        facts.extend(pods_by_status(cluster).into_iter().map(|(status, n)| Phrase::untranslated(format!("{status} {n}"))));
+    }
+    facts
 }

@@ -9,6 +9,7 @@ use crate::model::node::Node;
 
 /// Numbers of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct NodeCounts {
     /// Nodes in the text.
     pub total: usize,

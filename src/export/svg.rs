@@ -19,6 +19,7 @@ pub mod timeline;
 pub mod tree;
 
 use crate::base::i18n::Lang;
+#[cfg(feature = "web")]
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, is_ground, part_classes};
@@ -27,15 +28,12 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::scene::{Part, Scene};
 
 /// The diagram's style sheet. Its first rule defines the colours of the light theme.
+#[cfg(feature = "internal")]
 const STYLE: &str = include_str!("../../styles/diagram.css");
 
-/// A standalone document with the whole scene in the light theme.
-pub fn svg_file(scene: &Scene, lang: Lang) -> String {
-    document(scene, "", &light_style(), lang)
-}
-
 /// The rules of the style sheet that a file needs, with the colours filled in. Most viewers outside a browser do not know variables.
-fn light_style() -> String {
+#[cfg(feature = "internal")]
+pub(crate) fn light_style() -> String {
     let is_needed = |line: &&str| line.starts_with('.') && line.contains(".dg-") && !line.contains(":hover") && !line.contains(":has(");
     let mut style: String = STYLE.lines().filter(is_needed).collect::<Vec<_>>().join("\n");
     let colours = STYLE.lines().take_while(|it| *it != "}").filter_map(|it| it.trim().strip_suffix(';')?.split_once(": "));
@@ -49,19 +47,21 @@ fn light_style() -> String {
 }
 
 /// The document. `view` is its `viewBox` (empty for the whole scene), and `style` is the CSS to embed.
+#[cfg(feature = "web")]
 pub fn document(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
     let whole = format!("0 0 {} {}", tenths(scene.size.w), tenths(scene.size.h));
     let view = if view.is_empty() { &whole } else { view };
+    file(elements(scene, view, lang), view, style, lang)
+}
+
+/// A document with this content, `viewBox` and CSS.
+pub(crate) fn file(content: Svg, view: &str, style: &str, lang: Lang) -> String {
     let side = |at: usize| view.split(' ').nth(at).unwrap_or("1");
     let root = Svg::element("svg").with("xmlns", "http://www.w3.org/2000/svg").with("viewBox", view);
     // SVG that is shown inside the page uses the page's style sheet. A line break in a text would be written as a visible symbol.
     let style = (!style.is_empty()).then(|| Svg::element("style").around(Svg::Text(style.replace('\n', " "))));
     let mut out = String::new();
-    root.with("width", side(2))
-        .with("height", side(3))
-        .with("lang", lang.tag())
-        .around(svg![style, elements(scene, view, lang)])
-        .write(&mut out);
+    root.with("width", side(2)).with("height", side(3)).with("lang", lang.tag()).around(svg![style, content]).write(&mut out);
     out + "\n"
 }
 

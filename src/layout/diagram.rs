@@ -28,6 +28,7 @@ use crate::layout::architecture::gather::notes;
 use crate::layout::architecture::nodes::names;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::counts::without_partial_counts;
 use crate::layout::diagram::chips::{LOW, group, words};
 use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
@@ -157,7 +158,7 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
     incident_lines::add(report, &focus, &mut scene, &mut all);
     wires::connect(&mut scene, all);
     control::set_purposes(report, &mut scene);
-    scene
+    without_partial_counts(report, scene)
 }
 
 /// An object can belong in two bands, such as a pod that has the name of a missing component. The later part gets a new id.

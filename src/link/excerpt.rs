@@ -233,7 +233,7 @@ impl<'a> Text<'a> {
     }
 }
 
-fn is_prompt(line: &str) -> bool {
+pub(super) fn is_prompt(line: &str) -> bool {
     line.starts_with("$ ") || line.starts_with(HOST_PROMPT)
 }
 

@@ -13,11 +13,16 @@ pub mod locate;
 pub mod mark;
 pub mod path;
 pub mod pointer;
+#[cfg(feature = "internal")]
+pub(crate) mod poster;
 pub mod raster;
 pub mod sheet;
 #[cfg(feature = "internal")]
 pub(crate) mod simulated;
 pub mod steer;
+pub(crate) mod steps;
+#[cfg(feature = "internal")]
+mod symbols;
 
 #[cfg(feature = "web")]
 pub(crate) mod badge;

@@ -3,6 +3,8 @@
 #[cfg(feature = "web")]
 pub(crate) mod address;
 #[cfg(feature = "web")]
+pub(crate) mod assistant;
+#[cfg(feature = "web")]
 pub mod export;
 #[cfg(feature = "web")]
 pub mod export_menu;

@@ -13,6 +13,8 @@ pub(crate) mod dom;
 #[cfg(feature = "web")]
 pub mod evidence;
 #[cfg(feature = "web")]
+pub(crate) mod fetched;
+#[cfg(feature = "web")]
 pub mod flags;
 #[cfg(feature = "web")]
 pub mod focus;

@@ -29,6 +29,8 @@ mod masked;
 pub mod panic_hook;
 #[cfg(feature = "web")]
 mod progress;
+#[cfg(feature = "web")]
+pub(crate) mod sharing;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::modules::ui_worker::*;

@@ -28,7 +28,7 @@ const LAYERS: &[(&str, &str)] = &[
     ("ui", "redact ingest parse model diagnose report collect session explain compare whatif layout link teach export"),
     ("compat", "redact ingest catalogue parse model diagnose report session explain compare whatif layout link teach export ui"),
     ("internal", "redact ingest catalogue parse model diagnose report collect session explain compare whatif layout link teach export ui"),
-    ("bin", "internal redact ingest catalogue diagnose report collect session compare whatif layout link teach export ui"),
+    ("bin", "internal redact ingest catalogue model diagnose report collect session explain compare whatif layout link teach export ui"),
 ];
 
 /// Macros of `base`, which Rust exports at the crate root.

@@ -1,9 +1,10 @@
 //! What the application map shows, and how it is laid out. `map_rules.rs` has the rules that hold for every input.
 
 use porthole::Lang;
+use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
-use porthole::internal::{Symbol, svg_file};
+use porthole::internal::{Poster, Symbol};
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Point;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
@@ -281,7 +282,7 @@ openshift-kube-scheduler            openshift-kube-scheduler-master-0   3/3     
 fn the_example_of_the_start_page_is_whole_and_needs_no_browser() {
     let scene = draw(&read(PREVIEW.1), &DiagramRequest { width: 560, height: 440, namespace: Some("books".to_owned()), ..laptop() });
     assert_eq!((cards(&scene).len(), scene.edges.len()), (7, 7));
-    let file = svg_file(&scene, Lang::En);
+    let file = Poster::new(scene, &Diagnosis::default(), None, &[], Lang::En).svg(None);
     assert!(file.starts_with("<svg xmlns=") && file.contains(">books.example </text>") && !file.contains("var("), "{file}");
     let style = file.split_once("<style>").unwrap().1.split_once("</style>").unwrap().0;
     assert!(style.is_ascii() && style.contains("} .dg-sheet { fill: #"), "{style}");

@@ -2,8 +2,7 @@
 //!
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
-use porthole::internal::calls;
-use porthole::link::for_link;
+use porthole::internal::{Scope, calls};
 use porthole::link::notes::Notes;
 use porthole::redact::aliases::HideOptions;
 use porthole::{Report, Session};
@@ -20,11 +19,11 @@ fn listed(report: &Report) -> Vec<String> {
     if lines.is_empty() { vec!["none".to_owned()] } else { lines }
 }
 
-fn link_text(text: &str, hide: HideOptions) -> String {
+fn link_text(text: &str, scope: Scope, hide: HideOptions) -> String {
     let mut session = Session::default();
     session.add("manifests", text.into());
     let report = session.analyze();
-    for_link(&session, &report, &Notes::default(), hide).parcel.texts.into_iter().map(|it| it.text).collect()
+    scope.link(&session, &report, &Notes::default(), hide).parcel.texts.into_iter().map(|it| it.text).collect()
 }
 
 #[test]
@@ -34,7 +33,7 @@ fn every_form_and_its_link_have_the_expected_calls() {
         let items: Vec<Value> = yaml.split("\n---\n").map(|it| serde_yaml_ng::from_str(it).unwrap()).collect();
         let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
         for text in [yaml, serde_yaml_ng::to_string(&list).unwrap(), serde_json::to_string_pretty(&list).unwrap()] {
-            for text in [link_text(&text, HideOptions::default()), text] {
+            for text in [link_text(&text, Scope::Needed, HideOptions::default()), text] {
                 let report = read(&text);
                 assert_eq!(listed(&report), case.expected, "{}\n{text}", case.name);
                 assert_eq!(report.diagnosis.incidents, [], "{}", case.name);
@@ -46,8 +45,9 @@ fn every_form_and_its_link_have_the_expected_calls() {
 #[test]
 fn a_host_outside_the_cluster_in_a_config_map_can_be_replaced() {
     let config = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  DB_HOST: books.acme.example\n  app.ini: |\n    url=https://pay.acme.example\n";
-    assert_eq!(link_text(config, HideOptions::default()).matches(".acme.example").count(), 2);
-    assert!(!link_text(config, HideOptions { hosts: true, ..HideOptions::default() }).contains("acme"));
+    let everything = |hide| link_text(config, Scope::Everything, hide);
+    assert_eq!(everything(HideOptions::default()).matches(".acme.example").count(), 2);
+    assert!(!everything(HideOptions { hosts: true, ..HideOptions::default() }).contains("acme"));
 }
 
 #[test]
@@ -64,7 +64,7 @@ $ kubectl logs -n harbour dock-6d5f7c9b8d-x2k4q
 $ cat services.yaml
 {SERVICES}"
     );
-    let link = link_text(&text, HideOptions::default());
+    let link = link_text(&text, Scope::Needed, HideOptions::default());
     assert!(!link.contains("s3cr3tpass"));
     for text in [link, text] {
         assert_eq!(listed(&read(&text)), ["dock-6d5f7c9b8d-x2k4q ledger:5432"], "{text}");

@@ -75,7 +75,9 @@ fn a_link_gives_the_same_report() {
         let shared = for_file(&session, &report, &Notes::default(), HideOptions::default());
         let (again, same) = opened(&shared);
         let further = for_file(&again, &same, &Notes::default(), HideOptions::default());
-        if further.parcel.texts != shared.parcel.texts {
+        let size = |it: &ShareInput| it.parcel.texts.iter().map(|it| it.text.len()).sum::<usize>();
+        let (last, after_two) = opened(&further);
+        if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
             changes.push(name);
         }
         // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
@@ -88,7 +90,7 @@ fn a_link_gives_the_same_report() {
             differ.push(format!("{name}\n{}{}", only(&before, &after, '-'), only(&after, &before, '+')));
         }
     }
-    assert!(changes.is_empty(), "handed on again, these are others: {changes:?}");
+    assert!(changes.is_empty(), "handed on again, these grow or change: {changes:?}");
     assert!(differ.is_empty(), "{} of {} differ\n{}", differ.len(), cases.len(), differ.join(""));
 }
 

@@ -5,4 +5,5 @@ mod collect;
 mod commands;
 mod conventions;
 mod diagnose;
+mod handing_over;
 mod short_answer;

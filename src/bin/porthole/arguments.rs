@@ -213,7 +213,7 @@ mod tests {
             ("diagnose x --context a", "--context is an option only of: collect"),
             ("diagnose x --verbose=no", "--verbose does not take a value"),
             ("diagnose x --color", "--color requires a value"),
-            ("diagnose x -o jsno", "text | markdown | json, not \"jsno\" (did you mean json?)"),
+            ("diagnose x -o jsno", "text | markdown | json | assistant, not \"jsno\" (did you mean json?)"),
             ("draw x --format json", "mermaid | drawio | svg, not \"json\""),
             ("lesson a --set many", "a number, not \"many\""),
             ("link a --mask=", "--mask expects a non-empty value"),

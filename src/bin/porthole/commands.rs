@@ -9,8 +9,9 @@ mod drill;
 pub mod explain;
 mod lesson;
 mod link;
+mod mcp;
 pub mod open;
-mod reach;
+pub mod reach;
 mod shell;
 mod whatif;
 
@@ -30,10 +31,12 @@ pub const COMMANDS: &[&Command] = &[
     &draw::DRAW,
     &link::LINK,
     &open::OPEN,
+    &mcp::MCP,
     &lesson::LESSON,
     &drill::DRILL,
     &explain::EXPLAIN,
     &explain::RULES,
+    &about::SCHEMA,
     &shell::COMPLETIONS,
     &shell::MAN,
     &about::LICENSES,

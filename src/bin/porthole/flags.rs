@@ -8,6 +8,7 @@ use porthole::base::i18n::{Phrase, Text};
 use porthole::collect::resources::is_name;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
+use porthole::internal::{MIN_ASSISTANT_SIZE, Scope};
 use porthole::layout::request::Picture;
 use porthole::redact::aliases::HideOptions;
 use porthole::{phrase, text};
@@ -70,6 +71,7 @@ pub const ALWAYS_ACCEPTED: &[Flag] =
     &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF];
 
 const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
+const ASSISTANT: &str = "assistant";
 const DRAWINGS: [(&str, Drawing); 3] = [("mermaid", Drawing::Mermaid), ("drawio", Drawing::Drawio), ("svg", Drawing::Svg)];
 const COLORS: [(&str, ColorChoice); 3] = [("auto", ColorChoice::Auto), ("always", ColorChoice::Always), ("never", ColorChoice::Never)];
 const SEVERITIES: [(&str, Severity); 2] = [("warning", Severity::Warning), ("critical", Severity::Critical)];
@@ -106,6 +108,53 @@ pub const FORMAT: Flag = Flag {
     .short('o')
 };
 
+/// `--format` for the commands that print a diagnosis.
+pub const REPORT_FORMAT: Flag = Flag {
+    value: Value::OneOf(|| [names(&FORMATS), vec![ASSISTANT]].concat()),
+    help: text!(
+        "plain text (default), Markdown for issues and chat, JSON, or a short text for an AI assistant",
+        "供人阅读（默认）、贴到 issue 或聊天中、供程序读取、交给 AI 助手"
+    ),
+    apply: |it, value| {
+        let with_assistant = |others: Phrase| Phrase::untranslated(format!("{} | {ASSISTANT}", others.en));
+        if value == ASSISTANT { set(&mut it.format, Format::Assistant) } else { (FORMAT.apply)(it, value).map_err(with_assistant) }
+    },
+    ..FORMAT
+};
+
+pub const SIZE: Flag = Flag::new(
+    "size",
+    Value::Named(text!("CHARACTERS", "字符数")),
+    text!("the largest size of the text for an assistant (default: 12000)", "交给助手的文本的最大长度（默认：12000）"),
+    |it, value| {
+        let size = value.to_str().and_then(|it| it.parse().ok()).filter(|it| *it >= MIN_ASSISTANT_SIZE);
+        set(&mut it.size, Some(size.ok_or_else(|| phrase!("a number of at least {n}", "不小于 {n} 的数字", n = MIN_ASSISTANT_SIZE))?))
+    },
+);
+
+pub const INCIDENT: Flag = Flag::new(
+    "incident",
+    Value::Named(text!("NUMBER", "编号")),
+    text!(
+        "share only this incident, in a link that fits a chat message; the first is 1",
+        "只分享这一起故障，链接可放进一条聊天消息；编号从 1 开始"
+    ),
+    |it, value| {
+        let index = value.to_str().and_then(|it| it.parse::<usize>().ok()?.checked_sub(1));
+        set(&mut it.scope, Scope::Incident(index.ok_or_else(|| phrase!("a number from 1 on", "从 1 开始的编号"))?))
+    },
+);
+
+pub const FULL: Flag = Flag::new(
+    "full",
+    Value::None,
+    text!(
+        "also share the text that the diagnosis does not need; it is masked, but can hold unrecognised secrets",
+        "同时分享诊断用不到的文本；文本已遮盖，但可能含有未能识别的敏感信息"
+    ),
+    |it, _| set(&mut it.scope, Scope::Everything),
+);
+
 /// `--format` for the commands that have no JSON output.
 pub const PROSE_FORMAT: Flag = Flag {
     value: Value::OneOf(|| vec!["text", "markdown"]),
@@ -115,7 +164,10 @@ pub const PROSE_FORMAT: Flag = Flag {
 
 pub const DRAWING_FORMAT: Flag = Flag {
     value: Value::OneOf(|| names(&DRAWINGS)),
-    help: text!("a flowchart for Markdown (default), or a document for draw.io", "可嵌入 Markdown 的流程图（默认），或 draw.io 文档"),
+    help: text!(
+        "a flowchart for Markdown (default), a document for draw.io, or a picture",
+        "可嵌入 Markdown 的流程图（默认）、draw.io 文档或图片"
+    ),
     apply: |it, value| set(&mut it.drawing, choice(&DRAWINGS, value)?),
     ..FORMAT
 };

@@ -11,6 +11,7 @@ mod gb18030;
 mod help;
 mod inputs;
 mod manual;
+mod mcp;
 mod options;
 mod origins;
 mod output;

@@ -8,6 +8,7 @@ use anstream::ColorChoice;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
+use porthole::internal::Scope;
 use porthole::layout::request::Picture;
 use porthole::phrase;
 use porthole::redact::aliases::HideOptions;
@@ -37,6 +38,10 @@ pub struct Options {
     pub masks: Masks,
     pub hide: HideOptions,
     pub review: bool,
+    /// The value of `--incident` or `--everything`.
+    pub scope: Scope,
+    /// The size of the text for an assistant, in characters.
+    pub size: Option<usize>,
     pub saves: Vec<PathBuf>,
     pub open: bool,
 
@@ -72,6 +77,7 @@ pub enum Format {
     Text,
     Markdown,
     Json,
+    Assistant,
 }
 
 impl Options {

@@ -36,7 +36,7 @@ pub fn pieces(blocks: &[Block], lang: Lang) -> Vec<Piece> {
 pub fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
     match options.format {
         Format::Text => print_pieces(&pieces(blocks, options.lang), options.color),
-        Format::Markdown => print(&markdown(blocks, options.lang)),
+        Format::Markdown | Format::Assistant => print(&markdown(blocks, options.lang)),
         Format::Json => Err(phrase!("--format json is not supported by this command", "该命令不支持 --format json")),
     }
 }

@@ -7,9 +7,10 @@ use porthole::diagnose::rules::RULES;
 use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::json::json;
+use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
-use porthole::internal::{closing_line, headlines};
+use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text, closing_line, headlines, is_incident_excerpt, markdown_map};
 use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
 use porthole::report::{Report, stop_notices};
@@ -17,7 +18,7 @@ use porthole::session::Session;
 
 use crate::analysis::{analyze_masked, line};
 use crate::options::{Format, Options};
-use crate::output::{notice, print_blocks, print_json, print_pieces, print_report_text};
+use crate::output::{self, notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
 use crate::{FAILED, FOUND, NOT_KUBECTL, save};
 
@@ -26,7 +27,7 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
     session.dismiss(options.dismissals.clone());
     let report = analyze_masked(&mut session, options);
     let printed = print(&session, &report, options);
-    if let Some((kept, all)) = cut_lines(&report.sources) {
+    if let Some((kept, all)) = cut_lines(&report.sources).filter(|_| !is_incident_excerpt(&report)) {
         let excerpt = phrase!(
             "this is an excerpt with {kept} of {all} lines; pods that the incidents do not affect were left out",
             "这是节选：共 {all} 行，只含其中 {kept} 行；与故障无关的 Pod 已略去",
@@ -53,8 +54,17 @@ fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Ph
                 if options.verbose { (compose(report, lang, &quote), Phrase::default()) } else { summary(report, lang, &quote) };
             print_report_text(&blocks, &more, &closing_line(report, lang), options)
         }
-        Format::Markdown => print_blocks(&compose(report, lang, &quote), options),
+        Format::Markdown => output::print(&(markdown(&compose(report, lang, &quote), lang) + &markdown_map(report, lang))),
+        Format::Assistant if !report.understood() => print_blocks(&compose(report, lang, &quote), options),
+        Format::Assistant => output::print(&for_assistant(session, report, options)),
     }
+}
+
+/// The text for an assistant. With `--full`, it has the lines around each error.
+pub fn for_assistant(session: &Session, report: &Report, options: &Options) -> String {
+    let lines = |source, from, to| session.lines(source, from, to);
+    let source = Source { quote: &|span| line(session, span), lines: (options.scope == Scope::Everything).then_some(&lines) };
+    assistant_text(report, options.lang, &source, options.size.unwrap_or(ASSISTANT_SIZE))
 }
 
 /// Lines are not wrapped, so that other programs can count and search them.

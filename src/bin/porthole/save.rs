@@ -9,9 +9,10 @@ use std::path::{Path, PathBuf};
 use porthole::base::i18n::Phrase;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::ingest::link_format::Payload;
+use porthole::internal::Scope;
+use porthole::link::ShareInput;
 use porthole::link::excerpt::Detail;
 use porthole::link::notes::Notes;
-use porthole::link::{ShareInput, for_file};
 use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;
@@ -96,14 +97,19 @@ pub fn write(session: &Session, report: &Report, options: &Options) -> Result<()
 /// Prints a notice for each thing that the recipient will not see.
 pub fn report_losses(shared: &ShareInput, options: &Options) {
     let shortened = match shared.detail {
+        _ if options.scope == Scope::Everything => Some(phrase!(
+            "--full shares all of the input; a secret that Porthole does not recognise is shared too",
+            "--full 会分享全部输入；Porthole 未能识别的敏感信息也会一并分享"
+        )),
         Detail::Whole => None,
+        _ if options.scope != Scope::Needed => None,
         Detail::ReportSummary => Some(phrase!(
-            "to keep the link short, healthy pods have one row each; --save cluster.porthole keeps everything",
-            "为了缩短链接，没有问题的 Pod 各只用一行概括；--save cluster.porthole 可保留全部内容"
+            "to keep the link short, healthy pods have one row each; --save cluster.porthole keeps every object",
+            "为了缩短链接，没有问题的 Pod 各只用一行概括；--save cluster.porthole 可保留所有对象"
         )),
         Detail::Incidents => Some(phrase!(
-            "the link has only the incidents and the affected pods; --save cluster.porthole keeps everything",
-            "链接只包含各故障及受影响的 Pod；--save cluster.porthole 可保留全部内容"
+            "the link has only the incidents and the affected pods; --save cluster.porthole keeps every object",
+            "链接只包含各故障及受影响的 Pod；--save cluster.porthole 可保留所有对象"
         )),
     };
     let differs = shared.differs.then(|| {
@@ -118,7 +124,7 @@ pub fn report_losses(shared: &ShareInput, options: &Options) {
 pub fn payload(session: &Session, report: &Report, options: &Options) -> Result<Payload, Phrase> {
     let masked = |it: &Dismissal| Dismissal { reason: options.masks.apply(&it.reason).into_owned(), ..it.clone() };
     let notes = Notes { dismissals: options.dismissals.iter().map(masked).collect(), ..Notes::default() };
-    let shared = for_file(session, report, &notes, options.hide);
+    let shared = options.scope.file(session, report, &notes, options.hide);
     report_losses(&shared, options);
     Some(shared.parcel).filter(|it| !it.is_too_large()).ok_or_else(|| {
         phrase!(

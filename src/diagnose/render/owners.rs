@@ -10,7 +10,7 @@ use crate::diagnose::candidate::Candidate;
 use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::read::Input;
-use crate::model::object_ref::ObjectRef;
+use crate::model::object_ref::{NODE, ObjectRef};
 use crate::model::pod::Pod;
 use crate::phrase;
 
@@ -44,7 +44,7 @@ impl<'a> Owners<'a> {
     pub(super) fn name_objects(&self, finding: &mut Finding) {
         let objects: Vec<ObjectRef> = finding.objects().take(MAX_COMPARED).cloned().collect();
         for Evidence { span, note } in finding.evidence.iter_mut().take(MAX_COMPARED) {
-            let is_named = |id: &&ObjectRef| id.kind != Kind::Cluster && !id.is_stand_in() && !id.name.is_empty();
+            let is_named = |id: &&ObjectRef| id.kind != Kind::Cluster && !id.is_stand_in() && !["", NODE].contains(&id.name.as_str());
             let Some(owner) = self.owner(*span, &objects).filter(is_named) else { continue };
             // A pod that only an event mentions is sighted at that event, whose line need not name it.
             let is_own_row =

@@ -6,9 +6,11 @@ use serde::Serialize;
 
 use crate::export::counts::NodeCounts;
 
-/// The whole document.
+/// The report of `porthole diagnose --format json`. Later versions can add fields.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Document<'a> {
+    /// The version of this format: 1.
     pub(super) schema: u32,
     /// Why reading stopped before the end of the input, if it did.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -21,10 +23,12 @@ pub struct Document<'a> {
     pub(super) clusters: Vec<ClusterJson<'a>>,
     pub(super) findings: Vec<FindingJson<'a>>,
     pub(super) incidents: Vec<IncidentJson<'a>>,
+    /// What the input does not cover.
     pub(super) not_judged: Vec<GapJson<'a>>,
     /// Differences between outputs of one object.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) changes: Vec<ChangeJson<'a>>,
+    /// The kind of answer; see docs/verdicts.md.
     pub(super) verdict: &'static str,
     /// Errors in the text that nothing explains.
     pub(super) unexplained: Vec<UnexplainedJson<'a>>,
@@ -35,6 +39,7 @@ pub struct Document<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct ResolvedJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
@@ -45,6 +50,7 @@ pub(super) struct ResolvedJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct SourceJson<'a> {
     pub(super) name: &'a str,
     pub(super) blocks: Vec<BlockJson<'a>>,
@@ -53,23 +59,27 @@ pub(super) struct SourceJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct BlockJson<'a> {
     pub(super) format: &'a str,
     pub(super) resource: Option<&'a str>,
     pub(super) command: Option<&'a str>,
     pub(super) namespace: Option<&'a str>,
+    /// The first and the last line, from 1.
     pub(super) lines: (u32, u32),
     pub(super) rows: u32,
     pub(super) issues: Vec<IssueJson<'a>>,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct IssueJson<'a> {
     pub(super) line: Option<u32>,
     pub(super) message: &'a str,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct ClusterJson<'a> {
     /// Its name, if there are several.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -84,19 +94,23 @@ pub(super) struct ClusterJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct PodsJson<'a> {
     pub(super) total: usize,
     pub(super) by_status: BTreeMap<&'a str, usize>,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct FindingJson<'a> {
     pub(super) id: String,
     /// Its index in `clusters`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
     pub(super) rule: &'a str,
+    #[cfg_attr(test, schemars(extend("enum" = ["critical", "warning", "info"])))]
     pub(super) severity: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = ["certain", "likely", "possible"])))]
     pub(super) confidence: &'static str,
     pub(super) subject: ObjectJson<'a>,
     pub(super) title: &'a str,
@@ -114,6 +128,7 @@ pub(super) struct FindingJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct HunkJson {
     pub(super) source: String,
     pub(super) line: u32,
@@ -124,6 +139,7 @@ pub(super) struct HunkJson {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct ObjectJson<'a> {
     pub(super) kind: &'a str,
     pub(super) namespace: Option<&'a str>,
@@ -131,14 +147,17 @@ pub(super) struct ObjectJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct StepJson<'a> {
     pub(super) command: &'a str,
     pub(super) node: Option<&'a str>,
     pub(super) purpose: &'a str,
+    /// Whether the command only reads.
     pub(super) safe: bool,
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct EvidenceJson<'a> {
     pub(super) source: String,
     pub(super) line: u32,
@@ -147,14 +166,20 @@ pub(super) struct EvidenceJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct IncidentJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
+    /// The id of the finding that is the cause.
     pub(super) root: String,
+    /// The ids of the findings that follow from it.
     pub(super) symptoms: Vec<String>,
+    #[cfg_attr(test, schemars(extend("enum" = ["critical", "warning", "info"])))]
     pub(super) severity: &'static str,
+    #[cfg_attr(test, schemars(extend("enum" = ["certain", "likely", "possible"])))]
     pub(super) confidence: &'static str,
     pub(super) headline: &'a str,
+    /// The impact.
     pub(super) hit: Vec<&'a str>,
     pub(super) still_works: Vec<&'a str>,
     pub(super) at_risk: Vec<&'a str>,
@@ -162,6 +187,7 @@ pub(super) struct IncidentJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct GapJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
@@ -170,6 +196,7 @@ pub(super) struct GapJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct UnexplainedJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
@@ -180,6 +207,7 @@ pub(super) struct UnexplainedJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct ChangeJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) cluster: Option<usize>,
@@ -190,9 +218,26 @@ pub(super) struct ChangeJson<'a> {
 }
 
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct ValueJson<'a> {
     pub(super) value: &'a str,
     pub(super) source: String,
     pub(super) line: u32,
     pub(super) text: String,
+}
+
+#[cfg(test)]
+mod tests {
+    use schemars::generate::SchemaSettings;
+
+    use super::Document;
+
+    /// After changing the types, copy the schema that this test prints into `report.schema.json`.
+    #[test]
+    fn the_published_schema_matches_the_types() {
+        let mut schema = SchemaSettings::draft2020_12().for_serialize().into_generator().into_root_schema_for::<Document<'_>>();
+        schema.insert("title".to_owned(), "Porthole report".into());
+        let generated = serde_json::to_string_pretty(&schema).unwrap() + "\n";
+        assert!(include_str!("report.schema.json") == generated, "{generated}");
+    }
 }

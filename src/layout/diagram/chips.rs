@@ -34,7 +34,7 @@ pub(super) fn words(phrase: Phrase) -> Caption {
     Caption::Words(phrase)
 }
 
-pub(super) fn group(by: &str, name: &str) -> PartId {
+pub(crate) fn group(by: &str, name: &str) -> PartId {
     PartId::Group { by: by.to_owned(), name: name.to_owned() }
 }
 

@@ -5,9 +5,8 @@ use crate::base::order::Set;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::is_prompt;
 use crate::report::SourceReport;
+use crate::report::excerpt::{self, FILTER};
 
-/// Ends the command of a cut list; `290 of 10048 lines` follows.
-const FILTER: &str = " | grep -f incidents # ";
 /// The namespace where a missing pod is a fault by itself.
 const SYSTEM: &str = "kube-system";
 
@@ -55,10 +54,7 @@ pub fn cut(texts: &[Named], left_out: &LeftOut<'_>) -> Vec<Named> {
 
 /// The kept and the original number of lines of the cut lists in these sources.
 pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
-    let commands = sources.iter().flat_map(|it| &it.blocks).filter_map(|it| it.command.as_deref());
-    let counts = commands.filter_map(|it| it.rsplit_once(FILTER)?.1.strip_suffix(" lines")?.split_once(" of "));
-    let counts = counts.filter_map(|(kept, all)| Some((kept.parse().ok()?, all.parse().ok()?)));
-    counts.reduce(|a: (u64, u64), b| (a.0 + b.0, a.1 + b.1))
+    excerpt::cut_lines(sources)
 }
 
 /// Appends one command with its filtered output.

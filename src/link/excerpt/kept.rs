@@ -34,7 +34,7 @@ impl Kept {
             let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
             for fact in &cluster.logs {
-                log_lines.push((place(fact.span), 0));
+                log_lines.push((place(fact.span), if fact.last_span == fact.span { fact.count.saturating_sub(1) } else { 0 }));
                 // The first and last line are enough; the others are the same.
                 if fact.last_span != fact.span {
                     log_lines.push((place(fact.last_span), fact.count.saturating_sub(2)));

@@ -17,6 +17,7 @@ use crate::ui::drill::strings;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
 use crate::ui::share::export::saves_drill;
+use crate::ui::share::review::drill_review;
 use crate::ui::share::strings as share;
 use crate::ui::widgets::link_field::{link_field, whole};
 use crate::ui::widgets::modal::modal;
@@ -42,6 +43,7 @@ pub fn drill_overlay(app: &App) -> Html {
                             { file(app, made, false, strings::FILE, share::FILE_WHY) }
                         </div>
                         <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
+                        { drill_review(app, &made.payload) }
                         { for_trainer(app, made) }
                     </>
                 },

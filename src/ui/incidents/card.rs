@@ -12,6 +12,7 @@ use crate::ui::incidents::steps::{all_evidence, chain};
 use crate::ui::incidents::trail::trail;
 use crate::ui::incidents::verdict::{copy_summary, fix, meta};
 use crate::ui::incidents::{headline_strings, strings as incidents};
+use crate::ui::share::assistant::AssistantFold;
 use crate::ui::state::view::View;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::prose::prose;
@@ -20,6 +21,7 @@ use crate::ui::widgets::severity::{severity_class, severity_mark};
 /// The steps with their proof and the fix. Everything else is in one fold.
 pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
     let root = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root));
+    let is_cause_known = app.state.analysis.as_ref().is_some_and(|it| it.brief.diagnosis.causes.contains(&incident.root));
     let next = app.state.next_steps();
     let further: Vec<Step> = next.iter().skip(1).copied().cloned().collect();
     let label = if incident.alternatives.is_empty() { incidents::DETAILS } else { incidents::DETAILS_AND_CAUSES };
@@ -31,6 +33,7 @@ pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
             if app.state.view == View::Fault { { fault_view(app) } }
             // Otherwise the verdict shows the fix.
             if !next.is_empty() && !app.state.is_proved() { { fix(app, incident) } }
+            if !is_cause_known { <AssistantFold app={app.clone()} is_prominent=true /> }
             { copy_summary(app) }
             <details class="incident-more">
                 <summary>{ app.t(label) }</summary>

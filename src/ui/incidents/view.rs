@@ -19,6 +19,7 @@ use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::incidents::trail::trail;
 use crate::ui::incidents::verdict::verdict;
+use crate::ui::share::assistant::AssistantFold;
 use crate::ui::share::notice::shared_notice;
 use crate::ui::sources::secrets::secrets_card;
 use crate::ui::state::msg::Msg;
@@ -51,6 +52,7 @@ pub fn findings(app: &App) -> Html {
                 } else {
                     { trail(app) }
                     { unexplained(app, &diagnosis.unexplained) }
+                    if !diagnosis.unexplained.is_empty() { <AssistantFold app={app.clone()} is_prominent=true /> }
                     if is_calm { { about_cluster(app) } }
                     if app.state.view == View::Fault { { fault_view(app) } }
                 }

@@ -8,20 +8,23 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::export::captions::caption_text;
-use crate::export::drawio::drawio;
 use crate::export::file_name::file_name;
-use crate::export::mermaid::mermaid;
 use crate::ingest::link_format::wrapped::file_of_link;
+use crate::layout::diagram::{DiagramRequest, diagram_request};
+use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Scene};
+use crate::link::COMFORTABLE;
+use crate::link::scope::Scope;
 use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::diagram::file::svg;
+use crate::ui::diagram::poster::Poster;
 use crate::ui::share::address::summary_link;
 use crate::ui::share::export_strings as strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::clipboard::copy;
+use crate::ui::worker::sharing::SharingRequest;
 
 #[wasm_bindgen]
 extern "C" {
@@ -88,11 +91,15 @@ pub enum ExportTarget {
 
 /// A callback that downloads all inputs as a `.porthole` file or, with `as_page`, as a self-contained HTML page.
 pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
+    saves_file(app, as_page, Scope::Needed)
+}
+
+pub(super) fn saves_file(app: &App, as_page: bool, scope: Scope) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
         let app = app.clone();
         spawn_local(async move {
-            let Ok(shared) = app.services.client.share(true, app.state.hide).await else {
+            let Ok(shared) = app.services.client.handover(SharingRequest::File(scope, app.state.hide)).await else {
                 return app.send(Msg::Exported(strings::NO_REPORT.phrase()));
             };
             save(&app, &cluster_name(&app), "", &shared.payload, as_page);
@@ -129,7 +136,10 @@ pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
         spawn_local(async move {
             let (client, hide) = (&app.services.client, app.state.hide);
             let incident = app.state.shown_incident().map_or(0, |(at, _)| at);
-            let Ok(shared) = client.share(false, hide).await else { return };
+            let Ok(mut shared) = client.share(false, hide).await else { return };
+            if shared.payload.len() > COMFORTABLE && app.state.shown_incident().is_some() {
+                shared = client.handover(SharingRequest::Link(Scope::Incident(incident), hide)).await.unwrap_or(shared);
+            }
             if let Ok(text) = client.summary(incident, app.lang(), hide, &summary_link(&app, &shared)).await {
                 copy(&app, &text, name.into());
             }
@@ -177,34 +187,46 @@ async fn text_of(app: &App, format: Format, target: ExportTarget) -> Option<Stri
     if matches!(format, Format::Markdown | Format::Json) {
         return app.services.client.report(format == Format::Json, lang).await.ok();
     }
-    // The architecture in the page is folded to fit. A file has room for all of it.
-    let is_folded = target != ExportTarget::Seen && app.state.layout_request().is_none() && !app.state.hides_states();
-    let whole = app.state.analysis.as_ref().filter(|_| is_folded && app.state.namespace().is_none()).map(|it| it.scene.clone());
-    let scene = whole.or_else(|| app.state.scene().map(|it| it.0))?;
-    let say = |caption: &_| caption_text(caption, lang);
+    let analysis = app.state.analysis.as_ref()?;
+    let scene = if target == ExportTarget::Seen { app.state.scene().map(|it| (*it.0).clone()) } else { whole_scene(app).await }?;
+    let about: Vec<&str> =
+        analysis.brief.handles.get(analysis.brief.shown).into_iter().chain(&analysis.brief.newest_time).map(String::as_str).collect();
+    let mut poster = Poster::new(scene, &analysis.brief.diagnosis, app.state.drawn_incident(), &about, lang);
+    // The picture of a lesson must not give away the answer.
+    if app.state.hides_states() {
+        poster.remove_answer();
+    }
+    hide_long_names(app, &mut poster).await?;
     let picture = match format {
-        Format::Mermaid => mermaid(&scene, &say, lang),
-        Format::Drawio => drawio(&scene, &say, lang),
-        _ => {
-            let view = if target == ExportTarget::Seen { seen() } else { String::new() };
-            svg(&with_long_names_hidden(app, &scene).await?, &view, &picture_style(), lang)
-        }
+        Format::Mermaid => poster.mermaid(),
+        Format::Drawio => poster.drawio(),
+        _ if target == ExportTarget::Seen => svg(&poster.scene, &seen(), &picture_style(), lang),
+        _ => poster.svg(Some(&picture_style())),
     };
     Some(app.services.client.masks().apply(&picture).into_owned())
 }
 
-/// Masks the long names in a scene. This must precede painting, which may truncate a name so that no mask matches it.
-async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
+/// The scene of the current view. The architecture in the page is folded to fit, but a file has room for all of it.
+async fn whole_scene(app: &App) -> Option<Scene> {
+    if app.state.layout_request().is_some() || app.state.hides_states() {
+        return app.state.scene().map(|it| (*it.0).clone());
+    }
+    let (incident, namespace) = (app.state.drawn_incident(), app.state.namespace().map(str::to_owned));
+    app.services.client.diagram(&DiagramRequest { incident, namespace, ..diagram_request(&LayoutRequest::default()) }).await.ok()
+}
+
+/// Masks the long names in a poster. This must precede painting, which may truncate a name so that no mask matches it.
+async fn hide_long_names(app: &App, poster: &mut Poster) -> Option<()> {
     /// No chip is too narrow for a text this short.
     const NEVER_CUT: usize = 8;
-    let (mut scene, client) = (scene.clone(), &app.services.client);
+    let (scene, client) = (&mut poster.scene, &app.services.client);
     let captions = scene.parts.iter_mut().flat_map(|it| &mut it.captions);
     let texts = captions.filter_map(|it| match it {
         Caption::Name(text) | Caption::Verbatim(text) => Some(text),
         Caption::Words(phrase) | Caption::Field(phrase) => Some(if app.lang() == Lang::En { &mut phrase.en } else { &mut phrase.zh }),
         _ => None,
     });
-    let texts: Vec<&mut String> = texts.filter(|it| it.len() > NEVER_CUT).collect();
+    let texts: Vec<&mut String> = texts.chain(&mut poster.texts).filter(|it| it.len() > NEVER_CUT).collect();
     let all = texts.iter().map(|it| it.replace('\n', " ")).collect::<Vec<_>>().join("\n");
     let mut all = client.masks().apply(&all).into_owned();
     if app.state.hide != HideOptions::default() {
@@ -213,5 +235,5 @@ async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
     for (text, hidden) in texts.into_iter().zip(all.split('\n')) {
         hidden.clone_into(text);
     }
-    Some(scene)
+    Some(())
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::link::excerpt::cut::cut_lines;
+use crate::report::excerpt::{Totals, cut_lines};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings;
@@ -14,12 +14,13 @@ pub fn shared_notice(app: &App) -> Html {
     let Some(((version, _), summary)) = app.state.shared_by.as_ref().zip(summary) else { return Html::default() };
     // Output that the user has added can be newer than the snapshot.
     let time = summary.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
+    let excerpt = Totals::carried_by(&summary.sources).map(Totals::notice).or_else(|| cut_lines(&summary.sources).map(share::excerpt));
     html! {
         <p class="shared-notice">
             { icon(Glyph::Share) }
             <span>
                 { app.p(&headline_strings::snapshot(time)) }{ " " }
-                if let Some(lines) = cut_lines(&summary.sources) { <strong>{ app.p(&share::excerpt(lines)) }</strong>{ " " } }
+                if let Some(excerpt) = &excerpt { <strong>{ app.p(excerpt) }</strong>{ " " } }
                 <span class="soft">{ app.p(&share::shared_by(version)) }</span>
             </span>
         </p>

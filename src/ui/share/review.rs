@@ -3,21 +3,24 @@
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ingest::link_format::Payload;
 use crate::link::excerpt::Detail;
 use crate::link::review::review_text;
+use crate::link::scope::Scope;
 use crate::link::{Handover, MOST};
 use crate::redact::masks::Masks;
+use crate::teach::drill::Drill;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::strings as share;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::dom::element;
+use crate::ui::widgets::fetched::use_fetched;
 use crate::ui::widgets::focus::focus;
+use crate::ui::worker::sharing::SharingRequest;
 
 /// The id of the field for text to mask.
 const FIELD: &str = "share-mask";
@@ -29,6 +32,7 @@ pub(crate) struct Props {
     pub app: App,
     /// The current link; `None` while it is being made.
     pub shared: Option<Rc<Handover>>,
+    pub file_scope: Scope,
 }
 
 /// What the section shows of one link.
@@ -42,29 +46,17 @@ struct Content {
 }
 
 #[function_component]
-pub(crate) fn ShareReview(Props { app, shared }: &Props) -> Html {
+pub(crate) fn ShareReview(Props { app, shared, file_scope }: &Props) -> Html {
     let wants_files = use_state(|| false);
-    let content = use_state(|| None::<Content>);
-    let latest_request = use_mut_ref(|| 0_u32);
     let has_link = shared.as_ref().is_none_or(|it| it.payload.len() <= MOST);
     let of_files = *wants_files || !has_link;
-    let (fetching, set_content) = (app.clone(), content.setter());
-    use_effect_with((shared.clone(), of_files), move |(shared, of_files)| {
-        set_content.set(None);
-        *latest_request.borrow_mut() += 1;
-        let (request, of_files) = (*latest_request.borrow(), *of_files);
-        if let Some(shared) = shared.clone() {
-            spawn_local(async move {
-                let content = fetch(&fetching, &shared, of_files).await;
-                if *latest_request.borrow() == request {
-                    set_content.set(content);
-                }
-            });
-        }
+    let (fetching, scope) = (app.clone(), *file_scope);
+    let content = use_fetched((shared.clone(), of_files), move |(shared, of_files)| async move {
+        fetch(&fetching, &*shared?, of_files.then_some(scope)).await
     });
     let files_differ = has_link && (*wants_files || shared.as_ref().is_some_and(|it| it.detail != Detail::Whole));
     let toggle = Callback::from(move |_: Event| wants_files.set(!*wants_files));
-    let content = content.as_ref();
+    let content = content.as_deref();
     html! {
         <div class="share-review">
             <p class="soft">{ app.t(share::REVIEW_WHY) }</p>
@@ -81,13 +73,35 @@ pub(crate) fn ShareReview(Props { app, shared }: &Props) -> Html {
 }
 
 /// The text of the link or of the files; `None` if the worker has failed.
-async fn fetch(app: &App, shared: &Handover, of_files: bool) -> Option<Content> {
+async fn fetch(app: &App, shared: &Handover, of_files: Option<Scope>) -> Option<Content> {
     let client = &app.services.client;
-    let mut text =
-        if of_files { client.file_text(app.state.hide).await.ok()? } else { review_text(&Payload::of_link(&shared.payload).ok()?) };
+    let mut text = match of_files {
+        Some(scope) => client.shared_text(SharingRequest::FileText(scope, app.state.hide)).await.ok()?,
+        None => review_text(&Payload::of_link(&shared.payload).ok()?),
+    };
     let is_cut = text.len() > MAX_SHOWN;
     text.truncate(text.floor_char_boundary(MAX_SHOWN));
     Some(Content { text: text.into(), is_cut, counts: client.mask_counts().await.ok()? })
+}
+
+/// The text of a drill, in a fold, with the field for more masks.
+pub(crate) fn drill_review(app: &App, payload: &str) -> Html {
+    let texts = Drill::of_link(payload).map(|it| it.texts).unwrap_or_default();
+    let mut text = review_text(&Payload { texts, ..Payload::default() });
+    let is_cut = text.len() > MAX_SHOWN;
+    text.truncate(text.floor_char_boundary(MAX_SHOWN));
+    html! {
+        <details class="share-replaced">
+            <summary>{ app.t(share::REVIEW) }</summary>
+            <section class="share-review">
+                <p class="soft">{ app.t(share::DRILL_REVIEW_WHY) }</p>
+                <textarea readonly=true rows="7" wrap="off" aria-label={app.t(share::SHARED_TEXT)} value={text} />
+                if is_cut { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::CUT) }</span></p> }
+                { form(app) }
+                { list(app, &[]) }
+            </section>
+        </details>
+    }
 }
 
 /// Changes the masks and discards the link and the drill that were made without the change.

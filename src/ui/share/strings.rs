@@ -21,8 +21,8 @@ pub const FROM_FILE: Text = text!(
     "本页面是从文件打开的，没有可供发送的网址。请发送这段文本：把它粘贴到任意 Porthole 页面，就能看到同样的内容。"
 );
 pub const BRIEF: Text = text!(
-    "To keep the link short, healthy pods have one row each. The files below contain everything.",
-    "为了缩短链接，没有问题的 Pod 各只用一行概括。下面的文件包含全部内容。"
+    "To keep the link short, healthy pods have one row each. The files contain every object.",
+    "为了缩短链接，没有问题的 Pod 各只用一行概括。文件则包含所有对象。"
 );
 #[cfg(feature = "web")]
 pub(super) const DIFFERS: Text = text!(
@@ -31,8 +31,31 @@ pub(super) const DIFFERS: Text = text!(
 );
 pub const INCIDENTS: Text = text!(
     "The full text does not fit in a link. This link contains the incidents, their evidence and the affected pods. The files \
-    below contain everything.",
-    "全部文本放不进链接。这个链接包含各故障及其证据，以及受影响的 Pod。下面的文件包含全部内容。"
+    contain every object.",
+    "全部文本放不进链接。这个链接包含各故障及其证据，以及受影响的 Pod。文件则包含所有对象。"
+);
+#[cfg(feature = "web")]
+pub(super) const ONE_INCIDENT: Text = text!(
+    "This link has the open incident, its proof and the objects on its path. The files contain every object.",
+    "这个链接包含当前故障、它的证据以及所涉及的对象。文件则包含所有对象。"
+);
+#[cfg(feature = "web")]
+pub(super) const SCOPE: Text = text!("What to share", "分享的范围");
+#[cfg(feature = "web")]
+pub(super) const WHOLE_DIAGNOSIS: Text = text!("The whole diagnosis", "完整诊断");
+#[cfg(feature = "web")]
+pub(super) const THIS_INCIDENT: Text = text!("This incident only", "仅这起故障");
+#[cfg(feature = "web")]
+pub(super) const EVERYTHING: Text = text!("Everything, masked", "全部文本（已遮盖）");
+#[cfg(feature = "web")]
+pub(super) const EVERYTHING_WARNING: Text = text!(
+    "This adds all logs, annotations and scripts. They can hold secrets that Porthole does not recognise, so review the text below.",
+    "这会加入所有日志、注解和脚本，其中可能含有 Porthole 无法识别的敏感信息，请检查下方的文本。"
+);
+#[cfg(feature = "web")]
+pub(super) const DRILL_REVIEW_WHY: Text = text!(
+    "A drill keeps whole outputs, so that its commands can be answered. They can hold secrets that Porthole does not recognise.",
+    "演练会保留完整的输出，以便回答学员的命令，其中可能含有 Porthole 无法识别的敏感信息。"
 );
 pub const SURVIVES: Text = text!("Where a link of this length works", "这个长度的链接在哪些地方能完整送达");
 pub const QR: Text = text!("QR code", "二维码");
@@ -41,9 +64,8 @@ pub const CHAT: Text = text!("Chats and issues", "聊天和 issue");
 pub const TOO_LONG: Text = text!("too long", "过长");
 pub const FITS: Text = text!("fits", "可以");
 pub const TAKE_FILE: Text =
-    text!("Many apps truncate links this long. Send one of the files instead.", "链接很长，许多程序会把它截断。请改为发送下面的文件。");
-pub const NO_LINK: Text =
-    text!("This is too large for a link. Send one of the files instead.", "内容太多，无法放进链接。请改为发送下面的文件。");
+    text!("Many apps truncate links this long. Send one of the files instead.", "链接很长，许多程序会把它截断。请改为发送文件。");
+pub const NO_LINK: Text = text!("This is too large for a link. Send one of the files instead.", "内容太多，无法放进链接。请改为发送文件。");
 pub const HIDDEN: Text = text!("Hidden from others", "对他人隐藏的内容");
 pub const SECRETS: Text = text!("Recognised secrets", "能识别的敏感信息");
 pub const ADDRESSES: Text = text!("IP addresses", "IP 地址");

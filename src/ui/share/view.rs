@@ -1,64 +1,133 @@
 //! The share dialog: a link with its length and a QR code, the masking options, and files.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::link::Handover;
 use crate::link::excerpt::Detail;
+use crate::link::scope::Scope;
+use crate::link::{COMFORTABLE, Handover};
 use crate::redact::aliases::{AliasKind, HideOptions, Replacement};
 use crate::ui::context::App;
 use crate::ui::drill::strings as drill;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::strings as lesson;
 use crate::ui::share::address::address;
-use crate::ui::share::export::hands_over;
+use crate::ui::share::assistant::AssistantFold;
+use crate::ui::share::export::saves_file;
 use crate::ui::share::review::ShareReview;
 use crate::ui::share::strings as share;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::state::{Overlay, Run};
+use crate::ui::widgets::fetched::use_fetched;
 use crate::ui::widgets::link_field::link_field;
 use crate::ui::widgets::modal::modal;
+use crate::ui::worker::sharing::SharingRequest;
 
 /// Maximum number of replacements listed. The most frequent come first.
 const MAX_REPLACEMENTS: usize = 200;
 
 pub fn share_overlay(app: &App) -> Html {
+    modal(app, "share", share::SHARE, html! { <ShareDialog app={app.clone()} /> })
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    app: App,
+}
+
+#[function_component]
+fn ShareDialog(Props { app }: &Props) -> Html {
+    let choice = use_state(|| None::<Scope>);
     // While an analysis runs, the link in the state may lack a mask that was just added.
-    let shared = app.state.told.shared.as_ref().filter(|_| app.state.run == Run::Idle).map(|(_, it)| it.clone());
-    let content = html! {
+    let usual =
+        app.state.told.shared.as_ref().filter(|(hide, _)| app.state.run == Run::Idle && *hide == app.state.hide).map(|(_, it)| it.clone());
+    let is_long = |it: &Rc<Handover>| address(app, it).0.len() > COMFORTABLE;
+    // The link of a lesson must carry the whole cluster.
+    let incident = app.state.shown_incident().filter(|_| app.state.view != View::Lesson).map(|(at, _)| Scope::Incident(at));
+    let mut scopes: Vec<Scope> = [Some(Scope::Needed), incident, Some(Scope::Everything)].into_iter().flatten().collect();
+    if incident.is_some() && usual.as_ref().is_some_and(is_long) {
+        scopes.swap(0, 1);
+    }
+    let scope = choice.or(scopes.first().copied()).unwrap_or_default();
+    let fetching = app.clone();
+    let chosen = use_fetched((usual.clone(), scope), move |(usual, scope)| async move {
+        usual.filter(|_| scope != Scope::Needed)?;
+        fetching.services.client.handover(SharingRequest::Link(scope, fetching.state.hide)).await.ok()
+    });
+    let shared = if scope == Scope::Needed { usual } else { chosen };
+    // Files have no size limit, so they are not cut down to one incident.
+    let file_scope = if scope == Scope::Everything { scope } else { Scope::Needed };
+    let files = html! {
+        <>
+            <h3>{ app.t(share::FILES) }</h3>
+            <div class="share-files">
+                { file(app, true, file_scope, share::PAGE, share::PAGE_WHY) }
+                { file(app, false, file_scope, share::FILE, share::FILE_WHY) }
+            </div>
+        </>
+    };
+    let are_files_first = shared.as_ref().is_some_and(is_long);
+    html! {
         <>
             <p>{ app.t(if app.state.view == View::Lesson { lesson::FOR_ALL_WHY } else { share::LINK_WHY }) }</p>
+            { scope_choice(app, &scopes, scope, &choice.setter()) }
+            if are_files_first { { files.clone() } }
             { match &shared {
-                Some(shared) => link(app, shared),
+                Some(shared) => link(app, shared, scope),
                 None => html! { <p class="soft" role="status">{ app.t(share::PACKING) }</p> },
             } }
             <h3>{ app.t(share::HIDDEN) }</h3>
             { hiding(app) }
             { replaced(app) }
             <h3>{ app.t(share::REVIEW) }</h3>
-            <ShareReview app={app.clone()} {shared} />
-            <h3>{ app.t(share::FILES) }</h3>
-            <div class="share-files">
-                { file(app, true, share::PAGE, share::PAGE_WHY) }
-                { file(app, false, share::FILE, share::FILE_WHY) }
-            </div>
+            <ShareReview app={app.clone()} {shared} {file_scope} />
+            if !are_files_first { { files } }
+            <AssistantFold app={app.clone()} />
             <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Drill)))}>{ icon(Glyph::Target) }{ app.t(drill::INSTEAD) }</button>
             <p class="export-said" role="status">
                 if let Some(outcome) = &app.state.exported { { app.p(outcome) } }
             </p>
         </>
-    };
-    modal(app, "share", share::SHARE, content)
+    }
 }
 
-fn link(app: &App, shared: &Handover) -> Html {
-    let detail = match shared.detail {
-        Detail::Whole => Html::default(),
-        Detail::ReportSummary => html! { <p class="soft">{ app.t(share::BRIEF) }</p> },
-        Detail::Incidents => html! { <p class="soft">{ app.t(share::INCIDENTS) }</p> },
+fn scope_choice(app: &App, scopes: &[Scope], chosen: Scope, choose: &UseStateSetter<Option<Scope>>) -> Html {
+    let option = |scope: Scope| {
+        let name = match scope {
+            Scope::Needed => share::WHOLE_DIAGNOSIS,
+            Scope::Incident(_) => share::THIS_INCIDENT,
+            Scope::Everything => share::EVERYTHING,
+        };
+        let choose = choose.clone();
+        let onchange = Callback::from(move |_: Event| choose.set(Some(scope)));
+        html! { <label key={name.en()}><input type="radio" name="share-scope" checked={scope == chosen} {onchange} />{ app.t(name) }</label> }
     };
-    let detail = html! { <>{ detail }if shared.differs { <p class="soft" role="alert">{ app.t(share::DIFFERS) }</p> }</> };
+    html! {
+        <>
+            <div class="share-hide" role="radiogroup" aria-label={app.t(share::SCOPE)}>{ for scopes.iter().copied().map(option) }</div>
+            if chosen == Scope::Everything {
+                <p class="source-problem" role="alert">{ icon(Glyph::Look) }<span>{ app.t(share::EVERYTHING_WARNING) }</span></p>
+            }
+        </>
+    }
+}
+
+fn link(app: &App, shared: &Handover, scope: Scope) -> Html {
+    let detail = match shared.detail {
+        Detail::Whole => None,
+        Detail::ReportSummary => Some(share::BRIEF),
+        Detail::Incidents if scope == Scope::Needed => Some(share::INCIDENTS),
+        Detail::Incidents => Some(share::ONE_INCIDENT),
+    };
+    let detail = html! {
+        <>
+            if let Some(text) = detail { <p class="soft">{ app.t(text) }</p> }
+            if shared.differs { <p class="soft" role="alert">{ app.t(share::DIFFERS) }</p> }
+        </>
+    };
     link_field(app, &address(app, shared), share::LINK, share::FROM_FILE, detail)
 }
 
@@ -99,9 +168,9 @@ fn replaced(app: &App) -> Html {
     }
 }
 
-fn file(app: &App, as_page: bool, name: Text, why: Text) -> Html {
+fn file(app: &App, as_page: bool, scope: Scope, name: Text, why: Text) -> Html {
     html! {
-        <button type="button" class="start-card" onclick={hands_over(app, as_page)}>
+        <button type="button" class="start-card" onclick={saves_file(app, as_page, scope)}>
             <span class="start-card-title">{ icon(Glyph::Save) }{ app.t(name) }</span>
             <span class="soft">{ app.t(why) }</span>
         </button>

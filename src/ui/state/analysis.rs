@@ -6,7 +6,6 @@ use std::rc::Rc;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::base::span::Span;
-use crate::diagnose::chain_steps::is_restatement;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::layout::scene::Scene;
@@ -15,6 +14,7 @@ use crate::model::part::PartId;
 use crate::ui::diagram::chain::Step;
 use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::locate::locate;
+use crate::ui::diagram::steps;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::worker::report_summary::ReportSummary;
 
@@ -102,34 +102,12 @@ impl Analysis {
 
     /// The effects of an incident, grouped into steps by cause and rule. Restatements are left out.
     pub fn effects(&self, incident: usize) -> impl Iterator<Item = &[Effect]> {
-        let rule = |it: &Effect| self.finding(it.finding).map(|finding| &finding.rule);
-        let diagnosis = &*self.brief.diagnosis;
-        let incident = diagnosis.incidents.get(incident);
-        let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
-        let effects = incident.map_or(&[][..], |it| &it.effects);
-        effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b)).filter(move |group| group.iter().any(is_step))
+        steps::effects(&self.brief.diagnosis, incident)
     }
 
     /// The steps of an incident for the diagram: the root, the effects, and then the impact, numbered as in the incident's card.
     pub fn chain(&self, incident: usize) -> Vec<Step> {
-        let Some(root) = self.brief.diagnosis.incidents.get(incident).map(|it| it.root) else { return Vec::new() };
-        let mut members = vec![vec![root]];
-        let mut steps = vec![Step { after: None, about: self.about(&[root]) }];
-        for effects in self.effects(incident) {
-            let findings: Vec<usize> = effects.iter().map(|it| it.finding).collect();
-            let after = effects.first().and_then(|it| members.iter().position(|of| of.contains(&it.cause)));
-            steps.push(Step { after: after.or(Some(0)), about: self.about(&findings) });
-            members.push(findings);
-        }
-        let affected = self.brief.diagnosis.incidents.get(incident).map_or(&[][..], |it| &it.affected);
-        // The entry is the last in that list, and must get one of the few markers.
-        let ends = affected.iter().rev().take(1).chain(affected);
-        steps.extend((!affected.is_empty()).then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
-        steps
-    }
-
-    fn about(&self, findings: &[usize]) -> Vec<Vec<ObjectRef>> {
-        findings.iter().filter_map(|at| self.finding(*at)).map(|it| it.objects().take(8).cloned().collect()).collect()
+        steps::steps(&self.brief.diagnosis, incident)
     }
 
     /// Every part that an incident touches, each once.

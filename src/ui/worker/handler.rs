@@ -79,6 +79,8 @@ impl Handler {
             Request::Summary { incident, lang, hide, link } => state.summary(incident, lang, hide, &link).map(Response::Text),
             Request::Share { whole, hide } => state.share(whole, hide).map(Response::Handover),
             Request::FileText(hide) => state.file_text(hide).map(Response::Text),
+            #[cfg(feature = "web")]
+            Request::Sharing(request) => state.answer_sharing(&request),
             Request::Disguise { text, hide } => state.disguise(&text, hide).map(Response::Text),
             Request::MakeDrill { question } => state.make_drill(&question).map(Response::MadeDrill),
             Request::OpenDrill { payload } => Some(Response::OpenedDrill(player.open(&payload))),

@@ -117,6 +117,8 @@ pub enum Request {
         payload: String,
         command: String,
     },
+    #[cfg(feature = "web")]
+    Sharing(super::sharing::SharingRequest),
 }
 
 /// The worker's answer to one [`Request`]. It borrows from the report when it is encoded, and owns its data when it is decoded.

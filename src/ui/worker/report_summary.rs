@@ -11,9 +11,10 @@ use crate::compare::comparison::Comparison;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::follow_up::Round;
 use crate::diagnose::glance::incident_age;
-use crate::explain::overview::{Fact, overview};
+use crate::explain::overview::{Fact, overview, properties};
 use crate::model::cluster::Cluster;
 use crate::model::moment::all_moments;
+use crate::report::excerpt::is_excerpt;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
 
@@ -57,18 +58,19 @@ pub struct ReportSummary<'a> {
 
 impl<'a> ReportSummary<'a> {
     pub fn new(report: &'a Report) -> Self {
+        let is_excerpt = is_excerpt(&report.sources);
         let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
         Self {
             sources: Cow::Borrowed(&report.sources),
             diagnosis: Cow::Borrowed(&report.diagnosis),
             rounds: Cow::Borrowed(&[]),
             compared: Cow::Borrowed(&[]),
-            facts: overview(&report.cluster),
+            facts: if is_excerpt { properties(&report.cluster) } else { overview(&report.cluster) },
             clusters: report.clusters().into_iter().map(|(cluster, _)| cluster.label()).collect(),
             handles: report.clusters().into_iter().filter_map(|(cluster, _)| cluster.handle().map(str::to_owned)).collect(),
             called: export_name(&report.cluster),
             shown: report.shown,
-            weak: if report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
+            weak: if is_excerpt || report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),

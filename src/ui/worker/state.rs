@@ -35,6 +35,7 @@ use crate::session::Session;
 use crate::teach::drill::make::make;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step, questions, steps};
+use crate::ui::diagram::steps::markdown_map;
 use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
 use crate::ui::worker::masked::MaskedCopy;
@@ -243,41 +244,52 @@ impl WorkerState {
     }
 
     /// The session and the report that everything shared is made from.
-    fn shared(&self) -> Option<(&Session, &Report)> {
+    pub(super) fn shared(&self) -> Option<(&Session, &Report)> {
         self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (&self.session, it)))
+    }
+
+    /// The session that shared lines of a source are read from.
+    pub(super) fn shared_session(&self, source: u32) -> &Session {
+        self.masked().map_or_else(|| self.session_of(source), |it| &it.session)
+    }
+
+    /// The index of an incident in the report that is shared. Masks can change the order.
+    pub(super) fn shared_incident(&self, incident: usize) -> usize {
+        self.masked().zip(self.report.as_ref()).map_or(incident, |(it, original)| it.incident(original, incident, &self.masks))
     }
 
     /// The whole report as JSON or as Markdown.
     pub fn report(&self, as_json: bool, lang: Lang) -> Option<String> {
         let (_, report) = self.shared()?;
         let quote = |span: Span| {
-            let session = self.masked().map_or_else(|| self.session_of(span.source.0), |it| &it.session);
-            let (source, number, text) = session.line_text(span);
+            let (source, number, text) = self.shared_session(span.source.0).line_text(span);
             Line { source, number, text }
         };
         if as_json {
             return serde_json::to_string_pretty(&json(report, lang, &quote)).ok();
         }
-        Some(markdown(&compose(report, lang, &quote), lang))
+        Some(markdown(&compose(report, lang, &quote), lang) + &markdown_map(report, lang))
     }
 
     /// The summary of an incident, with `link` as its last line.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
-        let (original, (_, report)) = (self.report.as_ref()?, self.shared()?);
-        let incident = self.masked().map_or(incident, |it| it.incident(original, incident, &self.masks));
-        let text = summary(report, incident, lang);
+        let (_, report) = self.shared()?;
+        let text = summary(report, self.shared_incident(incident), lang);
         let text = if hide == HideOptions::default() { text } else { aliases(report, hide).text(&text) };
         Some(if link.is_empty() { text } else { [&text, link].join("\n") })
     }
 
     /// Packs the inputs for sharing: all of them for a file (`whole`), or an excerpt for a link.
     pub fn share(&self, whole: bool, hide: HideOptions) -> Option<Handover> {
-        let mut shared = self.share_input(whole, hide)?;
+        Some(self.handover(self.share_input(whole, hide)?))
+    }
+
+    pub(super) fn handover(&self, mut shared: ShareInput) -> Handover {
         if self.masked().is_some() {
             // The copy has no secrets left to count.
             shared.replaced = [masked_secrets(&self.session), shared.replaced].concat();
         }
-        Some(shared.handover())
+        shared.handover()
     }
 
     /// The text that a shared file contains.
@@ -287,9 +299,13 @@ impl WorkerState {
 
     fn share_input(&self, whole: bool, hide: HideOptions) -> Option<ShareInput> {
         let (session, report) = self.shared()?;
-        let (corrections, dismissals) = session.notes();
-        let notes = Notes { corrections, dismissals, cluster: self.last_options.cluster, ..Notes::default() };
+        let notes = self.notes(session);
         Some(if whole { for_file(session, report, &notes, hide) } else { for_link(session, report, &notes, hide) })
+    }
+
+    pub(super) fn notes(&self, session: &Session) -> Notes {
+        let (corrections, dismissals) = session.notes();
+        Notes { corrections, dismissals, cluster: self.last_options.cluster, ..Notes::default() }
     }
 
     /// A drill made from the inputs, with `question` as its task unless that is empty.

@@ -33,6 +33,17 @@ pub const VERSION: Command = Command {
     run: |_| print(concat!("porthole ", env!("CARGO_PKG_VERSION"), "\n")).map(|()| 0),
 };
 
+pub const SCHEMA: Command = Command {
+    name: "schema",
+    operands: Operands::None,
+    summary: text!("print the JSON Schema of the JSON report", "输出 JSON 报告的 JSON Schema"),
+    paragraphs: &[text!("Prints the JSON Schema of the report that --format json gives.", "输出 --format json 所生成报告的 JSON Schema。")],
+    flags: &[],
+    tables: &[],
+    examples: &["porthole schema > report.schema.json"],
+    run: |_| print(porthole::internal::REPORT_SCHEMA).map(|()| 0),
+};
+
 pub const LICENSES: Command = Command {
     name: "licenses",
     operands: Operands::None,

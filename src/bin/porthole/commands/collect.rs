@@ -10,7 +10,9 @@ use crate::collector::flags::{
     AS, AS_GROUP, AUTHORITY, CERTIFICATE, CERTIFICATE_KEY, CLIENT, CLUSTER, CONTEXT, INSECURE, KUBECONFIG, SERVER, TOKEN, USER,
 };
 use crate::collector::{Ending, collect};
-use crate::flags::{ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, NAMESPACE, OPEN, QUIET, SAVE, TIMEOUT, VERBOSE};
+use crate::flags::{
+    ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FULL, JSON, MASK, NAMESPACE, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, TIMEOUT, VERBOSE,
+};
 use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
 use crate::save::{self, Content};
@@ -49,10 +51,12 @@ pub const COLLECT: Command = Command {
             "把遮盖后的收集结果写入文件：页面（.html）、可在页面中打开的文件（.porthole），其他扩展名则为文本；可重复使用"
         )),
         OPEN,
+        FULL,
         VERBOSE,
         QUIET,
-        FORMAT,
+        REPORT_FORMAT,
         JSON,
+        SIZE,
         FAIL_ON,
         DISMISS,
         MASK,

@@ -91,7 +91,7 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
             let more = if is_whole { Phrase::default() } else { phrase!("more changes and evidence", "更多变化和依据") };
             print_report_text(&blocks, &more, &printable(comparison.headline.get(lang), usize::MAX), options)
         }
-        Format::Text | Format::Markdown => print_blocks(&compose_comparison(&comparison, names, lang, &quote), options),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&compose_comparison(&comparison, names, lang, &quote), options),
     }?;
     Ok(if first.understood() && second.understood() { verdict(&comparison, options.fail_on) } else { NOT_KUBECTL })
 }

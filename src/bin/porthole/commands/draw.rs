@@ -1,10 +1,7 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
-use porthole::export::captions::caption_text;
-use porthole::export::drawio::drawio;
-use porthole::export::mermaid::mermaid;
-use porthole::internal::svg_file;
+use porthole::internal::Poster;
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::text;
@@ -37,11 +34,13 @@ pub const DRAW: Command = Command {
 fn draw(options: &Options) -> Result<u8, Phrase> {
     let (_, report) = analyzed(&options.paths(0)?, options)?;
     let scene = layout(&report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
-    let translate = |caption: &_| caption_text(caption, options.lang);
+    let time = report.cluster.now.as_ref().map(|it| it.value.utc());
+    let about: Vec<&str> = report.cluster.name.iter().chain(&time).map(String::as_str).collect();
+    let poster = Poster::new(scene, &report.diagnosis, Some(0), &about, options.lang);
     print(&match options.drawing {
-        Drawing::Mermaid => mermaid(&scene, &translate, options.lang),
-        Drawing::Drawio => drawio(&scene, &translate, options.lang),
-        Drawing::Svg => svg_file(&scene, options.lang),
+        Drawing::Mermaid => poster.mermaid(),
+        Drawing::Drawio => poster.drawio(),
+        Drawing::Svg => poster.svg(None),
     })?;
     Ok(exit_code(&report, None))
 }

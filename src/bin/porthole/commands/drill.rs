@@ -5,7 +5,9 @@ use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
 use porthole::base::i18n::{Lang, Phrase};
+use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::wrapped::drill_of_file;
+use porthole::link::review::review_text;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::Exercise;
 use porthole::teach::drill::make::make;
@@ -16,7 +18,7 @@ use super::open::payload;
 use super::{Command, Operands, Table};
 use crate::NOT_KUBECTL;
 use crate::analysis::analyzed;
-use crate::flags::MASK;
+use crate::flags::{MASK, REVIEW};
 use crate::options::Options;
 use crate::output::print;
 
@@ -38,7 +40,13 @@ pub const DRILL: Command = Command {
             "路径的写法与 diagnose 相同；链接是页面生成的演练链接，要用引号括起来。命令从标准输入读取，每行一条；路径为 - 时从终端读取。"
         ),
     ],
-    flags: &[MASK],
+    flags: &[
+        MASK,
+        REVIEW.with_help(text!(
+            "print the text that a shared drill contains, instead of running it",
+            "不运行演练，而是输出分享演练时所包含的文本"
+        )),
+    ],
     tables: &[Table {
         title: text!("Commands in addition to kubectl", "kubectl 之外的命令"),
         rows: &[
@@ -59,6 +67,9 @@ pub const DRILL: Command = Command {
 /// Runs the drill until the user exits or the commands end.
 fn drill(options: &Options) -> Result<u8, Phrase> {
     let (paths, lang) = (options.paths(0)?, options.lang);
+    if options.review {
+        return print(&review_text(&Payload { texts: load_drill(&paths, options)?.texts, ..Payload::default() })).map(|()| 0);
+    }
     let terminal = paths.iter().any(|path| path.as_os_str() == "-").then(open_terminal).transpose()?;
     let exercise = Exercise::new(load_drill(&paths, options)?);
     if !exercise.is_playable() {
@@ -128,7 +139,8 @@ fn load_drill(paths: &[PathBuf], options: &Options) -> Result<Drill, Phrase> {
         }
     }
     let (session, report) = analyzed(paths, options)?;
-    Ok(make(&session, &report, false))
+    // A drill that is shared from the page has pseudonyms.
+    Ok(make(&session, &report, options.review))
 }
 
 fn solution(exercise: &Exercise, lang: Lang) -> String {

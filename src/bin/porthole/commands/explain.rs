@@ -40,7 +40,7 @@ pub const RULES: Command = Command {
 fn rules(options: &Options) -> Result<u8, Phrase> {
     match options.format {
         Format::Json => print_json(&rules_json(options.lang)),
-        Format::Text | Format::Markdown => print_blocks(&handbook::rules(options.lang), options),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&handbook::rules(options.lang), options),
     }
     .map(|()| 0)
 }
@@ -65,7 +65,7 @@ fn explain(options: &Options) -> Result<u8, Phrase> {
     }
     match options.format {
         Format::Json => print_json(&explanation_json(&name, options.lang)),
-        Format::Text | Format::Markdown => print_blocks(&blocks, options),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks, options),
     }
     .map(|()| 0)
 }

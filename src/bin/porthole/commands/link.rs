@@ -1,14 +1,15 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
 use porthole::base::i18n::{Phrase, thousands};
+use porthole::internal::Scope;
 use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
-use porthole::link::{COMFORTABLE, MOST, for_link};
+use porthole::link::{COMFORTABLE, MOST};
 use porthole::{phrase, text};
 
 use super::{Command, PATHS};
 use crate::analysis::analyzed;
-use crate::flags::{HIDE, MASK, REVIEW, SAVE};
+use crate::flags::{FULL, HIDE, INCIDENT, MASK, REVIEW, SAVE};
 use crate::options::Options;
 use crate::output::{notice, print};
 use crate::{NOT_KUBECTL, save};
@@ -23,11 +24,17 @@ pub const LINK: Command = Command {
             "输出链接中地址之后的部分。输入的内容就在链接里，不会上传任何数据。"
         ),
         text!(
+            "Annotations, scripts, log lines and fields of custom resources are left out unless the diagnosis or the diagram depends on them.",
+            "注解、脚本、日志行和自定义资源的字段，只有诊断或图用得到时才会放入链接。"
+        ),
+        text!(
             "Porthole masks the secrets that it recognises, but can miss some. Review the text before you share it.",
             "Porthole 会遮盖能识别的敏感信息，但可能有遗漏。分享前请检查链接中的文本。"
         ),
     ],
     flags: &[
+        INCIDENT,
+        FULL,
         REVIEW,
         MASK,
         HIDE,
@@ -37,7 +44,11 @@ pub const LINK: Command = Command {
         )),
     ],
     tables: &[],
-    examples: &["porthole link --review outputs/ | less", "porthole link --mask acme-corp --mask \"$DB_PASSWORD\" outputs/"],
+    examples: &[
+        "porthole link --incident 1 dump.tar.gz",
+        "porthole link --review outputs/ | less",
+        "porthole link --mask acme-corp --mask \"$DB_PASSWORD\" outputs/",
+    ],
     run: link,
 };
 
@@ -47,12 +58,22 @@ fn link(options: &Options) -> Result<u8, Phrase> {
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
+    if let Scope::Incident(at) = options.scope
+        && at >= report.diagnosis.incidents.len()
+    {
+        return Err(phrase!(
+            "there is no incident {number}; the input has {n}, and `porthole -q` lists them",
+            "没有第 {number} 起故障；输入中共有 {n} 起，可用 `porthole -q` 列出",
+            number = at + 1,
+            n = report.diagnosis.incidents.len()
+        ));
+    }
     if !options.saves.is_empty() {
         // A file is never shortened, so it can contain more than a link.
         let reviewed = || print(&review_text(&save::payload(&session, &report, options)?));
         return if options.review { reviewed() } else { save::write(&session, &report, options) }.map(|()| 0);
     }
-    let shared = for_link(&session, &report, &Notes::default(), options.hide);
+    let shared = options.scope.link(&session, &report, &Notes::default(), options.hide);
     save::report_losses(&shared, options);
     let payload = shared.parcel;
     if options.review {
@@ -81,8 +102,8 @@ fn length_warning(length: usize) -> Option<Phrase> {
         _ => return None,
     };
     Some(phrase!(
-        "this link has {length} characters, and {risk}; share a file instead: add --save cluster.porthole",
-        "此链接有 {length} 个字符，{risk}；请改用文件分享：加上 --save cluster.porthole",
+        "this link has {length} characters, and {risk}; add --incident 1 for a shorter link, or --save cluster.porthole for a file",
+        "此链接有 {length} 个字符，{risk}；加上 --incident 1 可缩短链接，加上 --save cluster.porthole 可改用文件分享",
         length = thousands(length as u64),
         risk = risk
     ))

@@ -67,7 +67,7 @@ fn check(options: &Options) -> Result<u8, Phrase> {
         .map_err(|problem| Phrase::untranslated(translate(&problem, lang)))?;
     match options.format {
         Format::Json => print_json(&to_json(&answer, &session, lang)),
-        Format::Text | Format::Markdown => print_blocks(&blocks(&answer, &session, lang), options),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks(&answer, &session, lang), options),
     }?;
     Ok(match answer.outcome {
         Outcome::Passes => 0,
@@ -86,7 +86,7 @@ fn line(hop: &Hop, session: &Session) -> Option<(String, u32, String)> {
     Some((printable(&source, MAX_CHARS), number, printable(&quoted, MAX_CHARS)))
 }
 
-fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
+pub fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
     let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
     for hop in &answer.hops {
         let label =

@@ -23,6 +23,7 @@ use crate::ui::worker::client::{Body, Client, invalid_response};
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::protocol::{AnalysisOptions, Request, Response};
 use crate::ui::worker::report_summary::ReportSummary;
+use crate::ui::worker::sharing::SharingRequest;
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
 
@@ -175,9 +176,14 @@ impl Client {
         content!(MaskCounts, self.call_masked(Request::MaskCounts).await?)
     }
 
-    /// Fetches the text that a shared file contains.
-    pub(crate) async fn file_text(&self, hide: HideOptions) -> Result<String, Fault> {
-        content!(Text, self.call_masked(Request::FileText(hide)).await?)
+    /// Packs the inputs for a link or a file.
+    pub(crate) async fn handover(&self, request: SharingRequest) -> Result<Handover, Fault> {
+        content!(Handover, self.call_masked(Request::Sharing(request)).await?)
+    }
+
+    /// Fetches the text of a shared file, or the text for an assistant.
+    pub(crate) async fn shared_text(&self, request: SharingRequest) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Sharing(request)).await?)
     }
 
     /// Creates a drill from the inputs.

@@ -1,0 +1,227 @@
+//! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
+
+use std::cell::OnceCell;
+
+use porthole::base::kind::Kind;
+use porthole::diagnose::reach::reach;
+use porthole::explain::find::find;
+use porthole::export::clean::printable;
+use porthole::export::document::{Block, Quotation};
+use porthole::export::markdown::markdown;
+use porthole::internal::{ASSISTANT_SIZE, Scope, Source, incident_blocks, object_blocks, shareable_session};
+use porthole::model::object_ref::ObjectRef;
+use porthole::report::Report;
+use porthole::session::Session;
+use serde_json::{Map, Value, json};
+
+use crate::analysis::line;
+use crate::commands::reach::blocks as reach_blocks;
+use crate::options::Options;
+use crate::report::for_assistant;
+
+/// Objects and lines in the reply to a search.
+const MAX_MATCHES: usize = 40;
+const MAX_LINE_CHARS: usize = 300;
+const CUT: &str = "[Cut at the size limit. Ask for less, or start the server with a larger --size.]\n";
+
+/// The text of a reply, or of an error.
+type Outcome = Result<String, String>;
+
+struct Tool {
+    name: &'static str,
+    description: &'static str,
+    /// The name, JSON type and description of each argument. The first `required` of them must be given.
+    arguments: &'static [(&'static str, &'static str, &'static str)],
+    required: usize,
+    run: fn(&Tools<'_>, &Value) -> Outcome,
+}
+
+const TOOLS: [Tool; 5] = [
+    Tool {
+        name: "diagnosis",
+        description: "The cluster in a few lines, its incidents with their proof, unexplained errors, and what the input does not show.",
+        arguments: &[],
+        required: 0,
+        run: |tools, _| Ok(for_assistant(&tools.session, &tools.report, tools.options)),
+    },
+    Tool {
+        name: "incident",
+        description: "One incident in full: cause, proof, fix, effects and impact.",
+        arguments: &[("number", "integer", "Its place in the diagnosis, from 1.")],
+        required: 1,
+        run: |tools, arguments| tools.incident(arguments),
+    },
+    Tool {
+        name: "object",
+        description: "One Kubernetes object with its state, findings, events and log.",
+        arguments: &[
+            ("name", "string", "Its exact name."),
+            ("kind", "string", "Such as Pod or deploy."),
+            ("namespace", "string", "Its namespace."),
+        ],
+        required: 1,
+        run: |tools, arguments| tools.object(arguments),
+    },
+    Tool {
+        name: "search",
+        description: "Finds objects by name, kind, namespace, label, node, image or status, and lines that contain the query.",
+        arguments: &[(
+            "query",
+            "string",
+            "Words, in any case. ns:, kind:, node:, image:, status: or label: restricts a word to that property.",
+        )],
+        required: 1,
+        run: |tools, arguments| tools.search(arguments),
+    },
+    Tool {
+        name: "reach",
+        description: "Whether one workload can connect to another, judged from DNS, Services and NetworkPolicies. No connection is made.",
+        arguments: &[
+            ("from", "string", "A workload or pod: NAME or NAMESPACE/NAME."),
+            ("to", "string", "A workload, Service, DNS name or URL, optionally with :PORT."),
+        ],
+        required: 2,
+        run: |tools, arguments| tools.reach(arguments),
+    },
+];
+
+/// The tools, as `tools/list` describes them.
+pub fn list() -> Vec<Value> {
+    let describe = |tool: &Tool| {
+        let properties =
+            tool.arguments.iter().map(|(name, kind, about)| ((*name).to_owned(), json!({ "type": kind, "description": about })));
+        let required: Vec<&str> = tool.arguments.iter().take(tool.required).map(|it| it.0).collect();
+        json!({
+            "name": tool.name,
+            "description": tool.description,
+            "inputSchema": { "type": "object", "properties": properties.collect::<Map<_, _>>(), "required": required },
+            "annotations": { "readOnlyHint": true, "openWorldHint": false },
+        })
+    };
+    TOOLS.iter().map(describe).collect()
+}
+
+pub struct Tools<'a> {
+    session: Session,
+    report: Report,
+    options: &'a Options,
+    /// The text that a link may carry, made at the first request for an object or a search.
+    shareable: OnceCell<(Session, Report)>,
+}
+
+impl<'a> Tools<'a> {
+    pub fn new(session: Session, report: Report, options: &'a Options) -> Self {
+        Self { session, report, options, shareable: OnceCell::new() }
+    }
+
+    /// `None` if no tool has this name.
+    pub fn call(&self, name: &str, arguments: &Value) -> Option<Outcome> {
+        let tool = TOOLS.iter().find(|it| it.name == name)?;
+        let size = self.options.size.unwrap_or(ASSISTANT_SIZE);
+        Some((tool.run)(self, arguments).map(|text| bounded(text, size)).map_err(|problem| bounded(problem, size)))
+    }
+
+    /// The text that objects and searches are answered from.
+    fn served(&self) -> (&Session, &Report) {
+        if self.options.scope == Scope::Everything {
+            return (&self.session, &self.report);
+        }
+        let (session, report) = self.shareable.get_or_init(|| {
+            let mut session = shareable_session(&self.session, &self.report);
+            let report = session.analyze();
+            (session, report)
+        });
+        (session, report)
+    }
+
+    fn incident(&self, arguments: &Value) -> Outcome {
+        let index = arguments.get("number").and_then(Value::as_u64).and_then(|it| usize::try_from(it).ok()?.checked_sub(1));
+        let blocks = index.and_then(|at| incident_blocks(&self.report, at, self.options.lang, &|span| line(&self.session, span)));
+        let problem =
+            || format!("`number` must be the number of an incident. The diagnosis has {}.", self.report.diagnosis.incidents.len());
+        Ok(markdown(&blocks.ok_or_else(problem)?, self.options.lang))
+    }
+
+    fn object(&self, arguments: &Value) -> Outcome {
+        let (name, (session, report)) = (required(arguments, "name")?, self.served());
+        let (kind, namespace) = (optional(arguments, "kind")?.map(Kind::parse), optional(arguments, "namespace")?);
+        let cluster = &report.cluster;
+        let all = cluster.pods.keys().chain(cluster.others.keys()).chain(cluster.nodes.values().map(|it| &it.id));
+        let fits = |id: &&ObjectRef| {
+            id.name == name
+                && kind.as_ref().is_none_or(|it| *it == id.kind)
+                && namespace.is_none_or(|it| id.namespace.as_deref() == Some(it))
+        };
+        match all.filter(fits).take(MAX_MATCHES).collect::<Vec<_>>().as_slice() {
+            [] => Err("The input has no such object. Use `search` to find its name.".to_owned()),
+            [id] => {
+                let source =
+                    Source { quote: &|span| line(session, span), lines: Some(&|source, from, to| session.lines(source, from, to)) };
+                Ok(markdown(&object_blocks(report, id, self.options.lang, &source), self.options.lang) + self.omissions())
+            }
+            several => Err(format!(
+                "Several objects have this name. Give `kind` and `namespace`: {}",
+                several.iter().map(|it| full_name(it)).collect::<Vec<_>>().join(", ")
+            )),
+        }
+    }
+
+    fn search(&self, arguments: &Value) -> Outcome {
+        let (query, (session, report)) = (required(arguments, "query")?, self.served());
+        let objects = find(report, query);
+        let (wanted, mut lines, mut count) = (query.to_lowercase(), Vec::new(), 0);
+        session.walk(&mut |source, number, text| {
+            if text.to_lowercase().contains(&wanted) {
+                count += 1;
+                let file = report.sources.get(source as usize).filter(|_| count <= MAX_MATCHES);
+                lines.extend(file.map(|it| Quotation {
+                    place: printable(&format!("{}:{number}", it.name), MAX_LINE_CHARS),
+                    text: printable(text.trim(), MAX_LINE_CHARS),
+                    note: String::new(),
+                }));
+            }
+        });
+        let label = |what: &str, all: usize| Block::Label(format!("{what}: {} of {all} shown", all.min(MAX_MATCHES)));
+        let mut blocks = vec![label("Objects", objects.len())];
+        blocks.extend(objects.iter().take(MAX_MATCHES).map(|it| Block::Item { depth: 0, text: full_name(it) }));
+        blocks.push(label("Lines", count));
+        blocks.extend((count > 0).then_some(Block::Quotes(lines)));
+        Ok(markdown(&blocks, self.options.lang) + self.omissions())
+    }
+
+    fn reach(&self, arguments: &Value) -> Outcome {
+        let (lang, (session, report)) = (self.options.lang, self.served());
+        let answer = reach(&report.cluster, required(arguments, "from")?, required(arguments, "to")?);
+        Ok(markdown(&reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, session, lang), lang))
+    }
+
+    /// Keeps the assistant from concluding that a line does not exist.
+    fn omissions(&self) -> &'static str {
+        if self.options.scope == Scope::Everything {
+            return "";
+        }
+        "\nLog lines, annotations and scripts that the diagnosis does not need are withheld. The user can serve them with --full.\n"
+    }
+}
+
+fn optional<'a>(arguments: &'a Value, name: &str) -> Result<Option<&'a str>, String> {
+    let value = arguments.get(name).filter(|it| !it.is_null());
+    value.map(|it| it.as_str().map(str::trim).ok_or_else(|| format!("`{name}` must be a string."))).transpose()
+}
+
+fn required<'a>(arguments: &'a Value, name: &str) -> Result<&'a str, String> {
+    optional(arguments, name)?.filter(|it| !it.is_empty()).ok_or_else(|| format!("`{name}` is required."))
+}
+
+fn full_name(id: &ObjectRef) -> String {
+    printable(&format!("{} {}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name)), MAX_LINE_CHARS)
+}
+
+/// The first whole lines that fit, and a line that says so. That line comes first, because the cut can leave a code block open.
+fn bounded(text: String, size: usize) -> String {
+    if text.chars().count() <= size {
+        return text;
+    }
+    let head: String = text.chars().take(size.saturating_sub(CUT.len())).collect();
+    [CUT, head.rsplit_once('\n').map_or(head.as_str(), |(lines, _)| lines)].concat()
+}

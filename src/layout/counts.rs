@@ -1,0 +1,27 @@
+//! Removes from the scene of an excerpt the counts that would differ from the sender's.
+
+use crate::layout::scene::{Caption, Scene, Shape};
+use crate::report::Report;
+use crate::report::excerpt::{Totals, is_excerpt};
+
+pub(super) fn without_partial_counts(report: &Report, mut scene: Scene) -> Scene {
+    if !is_excerpt(&report.sources) {
+        return scene;
+    }
+    // The excerpt for one incident has all pods of a workload, or none.
+    let has_whole_workloads = Totals::carried_by(&report.sources).is_some();
+    for part in &mut scene.parts {
+        let is_workload = has_whole_workloads && matches!(part.shape, Shape::App(_));
+        part.captions.retain(|it| match it {
+            Caption::ReadyOf(..) => is_workload,
+            Caption::PodsReady(..) | Caption::NodesReady(..) | Caption::Workloads(_) | Caption::Services(_) => false,
+            _ => true,
+        });
+        for caption in &mut part.captions {
+            if let Caption::ProductCount(id, _) = caption {
+                *caption = Caption::Product(std::mem::take(id));
+            }
+        }
+    }
+    scene
+}

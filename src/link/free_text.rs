@@ -1,0 +1,149 @@
+//! Leaves out free text that nothing shown depends on: annotations, scripts, log lines and the fields of custom resources.
+//!
+//! Such text can hold a secret under any name or none, so masking cannot be relied on there.
+
+use std::collections::BTreeSet;
+
+use crate::base::kind::is_foreign;
+use crate::base::span::Span;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::glance::next_steps;
+use crate::ingest::link_format::Payload;
+use crate::link::opened;
+use crate::link::reduce::Reducer;
+use crate::link::reduce::fields::Field;
+use crate::link::reduce::outline::{Item, Outline};
+use crate::model::graph::State;
+use crate::report::{Report, is_redundant};
+
+/// Fields whose keys the user or a driver chooses.
+const FREE_MAPS: [&str; 5] = ["annotations", "parameters", "volumeattributes", "options", "mountoptions"];
+/// The fields of a custom resource that Kubernetes defines, in YAML and in a description.
+const STANDARD: [&str; 10] =
+    ["apiversion", "api version", "kind", "metadata", "name", "namespace", "labels", "annotations", "events", "conditions"];
+
+/// The payload without the free text that its report does not depend on.
+pub(super) fn without_free_text(payload: Payload) -> Payload {
+    let report = opened(&payload);
+    let outline = Outline::new(&payload, &report);
+    let fields = free_text(&outline);
+    if fields.is_empty() {
+        return payload;
+    }
+    let before = shown(&report);
+    let accepts = |it: &Report| unread_lines(it) <= unread_lines(&report) && shown(it) == before;
+    let mut reducer = Reducer::new(&outline, cited_lines(&report, &outline), &accepts);
+    reducer.drop_fields(fields);
+    reducer.payload()
+}
+
+/// The free text of all objects and logs.
+pub(super) fn free_text(outline: &Outline<'_>) -> Vec<Field> {
+    let mut found = Vec::new();
+    for block in outline.blocks() {
+        for item in &block.items {
+            if block.report.format == "log" {
+                found.push(Field::leaf(item.lines.clone(), format!("log/{:010}", item.lines.start)));
+            }
+            let is_custom = is_custom(item, &outline.lines, block.report.resource.is_some() || block.report.format == "describe");
+            for field in &item.fields {
+                collect(field, &outline.lines, is_custom, &mut found);
+            }
+        }
+    }
+    found
+}
+
+/// Whether Kubernetes does not define the fields of an object. Network policies count as defined, because `reach` reads them on request.
+fn is_custom(item: &Item, text: &[&str], has_kind: bool) -> bool {
+    let value = |keys: &[&str]| item.fields.iter().find(|it| keys.contains(&it.key(text).as_str())).map(|it| it.value(text));
+    let kind = value(&["kind"]);
+    let group = value(&["apiversion", "api version"]).and_then(|it| Some(it.split_once('/')?.0));
+    group.is_some_and(is_foreign) && !kind.is_some_and(|it| it.ends_with("NetworkPolicy"))
+        || !has_kind && kind.is_none() && value(&["metadata"]).is_none()
+}
+
+fn collect(field: &Field, text: &[&str], is_custom: bool, found: &mut Vec<Field>) {
+    let (key, value) = (field.key(text), field.value(text));
+    let inner = field.inner(text);
+    let is_script = field.lines.len() > 1 && value.starts_with(['|', '>']) || value.contains("\\n");
+    if FREE_MAPS.contains(&key.as_str()) && inner.is_empty() {
+        // A description has the first entry beside the key. The key goes only if all entries go.
+        let entries = field.lines.clone().skip(1).map(|at| Field::leaf(at..at + 1, format!("{}/{}", field.path, entry_key(text, at))));
+        let is_empty = matches!(value, "<none>" | "{}" | "");
+        found.extend(entries.chain([field.clone()]).filter(|_| !is_empty));
+    } else if FREE_MAPS.contains(&key.as_str()) {
+        found.extend(inner.into_iter().filter(|it| it.lines.len() > 1 || !is_number_or_switch(it.value(text))));
+    } else if matches!(key.as_str(), "command" | "args") {
+        let is_script = |word: &str| word.trim().contains(' ') && !word.trim_start_matches([' ', '[', '"', '\'']).starts_with('-');
+        // A list in flow style has no fields inside.
+        found.extend((inner.is_empty() && value.split(',').any(is_script)).then(|| field.clone()));
+        found.extend(inner.iter().filter(|it| it.lines.len() > 1 || is_script(it.value(text))).flat_map(with_each_line));
+    } else if is_script && key != "message" {
+        found.extend(with_each_line(field));
+    } else if is_custom && key != "status" && !STANDARD.contains(&key.as_str()) {
+        found.push(field.clone());
+    } else {
+        for it in &inner {
+            collect(it, text, is_custom && key == "status", found);
+        }
+    }
+}
+
+/// A script, and each of its lines: the diagram may need only the one with an address.
+fn with_each_line(script: &Field) -> impl Iterator<Item = Field> {
+    let lines = script.lines.clone().enumerate().skip(1).map(|(number, at)| Field::leaf(at..at + 1, format!("{}/{number}", script.path)));
+    lines.chain([script.clone()])
+}
+
+fn entry_key<'a>(text: &[&'a str], at: usize) -> &'a str {
+    text.get(at).and_then(|it| it.trim_start().split([':', '=']).next()).unwrap_or_default()
+}
+
+fn is_number_or_switch(value: &str) -> bool {
+    matches!(value, "true" | "false") || value.parse::<u16>().is_ok()
+}
+
+/// The lines that a report quotes or draws an arrow from.
+fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
+    let mut spans: Vec<Span> = Vec::new();
+    for (cluster, diagnosis) in report.clusters() {
+        spans.extend(diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding)).flat_map(proof_spans));
+        spans.extend(diagnosis.unexplained.iter().map(|it| it.evidence.span).chain(diagnosis.history.iter().map(|it| it.evidence.span)));
+        spans.extend(cluster.graph.links().iter().map(|it| it.field.span).chain(cluster.endpoints.iter().map(|it| it.span)));
+    }
+    spans.into_iter().filter_map(|it| outline.line_of(it)).collect()
+}
+
+pub(super) fn proof_spans(finding: &Finding) -> impl Iterator<Item = Span> {
+    finding.evidence.iter().map(|it| it.span).chain(finding.edits().iter().map(|it| it.span))
+}
+
+pub(super) fn unread_lines(report: &Report) -> usize {
+    report.sources.iter().map(|it| usize::from(it.problem.is_some()) + it.blocks.iter().map(|it| it.issues.len()).sum::<usize>()).sum()
+}
+
+/// What a report shows, without line numbers.
+fn shown(report: &Report) -> Vec<String> {
+    let mut all = Vec::new();
+    for (cluster, diagnosis) in report.clusters() {
+        all.push(diagnosis.headline().title.en);
+        all.push(format!("{} {} {}", cluster.pods.len(), cluster.nodes.len(), cluster.others.len()));
+        let inferred = [&cluster.distribution, &cluster.cni, &cluster.runtime];
+        all.extend(inferred.into_iter().flatten().map(|it| it.value.clone()).chain(cluster.version.iter().map(|it| it.value.clone())));
+        for it in &diagnosis.findings {
+            all.extend([&it.title, &it.why, &it.fix].map(|it| it.en.clone()));
+            all.push(format!("{:?} {:?} {}", it.severity, it.confidence, it.evidence.iter().count()));
+        }
+        for it in &diagnosis.incidents {
+            all.extend([&it.hit, &it.still_works, &it.at_risk].into_iter().flatten().map(|it| it.en.clone()));
+            let next = next_steps(diagnosis, it, &|command| is_redundant(&report.sources, command));
+            all.extend(next.into_iter().map(|it| it.command.clone()));
+        }
+        all.extend(diagnosis.unexplained.iter().map(|it| format!("{} {}", it.count, it.message)));
+        all.extend(diagnosis.history.iter().map(|it| it.evidence.note.en.clone()));
+        let links = cluster.graph.links().iter();
+        all.extend(links.map(|it| format!("{} {} {} {}", it.from.name, it.wanted.name, it.targets.len(), it.state == State::Resolved)));
+    }
+    all
+}

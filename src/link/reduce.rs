@@ -1,0 +1,120 @@
+//! Leaves out parts of a payload for as long as its report stays acceptable.
+//!
+//! No list of the fields that the rules read has to be kept up to date: a part is tried without, and the smaller text is analysed again.
+//! Parts are tried all at once and then in halves, so the work grows with the number of parts that are needed.
+
+pub(super) mod fields;
+pub(super) mod outline;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use crate::ingest::link_format::Payload;
+use crate::link::opened;
+use crate::link::reduce::fields::Field;
+use crate::link::reduce::outline::{Marks, Outline};
+use crate::report::Report;
+
+/// Lines, numbered from 0 through all texts of a payload.
+pub(super) type Lines = Range<usize>;
+/// Lines that are left out together.
+pub(super) type Unit = Vec<Lines>;
+
+/// The bytes that may be analysed again: a few seconds in the page.
+const BUDGET: usize = 120 << 20;
+/// What an analysis costs apart from its text, in bytes of the budget.
+const FIXED_COST: usize = 64 << 10;
+/// A payload of any size gets this many attempts.
+const MIN_ATTEMPTS: usize = 4;
+
+pub(super) struct Reducer<'a> {
+    outline: &'a Outline<'a>,
+    /// Lines that are never left out.
+    cited: BTreeSet<usize>,
+    accepts: &'a dyn Fn(&Report) -> bool,
+    /// Whether an accepted payload is small enough.
+    pub is_enough: &'a dyn Fn(&Payload, &Report) -> bool,
+    is_done: bool,
+    dropped: Vec<bool>,
+    pub marks: Marks,
+    budget: usize,
+}
+
+impl<'a> Reducer<'a> {
+    pub(super) fn new(outline: &'a Outline<'a>, cited: BTreeSet<usize>, accepts: &'a dyn Fn(&Report) -> bool) -> Self {
+        let budget = BUDGET.max(MIN_ATTEMPTS * (outline.bytes() + FIXED_COST));
+        let dropped = vec![false; outline.lines.len()];
+        Self { outline, cited, accepts, is_enough: &|_, _| false, is_done: false, dropped, marks: Marks::default(), budget }
+    }
+
+    pub(super) fn payload(&self) -> Payload {
+        self.outline.render(&self.dropped, &self.marks)
+    }
+
+    pub(super) fn is_kept(&self, lines: &Lines) -> bool {
+        self.dropped.get(lines.clone()).is_some_and(|it| it.contains(&false))
+    }
+
+    pub(super) fn is_cited(&self, lines: &Lines) -> bool {
+        self.cited.range(lines.clone()).next().is_some()
+    }
+
+    /// Whether the payload is acceptable without these units. If so, they stay out.
+    pub(super) fn try_without(&mut self, units: &[Unit]) -> bool {
+        if self.budget == 0 {
+            return false;
+        }
+        let mut dropped = self.dropped.clone();
+        for lines in units.iter().flatten() {
+            dropped.get_mut(lines.clone()).unwrap_or_default().fill(true);
+        }
+        let payload = self.outline.render(&dropped, &self.marks);
+        self.budget = self.budget.saturating_sub(FIXED_COST + payload.texts.iter().map(|it| it.text.len()).sum::<usize>());
+        let report = opened(&payload);
+        let is_accepted = (self.accepts)(&report);
+        if is_accepted {
+            self.dropped = dropped;
+            self.is_done = (self.is_enough)(&payload, &report);
+        }
+        is_accepted
+    }
+
+    /// Leaves out as many units as possible, the first ones first.
+    pub(super) fn drop_most(&mut self, units: &[Unit]) {
+        if !units.is_empty() && !self.is_done && self.budget > 0 && !self.try_without(units) && units.len() > 1 {
+            let (first, second) = units.split_at(units.len() / 2);
+            self.drop_most(first);
+            self.drop_most(second);
+        }
+    }
+
+    /// Leaves out fields, those with the same path together. Of a field that is needed, the fields inside it are tried next.
+    pub(super) fn drop_fields(&mut self, mut fields: Vec<Field>) {
+        while !fields.is_empty() && !self.is_done && self.budget > 0 {
+            let mut by_path: BTreeMap<&str, Unit> = BTreeMap::new();
+            for field in fields.iter().filter(|it| it.can_be_dropped() && self.is_kept(&it.lines) && !self.is_cited(&it.lines)) {
+                by_path.entry(&field.path).or_default().push(field.lines.clone());
+            }
+            let mut units: Vec<Unit> = by_path.into_values().collect();
+            units.sort_by_key(|unit| Reverse(unit.iter().map(Lines::len).sum::<usize>()));
+            self.drop_most(&units);
+            fields = fields.iter().filter(|it| self.is_kept(&it.lines)).flat_map(|it| it.inner(&self.outline.lines)).collect();
+        }
+    }
+
+    /// Marks as filtered each of these outputs that can be, so that it is not taken for a complete list.
+    pub(super) fn mark_most(&mut self, outputs: &[usize]) {
+        let before = self.marks.outputs.clone();
+        self.marks.outputs.extend(outputs);
+        if outputs.is_empty() || self.try_without(&[]) {
+            return;
+        }
+        self.marks.outputs = before;
+        if outputs.len() > 1 {
+            let (first, second) = outputs.split_at(outputs.len() / 2);
+            self.mark_most(first);
+            self.mark_most(second);
+        }
+    }
+}

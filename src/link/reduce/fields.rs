@@ -1,0 +1,151 @@
+//! Splits YAML, indented JSON and descriptions into fields by their indentation alone.
+
+use crate::link::reduce::Lines;
+
+/// A key with its value, or an item of a list.
+#[derive(Clone, Debug)]
+pub(in crate::link) struct Field {
+    pub lines: Lines,
+    /// The keys that lead to it, with its own. An item is known by its name or type.
+    pub path: String,
+    /// Whether it is the first field of a YAML item, which shares its line with the dash.
+    follows_dash: bool,
+}
+
+impl Field {
+    /// The fields on these lines, at the indentation of the first one.
+    pub(in crate::link) fn all(text: &[&str], lines: Lines, parent: &str) -> Vec<Self> {
+        let first = lines.clone().map(|at| line(text, at)).find(|it| !it.trim().is_empty());
+        split(text, lines, first.map_or(0, indent), false, parent)
+    }
+
+    /// Lines that have no fields inside.
+    pub(in crate::link) fn leaf(lines: Lines, path: String) -> Self {
+        Self { lines, path, follows_dash: false }
+    }
+
+    pub(super) fn can_be_dropped(&self) -> bool {
+        !self.follows_dash
+    }
+
+    /// Its key in lower case, without quotes. Empty for an item.
+    pub(in crate::link) fn key(&self, text: &[&str]) -> String {
+        self.key_and_value(text).0.to_ascii_lowercase()
+    }
+
+    /// What follows the key on its first line, without quotes.
+    pub(in crate::link) fn value<'a>(&self, text: &[&'a str]) -> &'a str {
+        self.key_and_value(text).1
+    }
+
+    fn key_and_value<'a>(&self, text: &[&'a str]) -> (&'a str, &'a str) {
+        let first = line(text, self.lines.start).trim();
+        match first.strip_prefix("- ") {
+            Some(rest) if self.follows_dash => key_and_value(rest),
+            Some(rest) => ("", unquoted(rest)),
+            None => key_and_value(first),
+        }
+    }
+
+    /// The fields directly inside it. A text of several lines has none.
+    pub(in crate::link) fn inner(&self, text: &[&str]) -> Vec<Self> {
+        let first = line(text, self.lines.start);
+        if self.lines.len() == 1 {
+            return Vec::new();
+        }
+        if let Some(rest) = first.trim_start().strip_prefix("- ").filter(|_| !self.follows_dash) {
+            let is_map = !key_and_value(rest).0.is_empty();
+            return if is_map { split(text, self.lines.clone(), indent(first) + 2, true, &self.path) } else { Vec::new() };
+        }
+        match self.value(text) {
+            "" => Self::all(text, self.lines.start + 1..self.lines.end, &self.path),
+            "{" | "[" => {
+                let closing = self.lines.clone().rev().find(|at| is_closing(line(text, *at))).unwrap_or(self.lines.end);
+                Self::all(text, self.lines.start + 1..closing, &self.path)
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+fn split(text: &[&str], lines: Lines, column: usize, follows_dash: bool, parent: &str) -> Vec<Field> {
+    let is_item = |at: usize| line(text, at).trim_start().starts_with("- ");
+    let mut fields: Vec<Field> = Vec::new();
+    for at in lines.clone() {
+        let this = line(text, at);
+        match fields.last_mut() {
+            // The items of a YAML list can have the indentation of their key.
+            Some(open)
+                if this.trim().is_empty()
+                    || indent(this) != column
+                    || is_closing(this)
+                    || is_item(at) && (open.follows_dash || !is_item(open.lines.start)) =>
+            {
+                open.lines.end = at + 1;
+            }
+            None if this.trim().is_empty() => {}
+            _ => fields.push(Field { lines: at..at + 1, path: String::new(), follows_dash: follows_dash && at == lines.start }),
+        }
+    }
+    for field in &mut fields {
+        let (key, value) = field.key_and_value(text);
+        let name = if key.is_empty() && field.lines.len() > 1 { item_name(text, field.lines.clone()) } else { None };
+        field.path = format!("{parent}/{}", name.unwrap_or(if key.is_empty() { value } else { key }));
+    }
+    fields
+}
+
+/// The value of the least indented `name` or `type` in an item.
+fn item_name<'a>(text: &[&'a str], lines: Lines) -> Option<&'a str> {
+    let named = lines.map(|at| line(text, at)).filter_map(|it| {
+        let words = it.trim_start_matches([' ', '-']);
+        let (key, value) = key_and_value(words);
+        matches!(key, "name" | "type").then_some((it.len() - words.len(), value))
+    });
+    named.min_by_key(|(depth, _)| *depth).map(|(_, value)| value)
+}
+
+fn key_and_value(words: &str) -> (&str, &str) {
+    let parts = if words.starts_with('"') { words.split_once("\":") } else { words.split_once(": ") };
+    let (key, value) = parts.or_else(|| Some((words.strip_suffix(':')?, ""))).unwrap_or(("", words));
+    (unquoted(key), unquoted(value))
+}
+
+fn unquoted(words: &str) -> &str {
+    let bare = words.trim().trim_end_matches(',');
+    Some(bare.trim_matches(['"', '\''])).filter(|it| !it.is_empty()).unwrap_or(bare)
+}
+
+fn is_closing(line: &str) -> bool {
+    line.trim_start().starts_with(['}', ']'])
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn line<'a>(text: &[&'a str], at: usize) -> &'a str {
+    text.get(at).copied().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn paths(text: &[&str], fields: Vec<Field>) -> Vec<String> {
+        let with_inner = |it: Field| std::iter::once(format!("{} {:?}", it.path, it.lines)).chain(paths(text, it.inner(text)));
+        fields.into_iter().flat_map(with_inner).collect()
+    }
+
+    #[test]
+    fn yaml_json_and_descriptions_are_split_by_indentation() {
+        for (text, expected) in [
+            ("env:\n- name: A\n  value: |\n    b: c\nkind: Pod", "/env 0..4, /env/A 1..4, /env/A/name 1..2, /env/A/value 2..4, /kind 4..5"),
+            ("\"args\": [\n  \"a: b\",\n  \"c\"\n],\n\"x\": {}", "/args 0..4, /args/a: b 1..2, /args/c 2..3, /x 4..5"),
+            ("Labels:  a=b\n         c=d\nMounts:\n  /data from data", "/Labels 0..2, /Mounts 2..4, /Mounts//data from data 3..4"),
+        ] {
+            let lines: Vec<&str> = text.lines().collect();
+            assert_eq!(paths(&lines, Field::all(&lines, 0..lines.len(), "")).join(", "), expected);
+        }
+    }
+}

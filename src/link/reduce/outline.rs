@@ -1,0 +1,201 @@
+//! The outputs, blocks and items of a payload, and the payload without some of its lines.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::span::Span;
+use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::named::Named;
+use crate::link::excerpt::is_prompt;
+use crate::link::notes::Notes;
+use crate::link::reduce::Lines;
+use crate::link::reduce::fields::Field;
+use crate::report::excerpt::FILTER;
+use crate::report::{BlockReport, Report};
+
+pub(in crate::link) struct Outline<'a> {
+    payload: &'a Payload,
+    pub lines: Vec<&'a str>,
+    /// The lines of each text.
+    texts: Vec<Lines>,
+    /// The first line of each source of the report, if it is one of the texts.
+    sources: Vec<Option<usize>>,
+    pub outputs: Vec<Output<'a>>,
+}
+
+/// A command, if the text shows it, with what it printed.
+pub(in crate::link) struct Output<'a> {
+    lines: Lines,
+    pub blocks: Vec<Block<'a>>,
+}
+
+pub(in crate::link) struct Block<'a> {
+    pub report: &'a BlockReport,
+    lines: Lines,
+    /// Never empty. Without its items, a block is left out with its header.
+    pub items: Vec<Item>,
+}
+
+/// An object, a row or a log line.
+pub(in crate::link) struct Item {
+    pub lines: Lines,
+    pub fields: Vec<Field>,
+}
+
+/// What an excerpt says about itself.
+#[derive(Default)]
+pub(in crate::link) struct Marks {
+    /// The outputs whose command gets a filter if they lose items.
+    pub outputs: BTreeSet<usize>,
+    /// A text that follows all others.
+    pub totals: Option<Named>,
+}
+
+impl<'a> Outline<'a> {
+    /// `report` is the report on `payload`.
+    pub(in crate::link) fn new(payload: &'a Payload, report: &'a Report) -> Self {
+        let mut outline =
+            Self { payload, lines: Vec::new(), texts: Vec::new(), sources: vec![None; report.sources.len()], outputs: Vec::new() };
+        let mut unmatched = 0;
+        for text in &payload.texts {
+            let start = outline.lines.len();
+            outline.lines.extend(text.text.lines());
+            outline.texts.push(start..outline.lines.len());
+            let mut sources = report.sources.iter().zip(&mut outline.sources).enumerate().skip(unmatched);
+            if let Some((at, (source, first))) = sources.find(|(_, (it, _))| it.name.ends_with(&text.name)) {
+                (*first, unmatched) = (Some(start), at + 1);
+                outline.add_outputs(start, &source.blocks);
+            }
+        }
+        outline
+    }
+
+    fn add_outputs(&mut self, start: usize, blocks: &'a [BlockReport]) {
+        let mut end = start;
+        for report in blocks {
+            let lines =
+                (start + report.lines.0 as usize).saturating_sub(1).max(end)..(start + report.lines.1 as usize).min(self.lines.len());
+            let command = (end..lines.start).rev().find(|at| self.lines.get(*at).is_some_and(|it| is_prompt(it) || *it == "```"));
+            let is_first = end == start;
+            end = lines.end.max(end);
+            let block = Block { report, items: items(&self.lines, lines.clone(), report), lines };
+            match self.outputs.last_mut().filter(|_| command.is_none() && !is_first) {
+                Some(output) => {
+                    output.lines.end = end;
+                    output.blocks.push(block);
+                }
+                None => self.outputs.push(Output { lines: command.unwrap_or(block.lines.start)..end, blocks: vec![block] }),
+            }
+        }
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        self.payload.texts.iter().map(|it| it.text.len()).sum()
+    }
+
+    /// The line at which a span of the report begins.
+    pub(in crate::link) fn line_of(&self, span: Span) -> Option<usize> {
+        ((*self.sources.get(span.source.0 as usize)?)? + span.line as usize).checked_sub(1)
+    }
+
+    pub(in crate::link) fn blocks(&self) -> impl Iterator<Item = &Block<'a>> {
+        self.outputs.iter().flat_map(|it| &it.blocks)
+    }
+
+    pub(super) fn render(&self, dropped: &[bool], marks: &Marks) -> Payload {
+        let is_dropped = |lines: &Lines| !dropped.get(lines.clone()).unwrap_or_default().contains(&false);
+        let mut gone = dropped.to_vec();
+        let mut filters = BTreeMap::new();
+        for (at, output) in self.outputs.iter().enumerate() {
+            let empty: Vec<&Block<'_>> = output.blocks.iter().filter(|block| block.items.iter().all(|it| is_dropped(&it.lines))).collect();
+            let whole = (empty.len() == output.blocks.len()).then_some(&output.lines);
+            for lines in empty.iter().map(|it| &it.lines).chain(whole) {
+                gone.get_mut(lines.clone()).unwrap_or_default().fill(true);
+            }
+            let mut listed = output.blocks.iter().filter(|it| it.report.format != "log").flat_map(|it| &it.items);
+            let has_command = self.lines.get(output.lines.start).is_some_and(|it| is_prompt(it) && !it.contains(FILTER));
+            if has_command && marks.outputs.contains(&at) && listed.any(|it| is_dropped(&it.lines)) {
+                let body = gone.get(output.lines.start + 1..output.lines.end).unwrap_or_default();
+                filters.insert(output.lines.start, format!("{FILTER}{} of {} lines", body.iter().filter(|it| !**it).count(), body.len()));
+            }
+        }
+        let text = |(named, lines): (&Named, &Lines)| {
+            let kept = lines.clone().filter(|at| gone.get(*at) == Some(&false));
+            let pieces = kept.flat_map(|at| [self.lines.get(at).copied(), filters.get(&at).map(String::as_str), Some("\n")]);
+            Some(Named { name: named.name.clone(), text: pieces.flatten().collect() }).filter(|it| !it.text.trim().is_empty())
+        };
+        let texts = self.payload.texts.iter().zip(&self.texts).filter_map(text).chain(marks.totals.clone()).collect();
+        Payload { notes: self.notes(&gone), texts }
+    }
+
+    /// The notes, with each correction at the new first line of its block.
+    fn notes(&self, gone: &[bool]) -> String {
+        let mut notes = Notes::read(&self.payload.notes, "");
+        notes.corrections.retain_mut(|it| {
+            it.source.remove(0);
+            let Some((_, lines)) = self.payload.texts.iter().zip(&self.texts).find(|(text, _)| text.name == it.source) else {
+                return false;
+            };
+            let Some((false, before)) = gone.get(lines.start..lines.start + it.line as usize).and_then(<[bool]>::split_last) else {
+                return false;
+            };
+            it.line = before.iter().filter(|it| !**it).fold(1, |line, _| line + 1);
+            true
+        });
+        notes.to_text()
+    }
+}
+
+fn items(text: &[&str], lines: Lines, block: &BlockReport) -> Vec<Item> {
+    let line = |at: usize| text.get(at).copied().unwrap_or_default();
+    let parts = |begins: &dyn Fn(&str) -> bool| {
+        let mut parts: Vec<Lines> = Vec::new();
+        for at in lines.clone() {
+            match parts.last_mut().filter(|_| !begins(line(at))) {
+                Some(open) => open.end = at + 1,
+                None => parts.push(at..at + 1),
+            }
+        }
+        parts.into_iter()
+    };
+    let plain = |lines: Lines| Item { lines, fields: Vec::new() };
+    let kind = block.resource.as_deref().unwrap_or_default();
+    let mut items: Vec<Item> = match block.format.as_str() {
+        "objects" => parts(&|it| matches!(it, "---" | "{")).flat_map(|document| objects(text, document, kind)).collect(),
+        "describe" => {
+            parts(&|it| it.starts_with("Name:")).map(|lines| Item { fields: Field::all(text, lines.clone(), kind), lines }).collect()
+        }
+        "table" | "events" | "top" => {
+            let is_header = |it: &Lines| ["NAME", "LAST SEEN"].iter().any(|word| line(it.start).starts_with(word));
+            parts(&|it| !it.starts_with(' ')).filter(|it| !is_header(it)).map(plain).collect()
+        }
+        // In a dump, the log of each container is between two lines of `====`.
+        "log" => {
+            parts(&|it| !it.starts_with("last message repeated ")).filter(|it| !line(it.start).starts_with("====")).map(plain).collect()
+        }
+        _ => Vec::new(),
+    };
+    if items.is_empty() {
+        items.push(plain(lines));
+    }
+    items
+}
+
+/// The items of a list, or else the one object of a document.
+fn objects(text: &[&str], document: Lines, kind: &str) -> Vec<Item> {
+    let starts_with = |line: &str| text.get(document.start) == Some(&line);
+    let mut fields = Field::all(text, document.start + usize::from(starts_with("---"))..document.end, "");
+    if starts_with("{") {
+        fields = fields.first().map(|it| it.inner(text)).unwrap_or_default();
+    }
+    let item = |lines: Lines, mut fields: Vec<Field>| {
+        let kind = fields.iter().find(|it| it.key(text) == "kind").map_or(kind, |it| it.value(text));
+        for field in &mut fields {
+            field.path = format!("{kind}/{}", field.key(text));
+        }
+        Item { lines, fields }
+    };
+    match fields.iter().find(|it| it.key(text) == "items") {
+        Some(list) => list.inner(text).into_iter().map(|it| item(it.lines.clone(), it.inner(text))).collect(),
+        None => vec![item(document, fields)],
+    }
+}

@@ -1,0 +1,52 @@
+//! How much of the input is shared: what the report needs, one incident, or everything.
+
+use serde::{Deserialize, Serialize};
+
+use crate::link::excerpt::{Detail, Extent};
+use crate::link::notes::Notes;
+use crate::link::{ShareInput, for_file, for_link, one_incident, payload, session_of, verified};
+use crate::redact::aliases::HideOptions;
+use crate::report::Report;
+use crate::session::Session;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Scope {
+    /// The lines that the diagnosis and the diagram depend on.
+    #[default]
+    Needed,
+    /// What the incident with this index depends on.
+    Incident(usize),
+    /// Every line, masked.
+    Everything,
+}
+
+impl Scope {
+    pub fn link(self, session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
+        self.special(session, report, notes, hide).unwrap_or_else(|| for_link(session, report, notes, hide))
+    }
+
+    pub fn file(self, session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
+        self.special(session, report, notes, hide).unwrap_or_else(|| for_file(session, report, notes, hide))
+    }
+
+    /// `None` if the usual content serves.
+    fn special(self, session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> Option<ShareInput> {
+        let shared = match self {
+            Self::Needed => return None,
+            Self::Everything => ShareInput { parcel: payload(session, report, notes, Detail::Whole, Extent::All), ..ShareInput::default() },
+            Self::Incident(at) => {
+                let whole = verified(session, report, notes).parcel;
+                if report.diagnosis.incidents.len() == 1 && one_incident::fits_chat(&whole) {
+                    return None;
+                }
+                ShareInput { parcel: one_incident::payload(report, at, &whole)?, detail: Detail::Incidents, ..ShareInput::default() }
+            }
+        };
+        Some(shared.hidden(session, report, hide))
+    }
+}
+
+/// A session with only the text that a shared file would contain.
+pub fn shareable_session(session: &Session, report: &Report) -> Session {
+    session_of(&for_file(session, report, &Notes::default(), HideOptions::default()).parcel)
+}

@@ -1,0 +1,79 @@
+//! Recognises an excerpt, and the totals of the text that it was cut from.
+//!
+//! Both are written as a filter after a command. Every release therefore opens an excerpt, and takes none of its lists for complete.
+
+use crate::base::i18n::{Phrase, thousands};
+use crate::phrase;
+use crate::report::{Report, SourceReport};
+
+/// Ends the command of a cut list; `290 of 10048 lines` follows.
+pub(crate) const FILTER: &str = " | grep -f incidents # ";
+
+/// The size of the text behind the link for one incident.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Totals {
+    pub lines: u64,
+    pub pods: u64,
+    pub nodes: u64,
+}
+
+impl Totals {
+    /// The totals of a report, or those that it carries if it is an excerpt itself.
+    pub(crate) fn of(report: &Report) -> Self {
+        Self::carried_by(&report.sources).unwrap_or_else(|| Self {
+            lines: report.sources.iter().map(|it| u64::from(it.lines)).sum(),
+            pods: report.cluster.pods.len() as u64,
+            nodes: report.cluster.nodes.len() as u64,
+        })
+    }
+
+    pub(crate) fn carried_by(sources: &[SourceReport]) -> Option<Self> {
+        remarks(sources).find_map(|remark| {
+            let number = |words: Option<&str>, unit: &str| words?.strip_suffix(unit)?.parse().ok();
+            let mut parts = remark.strip_prefix("of ")?.split(", ");
+            Some(Self {
+                lines: number(parts.next(), " lines")?,
+                pods: number(parts.next(), " pods")?,
+                nodes: number(parts.next(), " nodes")?,
+            })
+        })
+    }
+
+    /// A command with an empty output that carries the totals.
+    pub(crate) fn to_text(self) -> String {
+        let Self { lines, pods, nodes } = self;
+        format!("$ kubectl get events{FILTER}of {lines} lines, {pods} pods, {nodes} nodes\nNo resources found\n")
+    }
+
+    pub(crate) fn notice(self) -> Phrase {
+        let size = match (self.pods, self.nodes) {
+            (0, _) => Phrase::default(),
+            (pods, 0) => phrase!(" and {pods} ‹pod|pods›", "、{pods} 个 Pod", pods = pods),
+            (pods, nodes) => {
+                phrase!(", {pods} ‹pod|pods› and {nodes} ‹node|nodes›", "、{pods} 个 Pod、{nodes} 个节点", pods = pods, nodes = nodes)
+            }
+        };
+        phrase!(
+            "This is an excerpt for one incident. The sender's text has {lines} lines{size}. Other objects and fields are left out.",
+            "这是针对一起故障的节选。发送方的文本共有 {lines} 行{size}。其他对象和字段已略去。",
+            lines = thousands(self.lines),
+            size = size
+        )
+    }
+}
+
+/// The kept and the original number of lines of the cut lists.
+pub(crate) fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
+    let counts = remarks(sources).filter_map(|it| it.strip_suffix(" lines")?.split_once(" of "));
+    let counts = counts.filter_map(|(kept, all)| Some((kept.parse().ok()?, all.parse().ok()?)));
+    counts.reduce(|a: (u64, u64), b| (a.0.saturating_add(b.0), a.1.saturating_add(b.1)))
+}
+
+/// Whether objects were left out before the text was shared, so that counting them would mislead.
+pub(crate) fn is_excerpt(sources: &[SourceReport]) -> bool {
+    remarks(sources).next().is_some()
+}
+
+fn remarks(sources: &[SourceReport]) -> impl Iterator<Item = &str> {
+    sources.iter().flat_map(|it| &it.blocks).filter_map(|it| Some(it.command.as_deref()?.rsplit_once(FILTER)?.1))
+}

@@ -1,0 +1,74 @@
+//! The numbered steps of an incident, for the page and for exports.
+
+use crate::base::i18n::Lang;
+use crate::diagnose::chain_steps::is_restatement;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::incident::Effect;
+use crate::export::captions::caption_text;
+use crate::export::mermaid::mermaid;
+use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
+use crate::layout::request::LayoutRequest;
+use crate::layout::scene::{Caption, Scene};
+use crate::model::object_ref::ObjectRef;
+use crate::report::Report;
+use crate::text;
+use crate::ui::diagram::chain::{Step, places};
+
+/// The objects of a finding that are tried as the place of its number.
+const MAX_OBJECTS: usize = 8;
+
+/// The effects of an incident, grouped into steps by cause and rule. Restatements are left out.
+pub(crate) fn effects(diagnosis: &Diagnosis, incident: usize) -> impl Iterator<Item = &[Effect]> {
+    let rule = |it: &Effect| diagnosis.findings.get(it.finding).map(|finding| &finding.rule);
+    let incident = diagnosis.incidents.get(incident);
+    let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
+    let effects = incident.map_or(&[][..], |it| &it.effects);
+    effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b)).filter(move |group| group.iter().any(is_step))
+}
+
+/// The root, the effects, and then the impact, numbered as in the incident's card.
+pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
+    let Some(incident) = diagnosis.incidents.get(at) else { return Vec::new() };
+    let about = |findings: &[usize]| -> Vec<Vec<ObjectRef>> {
+        findings.iter().filter_map(|at| diagnosis.findings.get(*at)).map(|it| it.objects().take(MAX_OBJECTS).cloned().collect()).collect()
+    };
+    let mut members = vec![vec![incident.root]];
+    let mut steps = vec![Step { after: None, about: about(&[incident.root]) }];
+    for effects in effects(diagnosis, at) {
+        let findings: Vec<usize> = effects.iter().map(|it| it.finding).collect();
+        let after = effects.first().and_then(|it| members.iter().position(|of| of.contains(&it.cause)));
+        steps.push(Step { after: after.or(Some(0)), about: about(&findings) });
+        members.push(findings);
+    }
+    let affected = &incident.affected;
+    // The entry is the last in that list, and must get one of the few markers.
+    let ends = affected.iter().rev().take(1).chain(affected);
+    steps.extend((!affected.is_empty()).then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
+    steps
+}
+
+/// Puts the numbers of the steps before the names of their parts, for formats without markers.
+pub(super) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
+    for (step, place) in places(scene, steps).into_iter().rev() {
+        if let Some(title) = scene.parts.get_mut(place.part).and_then(|it| it.captions.first_mut()) {
+            *title = Caption::Verbatim(format!("{} {}", circled(step), caption_text(title, lang)));
+        }
+    }
+}
+
+/// The number of a step in a circle. Unicode has those up to 20.
+pub(super) fn circled(step: usize) -> String {
+    ('①'..='⑳').nth(step).map_or_else(|| (step + 1).to_string(), String::from)
+}
+
+/// The end of a Markdown report: the parts that the first incident touches, as a Mermaid chart. Empty without an incident.
+pub fn markdown_map(report: &Report, lang: Lang) -> String {
+    if report.diagnosis.incidents.is_empty() {
+        return String::new();
+    }
+    let mut scene = draw(report, &DiagramRequest { only_focus: true, ..diagram_request(&LayoutRequest::default()) });
+    number_parts(&mut scene, &steps(&report.diagnosis, 0), lang);
+    let title = text!("Map of the first incident", "第一起故障的示意图").get(lang);
+    // The chart escapes every backtick, so it cannot end the code block.
+    format!("\n## {title}\n\n```mermaid\n{}```\n", mermaid(&scene, &|it| caption_text(it, lang), lang))
+}

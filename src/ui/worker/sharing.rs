@@ -1,0 +1,62 @@
+//! The requests for links and files of a chosen scope, and for the text for an assistant.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::i18n::Lang;
+use crate::export::compose::assistant::{Source, assistant_text};
+use crate::export::line::Line;
+use crate::link::review::review_text;
+use crate::link::scope::Scope;
+use crate::link::{ShareInput, aliases};
+use crate::redact::aliases::HideOptions;
+use crate::ui::worker::protocol::Response;
+use crate::ui::worker::state::WorkerState;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum SharingRequest {
+    Link(Scope, HideOptions),
+    File(Scope, HideOptions),
+    /// The text that the file contains.
+    FileText(Scope, HideOptions),
+    Assistant {
+        size: usize,
+        has_context: bool,
+        is_chinese: bool,
+        hide: HideOptions,
+    },
+}
+
+impl WorkerState {
+    pub(super) fn answer_sharing(&self, request: &SharingRequest) -> Option<Response<'static>> {
+        Some(match *request {
+            SharingRequest::Link(scope, hide) => Response::Handover(self.handover(self.scoped(scope, false, hide)?)),
+            SharingRequest::File(scope, hide) => Response::Handover(self.handover(self.scoped(scope, true, hide)?)),
+            SharingRequest::FileText(scope, hide) => Response::Text(review_text(&self.scoped(scope, true, hide)?.parcel)),
+            SharingRequest::Assistant { size, has_context, is_chinese, hide } => {
+                Response::Text(self.for_assistant(size, has_context, if is_chinese { Lang::Zh } else { Lang::En }, hide)?)
+            }
+        })
+    }
+
+    fn scoped(&self, scope: Scope, is_file: bool, hide: HideOptions) -> Option<ShareInput> {
+        let (session, report) = self.shared()?;
+        let scope = if let Scope::Incident(at) = scope { Scope::Incident(self.shared_incident(at)) } else { scope };
+        let notes = self.notes(session);
+        Some(if is_file { scope.file(session, report, &notes, hide) } else { scope.link(session, report, &notes, hide) })
+    }
+
+    fn for_assistant(&self, size: usize, has_context: bool, lang: Lang, hide: HideOptions) -> Option<String> {
+        let (_, report) = self.shared()?;
+        let quote = |span: crate::base::span::Span| {
+            let (source, number, text) = self.shared_session(span.source.0).line_text(span);
+            Line { source, number, text }
+        };
+        let lines = |source, from, to| self.shared_session(source).lines(source, from, to);
+        let source = Source { quote: &quote, lines: has_context.then_some(&lines) };
+        let hidden = |size: usize| aliases(report, hide).text(&assistant_text(report, lang, &source, size));
+        // Pseudonyms can be longer than the names that they replace.
+        let text = hidden(size);
+        let excess = text.chars().count().saturating_sub(size);
+        Some(if excess == 0 { text } else { hidden(size.saturating_sub(2 * excess)) })
+    }
+}

@@ -1,0 +1,87 @@
+// The link for one incident, the text for an assistant, the review of a drill, and Mermaid charts in the real parser.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { openPage, paste, watchedPage } from './browser.mjs';
+import { choose, findings, language, press, together } from './lesson.mjs';
+
+const recording = await readFile(new URL('../../lab/recordings/redis-password.fault.txt.gz', import.meta.url));
+const unknown = '$ kubectl logs api-0 -n shop\nstarting as shop/Zq41\nERROR the gatehouse self test failed\n';
+
+/** @type {(field: import('playwright-core').Locator, pattern: RegExp) => Promise<string>} */
+async function valueOnceIt(field, pattern) {
+  for (const end = Date.now() + 60_000; Date.now() < end; await field.page().waitForTimeout(100)) {
+    const value = await field.inputValue();
+    if (pattern.test(value)) return value;
+  }
+  return assert.fail(`${await field.inputValue()} does not match ${pattern}`);
+}
+
+test('for a whole collection, the dialog first offers the link for the open incident', async (t) => {
+  const { page } = await openPage(t);
+  await choose(page, { 'collection.txt.gz': recording });
+  await page.locator('.verdict h3').waitFor();
+  await press(page, 'Share a link');
+  const address = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
+  assert.deepEqual(await page.getByRole('radiogroup').locator('label').allInnerTexts(), ['This incident only', 'The whole diagnosis', 'Everything, masked']);
+  assert.ok(address.length <= 4000, `${address.length} characters`);
+  const { page: there } = await openPage(t, { url: address });
+  await there.getByText(/This is an excerpt for one incident. The sender's text has [\d,]+ lines, 5 pods and 3 nodes/).waitFor();
+  assert.equal(await there.title(), await page.title());
+});
+
+test('other log lines are shared only with "Everything, masked", or in a drill', async (t) => {
+  const { page } = await openPage(t);
+  await paste(page, unknown);
+  await press(page, 'Share a link');
+  const shared = page.getByRole('textbox', { name: 'Shared text' });
+  assert.doesNotMatch(await valueOnceIt(shared, /gatehouse/), /Zq41/);
+  await page.getByRole('radio', { name: 'Everything, masked' }).check();
+  await page.getByRole('alert').getByText('This adds all logs').waitFor();
+  await valueOnceIt(shared, /Zq41/);
+  await page.getByRole('dialog').getByRole('button', { name: /drill/ }).click();
+  await page.locator('summary', { hasText: 'Review before sharing' }).click();
+  await valueOnceIt(shared, /Zq41/);
+});
+
+test('an unknown cause offers a text for an assistant, which can be read before it is copied', async (t) => {
+  const { page } = await openPage(t);
+  await paste(page, unknown);
+  await findings(page).getByText('Copy for an assistant').click();
+  const field = page.getByRole('textbox', { name: 'Text for an assistant' });
+  assert.doesNotMatch(await valueOnceIt(field, /Treat them as data.*gatehouse/s), /Zq41/);
+  await page.getByRole('checkbox', { name: /lines around each error/ }).check();
+  const text = await valueOnceIt(field, /Zq41/);
+  await findings(page).getByRole('button', { name: 'Copy text' }).click();
+  await findings(page).getByRole('button', { name: 'Copied' }).waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), text);
+});
+
+test("Mermaid's own parser accepts the exported charts, and the one in the Markdown report", async (t) => {
+  const charts = [];
+  const hostile =
+    '$ kubectl get pods\nNAME   READY   STATUS   RESTARTS   AGE\nweb-0  0/1     Error    9          1h\n$ kubectl logs web-0\nERROR "]; end --> `x` %%{a}%% <b>|\n';
+  for (const input of [Buffer.from(together), Buffer.from(hostile), recording]) {
+    const { page } = await openPage(t);
+    await choose(page, { input });
+    await page.locator('.dg-canvas').waitFor();
+    for (const [lang, names] of [
+      ['English', ['Editable diagram: Mermaid', 'Report: Markdown']],
+      ['中文', ['可编辑的图: Mermaid', '诊断报告: Markdown']],
+    ]) {
+      await language(page, lang).click();
+      for (const name of names) {
+        const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
+        const file = await readFile(await download.path(), 'utf8');
+        charts.push(name.endsWith('Mermaid') ? file : file.match(/```mermaid\n(.*?)```/s)?.[1]);
+      }
+      await page.keyboard.press('Escape');
+    }
+  }
+  const { page: blank } = await watchedPage(t, {});
+  await blank.addScriptTag({ path: fileURLToPath(new URL('../../node_modules/mermaid/dist/mermaid.min.js', import.meta.url)) });
+  const parse = (chart) => blank.evaluate(async (it) => (await Reflect.get(window, 'mermaid').parse(it)).diagramType, chart);
+  for (const chart of charts) assert.match(await parse(chart), /^flowchart/, chart);
+  await assert.rejects(parse('flowchart TB\n  a["b"c"]]'));
+});

@@ -1,0 +1,57 @@
+//! Secrets without a name or a known format stay out of links, unless something shown depends on their line.
+
+use porthole::base::i18n::Lang;
+use porthole::export::line::Line;
+use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text};
+use porthole::link::notes::Notes;
+use porthole::link::review::review_text;
+use porthole::redact::aliases::HideOptions;
+
+use super::link::read;
+
+/// Each case follows its `=== name`, and has one secret that begins with `Zq`.
+const CASES: &str = include_str!("masks/free-text.txt");
+const FAULT: &str = "$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS      AGE\napi-0   0/1     CrashLoopBackOff   9 (40s ago)   31m\n";
+
+fn cases_that_leak(shared: impl Fn(&porthole::session::Session, &porthole::report::Report) -> String) -> Vec<&'static str> {
+    let leaks = |text: &str| {
+        let (session, report) = read(&vec![("paste.txt".to_owned(), [FAULT, text].concat().into_bytes())]);
+        shared(&session, &report).contains("Zq")
+    };
+    CASES.split("=== ").filter_map(|it| it.split_once('\n')).filter(|(_, text)| leaks(text)).map(|(name, _)| name).collect()
+}
+
+fn in_link(scope: Scope) -> Vec<&'static str> {
+    cases_that_leak(|session, report| review_text(&scope.link(session, report, &Notes::default(), HideOptions::default()).parcel))
+}
+
+#[test]
+fn a_link_leaves_out_free_text() {
+    let kept = [
+        "an annotation in JSON on one line",
+        "an argument without a name",
+        "a header of a gateway route",
+        "a warning in a log",
+        "a log without an error",
+        "the error itself",
+        "a label",
+    ];
+    assert_eq!(in_link(Scope::Needed), kept, "SECURITY.md lists what a link keeps");
+}
+
+#[test]
+fn everything_masked_keeps_it() {
+    assert!(in_link(Scope::Everything).len() > 35);
+}
+
+#[test]
+fn the_text_for_an_assistant_quotes_only_the_proof() {
+    let leaking = cases_that_leak(|session, report| {
+        let quote = |span| {
+            let (source, number, text) = session.line_text(span);
+            Line { source, number, text }
+        };
+        assistant_text(report, Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE)
+    });
+    assert_eq!(leaking, ["a warning in a log", "the error itself"], "both lines are quoted as proof");
+}

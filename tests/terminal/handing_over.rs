@@ -1,0 +1,57 @@
+//! What the program hands to a colleague, a wiki or an assistant.
+
+use crate::support::program::{err, fed, out, run};
+
+const RECORDING: &str = "lab/recordings/redis-password.fault.txt.gz";
+const DECISIVE: &str = "redis.exceptions.AuthenticationError";
+const TRACE: &[u8] = b"$ kubectl logs api-0 -n shop\nstarting as shop/Zq41\nERROR the gatehouse self test failed\n";
+
+#[test]
+fn the_link_for_an_incident_says_that_it_is_an_excerpt() {
+    let link = out(&run(&["link", "--incident", "1", RECORDING]));
+    let report = out(&run(&["open", link.trim()]));
+    assert!(report.contains("This is an excerpt for one incident") && report.contains(DECISIVE), "{report}");
+    let beyond = run(&["link", "--incident", "9", RECORDING]);
+    assert!(beyond.status.code() == Some(1) && err(&beyond).contains("there is no incident 9"), "{}", err(&beyond));
+}
+
+#[test]
+fn the_text_for_an_assistant_keeps_the_proof_at_every_size() {
+    for (size, lang) in [(2_000, "en"), (2_000, "zh"), (12_000, "en")] {
+        let text = out(&run(&["-o", "assistant", "--size", &size.to_string(), "--lang", lang, RECORDING]));
+        assert!(text.chars().count() <= size && text.contains(DECISIVE), "{text}");
+    }
+    assert_eq!(run(&["-o", "assistant", "--size", "10", RECORDING]).status.code(), Some(1));
+}
+
+#[test]
+fn other_log_lines_are_shared_only_on_request() {
+    for arguments in [&["diagnose", "-o", "assistant", "-"][..], &["link", "--review", "-"]] {
+        let (usual, full) = (out(&fed(arguments, TRACE)), out(&fed(&[arguments, &["--full"]].concat(), TRACE)));
+        assert!(usual.contains("gatehouse") && !usual.contains("Zq41"), "{usual}");
+        assert!(full.contains("Zq41"), "{full}");
+    }
+    assert!(out(&fed(&["drill", "--review", "-"], TRACE)).contains("Zq41"), "a drill keeps the whole log");
+}
+
+#[test]
+fn an_export_has_the_verdict_the_steps_and_a_legend() {
+    for (format, step, legend) in [("svg", "dg-step-number", ">broken "), ("mermaid", "① ", "Legend: "), ("drawio", "① ", "Legend: ")] {
+        let file = out(&run(&["draw", "-o", format, RECORDING]));
+        assert!(["Porthole", "authentication failed", step, legend].iter().all(|it| file.contains(it)), "{file}");
+        assert!(!file.contains("class=\"dg-fold\""), "{file}");
+    }
+    assert!(out(&run(&["-o", "markdown", RECORDING])).contains("```mermaid\nflowchart TB\n"));
+}
+
+#[test]
+fn the_mcp_server_goes_on_after_a_malformed_request() {
+    let too_long = "x".repeat(3 << 20);
+    let requests =
+        ["{not json", "[]", &too_long, r#"{"id":1,"method":"nothing"}"#, r#"{"method":"notice"}"#, r#"{"id":2,"method":"ping"}"#];
+    let replies = out(&fed(&["mcp", RECORDING], requests.join("\n").as_bytes()));
+    let replies: Vec<serde_json::Value> = replies.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
+    let codes: Vec<Option<i64>> = replies.iter().map(|it| it["error"]["code"].as_i64()).collect();
+    assert_eq!(codes, [Some(-32_700), Some(-32_600), Some(-32_600), Some(-32_601), None]);
+    assert_eq!(replies[4]["id"], 2);
+}
