@@ -8,7 +8,8 @@ import { alternate, detail, median, seconds } from './samples.mjs';
 /** @typedef {import('./inputs/growth.mjs').Kind} Kind */
 /** @typedef {{ count: number, paths: string[] }} Input An input, and a later one of the same cluster. */
 
-const COMMANDS = ['diagnose', 'whatif', 'link', 'lesson', 'draw', 'diff'];
+const COMMANDS = ['diagnose', 'whatif', 'link', 'lesson', 'draw', 'draw -o svg', 'diff'];
+const COMMANDS_FOR_INCIDENTS = ['link --incident 1', 'drill'];
 
 /** An exponent of 1 is linear growth, and 2 is quadratic. */
 export const MAX_EXPONENT = 1.25;
@@ -34,7 +35,7 @@ async function processorTimes(programs, runs, command, kind, { count, paths }) {
   const subjects = programs.map((program) => ({ program, last: 0 }));
   const samples = await alternate(subjects, runs, (subject) => {
     if (subject.last > MAX_REPEATED_SECONDS) return subject.last;
-    const { output, processor } = timed(subject.program, [command, ...paths.slice(0, command === 'diff' ? 2 : 1)]);
+    const { output, processor } = timed(subject.program, [...command.split(' '), ...paths.slice(0, command === 'diff' ? 2 : 1)]);
     assert.ok(output.trim(), `${command} printed nothing for ${paths[0]}`);
     if (command === 'diagnose') assertSays(output, kind.expected(count));
     subject.last = processor;
@@ -51,8 +52,9 @@ export async function measureGrowth({ programs, runs, smoke }) {
     const [small, large] = [input(kind, usual), input(kind, usual * 10)];
     // Start-up differs by kind: only an input with messages loads the catalogue.
     const startUp = await processorTimes(programs, runs, 'diagnose', kind, input(kind, 2));
+    const commands = kind.isHealthy ? COMMANDS : [...COMMANDS, ...COMMANDS_FOR_INCIDENTS];
     // A smoke run tries every kind and every command, but not every pair.
-    for (const command of smoke && kind !== KINDS[0] ? ['diagnose'] : COMMANDS) {
+    for (const command of smoke && kind !== KINDS[0] ? ['diagnose'] : commands) {
       const smallTimes = await processorTimes(programs, runs, command, kind, small);
       const largeTimes = await processorTimes(programs, runs, command, kind, large);
       const cells = programs.map((_, at) => {
@@ -61,7 +63,7 @@ export async function measureGrowth({ programs, runs, smoke }) {
         exponents[at].push(exponent);
         return `${seconds(smallTimes[at])} to ${seconds(largeTimes[at])}, exponent ${exponent.toFixed(2)}`.padEnd(36);
       });
-      detail(`${command} ${kind.name}`.padEnd(24) + cells.join('').trimEnd());
+      detail(`${command} ${kind.name}`.padEnd(36) + cells.join('').trimEnd());
     }
   }
   return exponents;

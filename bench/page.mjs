@@ -9,16 +9,22 @@ import { alternate, detail, median } from './samples.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
 
-/** The page opens on the architecture, so that comes last. */
-const VIEWS = ['nodes', 'architecture'];
+/** The controls to use, in order, each with the value to choose in it. @type {Record<string, string[]>} */
+const CHANGES = {
+  nodes: ['#tab-nodes'],
+  architecture: ['#tab-architecture'],
+  incident: ['.incident-list .incident .incident-row'],
+  namespace: ['#namespace', 'team-7'],
+  cluster: ['#namespace', ''],
+};
 
 /** One visit. All times are in milliseconds. @param {import('playwright-core').Page} page @param {string} file @param {Options['sizes']} sizes */
 async function visit(page, file, sizes) {
   const input = page.locator('input[type=file]');
   await input.waitFor({ state: 'attached' });
-  const probe = await page.evaluateHandle(createProbe);
+  const probe = await page.evaluateHandle(createProbe, sizes.quietMs);
   const takeLongestTask = () => probe.evaluate((it) => it.takeLongestTask());
-  const changeView = (/** @type {string} */ view) => probe.evaluate((it, view) => it.changeView(view), view);
+  const changeView = (/** @type {string} */ view) => probe.evaluate((it, [selector, value]) => it.change(selector, value), CHANGES[view]);
   const pan = () => probe.evaluate((it, count) => it.pan(count), sizes.frames);
 
   await input.setInputFiles(file);
@@ -27,7 +33,7 @@ async function visit(page, file, sizes) {
   const tasks = { opening: await takeLongestTask() };
   /** @type {Record<string, number>} */
   const views = {};
-  for (const view of VIEWS) {
+  for (const view of Object.keys(CHANGES)) {
     views[view] = await changeView(view);
     tasks[view] = await takeLongestTask();
   }

@@ -1,9 +1,10 @@
 // Code that runs inside the page, so that the times do not include the browser driver's delays.
 
-/** Playwright sends this function to the page as text, so it must not refer to anything outside itself. */
-export function createProbe() {
-  /** A diagram that has not changed for this long is finished. */
-  const QUIET_MS = 500;
+/**
+ * Playwright sends this function to the page as text, so it must not refer to anything outside itself.
+ * @param {number} quietMs a diagram that has not changed for this long is finished; it must exceed the slowest layout
+ */
+export function createProbe(quietMs) {
   const TIMEOUT_MS = 120_000;
 
   /** @type {PerformanceEntry[]} */
@@ -37,7 +38,7 @@ export function createProbe() {
       const text = content();
       const current = camera() && text !== oldContent ? `${camera()} ${text}` : '';
       [changed, shown] = [current !== shown, current];
-      if (shown && !changed && performance.now() - paintedAt > QUIET_MS) {
+      if (shown && !changed && performance.now() - paintedAt > quietMs) {
         if (isDrawn()) return paintedAt - start;
         throw new Error('the diagram is blank');
       }
@@ -54,12 +55,13 @@ export function createProbe() {
     /** Milliseconds from choosing a file to its diagram. */
     firstDiagram: () => firstDiagram,
 
-    /** Milliseconds from a click on a view's tab to its diagram. @param {string} view */
-    async changeView(view) {
+    /** Milliseconds from a click on an element, or the choice of a `value` in it, to the new diagram. @param {string} selector @param {string} [value] */
+    async change(selector, value) {
       // Long tasks are not reported for code that the driver calls directly.
       await new Promise((resolve) => setTimeout(resolve));
-      const [oldContent, start] = [content(), performance.now()];
-      /** @type {HTMLElement} */ (document.querySelector(`#tab-${view}`)).click();
+      const [control, oldContent, start] = [document.querySelector(selector), content(), performance.now()];
+      if (value === undefined) control.click();
+      else Object.assign(control, { value }).dispatchEvent(new Event('change', { bubbles: true }));
       return untilPainted(start, oldContent);
     },
 
@@ -77,7 +79,7 @@ export function createProbe() {
         await nextFrame();
         element.dispatchEvent(new WheelEvent('wheel', { bubbles: true, cancelable: true, ctrlKey: true, clientX: x, clientY: y, deltaY: -60 }));
       }
-      await new Promise((resolve) => setTimeout(resolve, QUIET_MS));
+      await new Promise((resolve) => setTimeout(resolve, quietMs));
       pointer('pointerdown', 0);
       const [starts, cameras] = [[await nextFrame()], new Set()];
       for (let frame = 1; frame <= frames; frame++) {
@@ -87,7 +89,7 @@ export function createProbe() {
         cameras.add(`${camera()} ${surface()?.getAttribute('style')}`);
       }
       pointer('pointerup', frames / 8);
-      await new Promise((resolve) => setTimeout(resolve, QUIET_MS));
+      await new Promise((resolve) => setTimeout(resolve, quietMs));
       if (cameras.size < frames / 2) throw new Error(`the diagram moved in only ${cameras.size} of ${frames} frames`);
       return starts.slice(1).map((start, at) => start - starts[at]);
     },

@@ -1,9 +1,11 @@
 // The rows of the table: what each measures, its goal, and how its figures are written.
 import { MAX_EXPONENT, measureGrowth } from './growth.mjs';
+import { measureLimits } from './limits.mjs';
 import { measureBundle, measureForeign, measureRipgrep, storeBundle } from './native.mjs';
 import { measurePage } from './page.mjs';
 import { measureReader } from './reader.mjs';
-import { median, percentile, seconds } from './samples.mjs';
+import { detail, median, percentile, seconds } from './samples.mjs';
+import { measureEvent, measureStart } from './start.mjs';
 
 /**
  * @typedef {object} Row
@@ -33,11 +35,43 @@ function growthCell(exponents) {
   return `${above} of ${exponents.length} cases above ${MAX_EXPONENT}, worst ${Math.max(...exponents).toFixed(2)}`;
 }
 
+/** @param {number[]} times */
+function limitsCell(times) {
+  const reported = times.filter(Number.isFinite);
+  return `${reported.length} of ${times.length} give a report, the slowest in ${seconds(Math.max(...reported))}`;
+}
+
 /** @param {import('./options.mjs').Options} options @returns {Row[]} */
 export function rows(options) {
   const page = once(() => measurePage(options));
   const bundle = once(() => storeBundle(options));
+  const bundleTimes = once(() => measureBundle(options, bundle()));
+  const start = once(() => measureStart(options));
   return [
+    {
+      name: 'field',
+      label: 'the page from disk, until the paste field takes input',
+      goal: '0.28 s',
+      measure: async () => (await start()).map((it) => seconds(it.field / 1_000)),
+    },
+    {
+      name: 'verdict',
+      label: 'the page from disk, until the verdict for one event',
+      goal: '1.1 s',
+      measure: async () => (await start()).map((it) => `${seconds(it.verdict / 1_000)} (from a link: ${seconds(it.link / 1_000)})`),
+    },
+    {
+      name: 'event',
+      label: 'one event in the terminal',
+      goal: '20 ms',
+      measure: async () => (await measureEvent(options)).map((it) => `${it.toFixed(0)} ms`),
+    },
+    {
+      name: 'limits',
+      label: 'inputs at or past a limit, in the terminal with 2 GB of memory',
+      goal: 'all, within 10 s of the limit',
+      measure: async () => measureLimits(options).map(limitsCell),
+    },
     {
       name: 'growth',
       label: 'growth from the usual size to ten times that, as an exponent (1 is linear)',
@@ -59,7 +93,7 @@ export function rows(options) {
     },
     {
       name: 'view',
-      label: 'changing the view at that size, slowest view',
+      label: 'another view, incident or namespace at that size, the slowest',
       goal: '0.2 s',
       measure: async () => (await page()).map((it) => seconds(it.view / 1_000)),
     },
@@ -79,15 +113,16 @@ export function rows(options) {
       name: 'bundle',
       label: 'a must-gather of 147 MB in 5,000 files, natively',
       goal: '2.2 s',
-      measure: async () => (await measureBundle(options, bundle())).map(withProcessorTime),
+      measure: async () => (await bundleTimes()).map(withProcessorTime),
     },
     {
       name: 'ripgrep',
-      label: "ripgrep on the same files with the catalogue's fixed strings",
-      goal: 'the limit for logs',
+      label: "that time ÷ the time of ripgrep with the catalogue's fixed strings",
+      goal: '1.5',
       measure: async () => {
         const { catalogue, errorWords } = await measureRipgrep(options, bundle());
-        return [`${withProcessorTime(catalogue)}; ${seconds(errorWords.elapsed)} with only five words`];
+        detail(`ripgrep: ${withProcessorTime(catalogue)}; ${seconds(errorWords.elapsed)} with only five words`);
+        return (await bundleTimes()).map((it) => (it.elapsed / catalogue.elapsed).toFixed(1));
       },
       skipInSmoke: true,
     },

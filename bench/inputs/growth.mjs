@@ -10,11 +10,12 @@ import { yaml } from './yaml.mjs';
  * @property {number} usual the number of items in an input of the usual size
  * @property {(count: number, later: boolean) => string | File[]} make with `later`, the same cluster after a change, for `diff`
  * @property {(count: number) => string} expected words of a correct diagnosis
+ * @property {boolean} [isHealthy] whether it has no incident
  * @property {boolean} [archive] whether the files are stored as a tar.gz instead of a folder
  */
 
 /** @param {number} n */
-const podName = (n) => `${word(n)}-5f6d8c7b9d-${suffix(n * 7_919)}`;
+export const podName = (n) => `${word(n)}-5f6d8c7b9d-${suffix(n * 7_919)}`;
 /** @param {number} n */
 const imageName = (n) => `images.example.com/retail/${word(n)}:2.${n}.0`;
 
@@ -86,7 +87,7 @@ function services(count, later) {
 }
 
 /** @param {number} n @param {boolean} later */
-function podObject(n, later) {
+export function podObject(n, later) {
   const ready = someCrash(later)(n) === 'Running';
   const state = ready ? { running: { startedAt: '2026-11-12T13:00:00Z' } } : { waiting: { reason: 'CrashLoopBackOff' } };
   return {
@@ -104,20 +105,42 @@ const smallFiles = (count, later) => times(count, (n) => [`retail/${podName(n)}.
 /** @type {Kind['make']} */
 const jsonLine = (count, later) => `${JSON.stringify({ apiVersion: 'v1', items: times(count, (n) => podObject(n, later)), kind: 'List' })}\n`;
 
-/** Deployments with their Services, not yet applied. @type {Kind['make']} */
-function manifests(count, later) {
-  const application = (/** @type {number} */ n) => {
-    const [metadata, labels] = [{ name: word(n), namespace: 'retail' }, { app: word(n) }];
-    const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: imageName(n), ports: [{ containerPort: 8080 }] }] } };
-    return [
-      { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: later ? 3 : 2, selector: { matchLabels: labels }, template } },
-      { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },
-    ];
-  };
-  return times(count, application)
-    .flat()
-    .map((object) => `---\n${yaml(object)}`)
-    .join('');
+/** @param {object[]} objects */
+const documents = (objects) => objects.map((object) => `---\n${yaml(object)}`).join('');
+
+/** A Deployment with its Service, not yet applied. @param {number} n @param {boolean} later @param {string} [callee] the address that it calls */
+function application(n, later, callee) {
+  const [metadata, labels] = [{ name: word(n), namespace: 'retail' }, { app: word(n) }];
+  const env = callee ? { env: [{ name: 'BACKEND_URL', value: `http://${callee}` }] } : {};
+  const containers = [{ name: 'app', image: imageName(n), ports: [{ containerPort: 8080 }], ...env }];
+  const template = { metadata: { labels: { ...labels, tier: 'backend' } }, spec: { containers } };
+  return [
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: later ? 3 : 2, selector: { matchLabels: labels }, template } },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80, targetPort: 8080 }] } },
+  ];
+}
+
+/** @type {Kind['make']} */
+const manifests = (count, later) => documents(times(count, (n) => application(n, later)).flat());
+
+/** A tree of calls, which gives the map its arrows. The first call goes to a wrong port. @type {Kind['make']} */
+const calls = (count, later) => documents(times(count, (n) => application(n, later, n ? `${word(n >> 1)}:${n === 1 ? 81 : 80}` : undefined)).flat());
+
+/** Each policy selects every application, and admits one caller. @type {Kind['make']} */
+function sharedPolicies(count, later) {
+  const policy = (/** @type {number} */ n) => ({
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: `allow-${word(n)}`, namespace: 'retail' },
+    spec: { podSelector: { matchLabels: { tier: 'backend' } }, ingress: [{ from: [{ podSelector: { matchLabels: { app: word(n) } } }] }] },
+  });
+  return calls(count, later) + documents(times(count, policy));
+}
+
+/** A script that asks for pods that are gone. @type {Kind['make']} */
+function notFound(count, later) {
+  const ask = (/** @type {string} */ name) => `$ kubectl get pod ${name} -n retail\nError from server (NotFound): pods "${name}" not found\n`;
+  return nodesAndPods(5, someCrash(later)) + times(count, (n) => ask(podName(n + 5))).join('');
 }
 
 /** @param {number} count */
@@ -132,5 +155,8 @@ export const KINDS = [
   { name: 'archive', usual: 500, make: smallFiles, expected: pods, archive: true },
   { name: 'json-line', usual: 300, make: jsonLine, expected: pods },
   { name: 'log-line', usual: 20_000, make: logLine, expected: () => 'could not store the batch' },
-  { name: 'manifests', usual: 450, make: manifests, expected: (count) => `Deployment ${count}` },
+  { name: 'manifests', usual: 450, make: manifests, expected: () => 'No broken references', isHealthy: true },
+  { name: 'calls', usual: 200, make: calls, expected: () => 'port 81' },
+  { name: 'shared-policies', usual: 200, make: sharedPolicies, expected: () => 'port 81' },
+  { name: 'not-found', usual: 400, make: notFound, expected: () => 'CrashLoopBackOff' },
 ];
