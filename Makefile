@@ -22,7 +22,7 @@ PAGE := --locked --no-default-features --features web --target wasm32-unknown-un
 PROGRAMS := $(abspath $(or $(CARGO_TARGET_DIR),target))/debug
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist archive reproducible check test bench screenshot docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist archive reproducible check test bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -74,6 +74,9 @@ bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" 
 
 screenshot: test-tools dist ## retakes the pictures of the README and the walkthrough
 	@node scripts/screenshot.mjs
+
+start-screen: test-tools dist ## records the copy of the start screen that the page shows while it starts
+	@node scripts/start-screen.mjs
 
 docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet -- rules --format markdown --lang en > target/rules.md

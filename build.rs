@@ -17,8 +17,13 @@ mod code;
 mod flags;
 #[path = "src/build/glossary.rs"]
 mod glossary;
+#[path = "src/catalogue/index.rs"]
+mod index;
 #[path = "src/build/lesson.rs"]
 mod lesson;
+#[expect(dead_code, reason = "only the library searches")]
+#[path = "src/catalogue/literals.rs"]
+mod literals;
 #[path = "src/build/purposes.rs"]
 mod purposes;
 #[path = "src/build/recognition.rs"]
@@ -27,6 +32,9 @@ mod recognition;
 mod schema;
 #[path = "src/catalogue/source.rs"]
 mod source;
+#[expect(dead_code, reason = "only the library matches patterns")]
+#[path = "src/catalogue/syntax.rs"]
+mod syntax;
 #[path = "src/build/texts.rs"]
 mod texts;
 
@@ -41,7 +49,9 @@ fn main() -> ExitCode {
 }
 
 fn generate() -> Result<()> {
-    write("catalogue.json", catalogue::json(&read_folder("src/catalogue/entries")?)?)?;
+    let (entries, index) = catalogue::compile(&read_folder("src/catalogue/entries")?)?;
+    write("catalogue.json", entries)?;
+    write("catalogue.index", index)?;
     write("texts.rs", texts::modules("src/diagnose", &read_tree(Path::new("src/diagnose"))?)?)?;
     write("articles.rs", articles::articles(&read_folder("src/explain/articles")?)?)?;
     write("flags.rs", flags::tables(&read_folder("src/explain/flags/tables")?)?)?;
@@ -88,6 +98,6 @@ fn read_tree(folder: &Path) -> Result<Vec<File>> {
 }
 
 #[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
-fn write(name: &str, contents: String) -> Result<()> {
+fn write(name: &str, contents: impl AsRef<[u8]>) -> Result<()> {
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join(name), contents)?)
 }

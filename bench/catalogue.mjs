@@ -1,4 +1,4 @@
-// The fixed strings that Porthole searches every log for. This follows `Pattern::anchor` and `Finder::new` in src/catalogue.
+// The fixed strings that Porthole searches every log for. This follows `Pattern::anchor` and src/build/catalogue.rs.
 import { readdirSync, readFileSync } from 'node:fs';
 
 const FOLDER = new URL('../src/catalogue/entries/', import.meta.url);

@@ -59,7 +59,8 @@ export function createProbe(quietMs) {
     async change(selector, value) {
       // Long tasks are not reported for code that the driver calls directly.
       await new Promise((resolve) => setTimeout(resolve));
-      const [control, oldContent, start] = [document.querySelector(selector), content(), performance.now()];
+      const control = /** @type {HTMLElement} */ (document.querySelector(selector));
+      const [oldContent, start] = [content(), performance.now()];
       if (value === undefined) control.click();
       else Object.assign(control, { value }).dispatchEvent(new Event('change', { bubbles: true }));
       return untilPainted(start, oldContent);

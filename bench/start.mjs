@@ -42,7 +42,7 @@ async function markFieldAndVerdict(text) {
     await markWhenPainted('.input-field', 'field');
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);
-    document.querySelector('.input-field').dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    document.querySelector('.input-field')?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }
   await markWhenPainted('.verdict', 'verdict');
 }

@@ -13,7 +13,9 @@ pub mod entries;
 pub mod entry;
 pub(crate) mod eviction;
 mod finder;
+mod index;
 pub mod level;
+pub(crate) mod literals;
 pub(crate) mod mention;
 mod pattern;
 pub(crate) mod probe;
@@ -22,6 +24,7 @@ pub(crate) mod scheduler;
 pub(crate) mod schema;
 pub(crate) mod server_answer;
 pub(crate) mod stated;
+mod syntax;
 pub(crate) mod target;
 pub(crate) mod validity;
 pub(crate) mod webhook_call;
@@ -32,7 +35,7 @@ use std::sync::OnceLock;
 use crate::catalogue::entry::Entry;
 use crate::catalogue::finder::Finder;
 use crate::catalogue::level::Level;
-use crate::catalogue::pattern::Pattern;
+use crate::catalogue::syntax::Pattern;
 
 /// The pseudo-program for text that a person wrote: `my pod is in CrashLoopBackOff`. Entries that name it match only such text. Other
 /// entries can match it too, because people quote programs.
@@ -100,7 +103,7 @@ pub(crate) fn fixed_words(text: &str) -> Vec<(&'static Entry, Range<usize>)> {
 
 fn finder() -> &'static Finder {
     static FINDER: OnceLock<Finder> = OnceLock::new();
-    FINDER.get_or_init(|| Finder::new(entries::entries()))
+    FINDER.get_or_init(Finder::new)
 }
 
 /// The names of the slots in a pattern.

@@ -180,7 +180,8 @@ impl Session {
         let threads = workers::available();
         #[cfg(target_arch = "wasm32")]
         let threads = 1;
-        self.read_with(threads, Amounts::default())
+        let buffered = self.inputs.iter().filter(|it| it.origin.is_buffered()).map(|it| it.origin.size()).sum();
+        self.read_with(threads, Amounts::default().beside(buffered))
     }
 
     fn read_with(&mut self, threads: usize, limits: Amounts) -> (Builder, Vec<SourceReport>) {

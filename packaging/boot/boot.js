@@ -13,6 +13,7 @@
   // A copy from before the first render, for exporting a page with a diagnosis.
   const blank = element('app').cloneNode(true),
     title = document.title;
+  blank.querySelector('#boot-start').textContent = '';
   let started = false,
     shown = false;
 
@@ -24,7 +25,7 @@
     for (let i = 0; i < parts.length; i++) parts[i].hidden = parts[i].getAttribute('data-why') !== why;
     detail.textContent = text;
     if (started) notice.className += ' boot-over';
-    else if (element('boot-loading')) element('boot-loading').hidden = true;
+    else if (element('boot-loading')) element('app').hidden = true;
     notice.hidden = false;
     if (!notice.isConnected) document.body.appendChild(notice);
   }
@@ -66,35 +67,26 @@
     };
   })();
 
-  // Pastes that arrive before the page has started are replayed later. The data is copied, because it is only readable during the event.
-  let early = [];
-  const holdPaste = function (event) {
-    const data = new DataTransfer();
-    data.setData('text/plain', event.clipboardData.getData('text/plain'));
-    for (const file of event.clipboardData.files) data.items.add(file);
-    early.push(new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }));
-  };
-  addEventListener('paste', holdPaste);
-
+  const workerUrl = URL.createObjectURL(new Blob([glue, '\n', stub], { type: 'text/javascript' }));
+  // The first worker starts while the module is being compiled.
   let module = null,
-    workerUrl = null;
+    firstWorker = null;
   globalThis.porthole = {
     // Called by the page once its own paste listener is installed.
-    listening: function () {
-      removeEventListener('paste', holdPaste);
-      for (const event of early) document.body.dispatchEvent(event);
-      early = [];
-    },
+    listening: earlyInput.handOver,
     // Starts a worker with the page's glue and compiled module. worker.js describes the messages.
     spawnWorker: function () {
-      workerUrl = workerUrl || URL.createObjectURL(new Blob([glue, '\n', stub], { type: 'text/javascript' }));
-      const worker = new Worker(scriptUrl(workerUrl));
-      worker.postMessage(module);
+      let worker = firstWorker;
+      firstWorker = null;
+      if (!worker) {
+        worker = new Worker(scriptUrl(workerUrl));
+        worker.postMessage(module);
+      }
       return worker;
     },
-    // The practice clusters, joined into one text in UTF-8.
+    // The practice clusters, joined into one text and gzipped.
     gallery: function () {
-      return unpack(element('gallery'));
+      return fromBase64(element('gallery').textContent);
     },
     // The shared payload that is embedded in this file, if any.
     embedded: function () {
@@ -119,11 +111,17 @@
 
   Promise.resolve()
     .then(function () {
+      firstWorker = new Worker(scriptUrl(workerUrl));
+      // If it fails before anyone listens, the page starts another one and reports that one's error.
+      firstWorker.onerror = function () {
+        firstWorker = null;
+      };
       // fetch() is not available: the page's policy forbids all connections, including data: URLs.
-      return WebAssembly.compile(unpack(element('wasm')));
+      return compileEmbedded(element('wasm').textContent);
     })
     .then(function (compiled) {
       module = compiled;
+      if (firstWorker) firstWorker.postMessage(module);
       return wasm_bindgen({ module_or_path: module });
     })
     .then(function () {

@@ -177,7 +177,7 @@
   };
 
   porthole.hold = function (id, text) {
-    return new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'))).blob().then(function (packed) {
+    return new Response(inPieces(text.length, text.subarray.bind(text)).pipeThrough(new CompressionStream('gzip'))).blob().then(function (packed) {
       texts.set(id, packed);
       return hold(id);
     });

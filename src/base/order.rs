@@ -93,6 +93,8 @@ mod tests {
         #[test]
         fn a_map_is_like_the_standard_one(steps in proptest::collection::vec((0u8..3, 0u8..20, any::<u16>()), 0..80)) {
             let (mut ours, mut theirs) = (Map::default(), std::collections::BTreeMap::new());
+            let pairs = || steps.iter().map(|(_, key, value)| (*key, *value));
+            prop_assert!(pairs().collect::<Map<_, _>>().into_iter().eq(pairs().collect::<std::collections::BTreeMap<_, _>>()));
             for (step, key, value) in steps {
                 match step {
                     0 => prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value)),

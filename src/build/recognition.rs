@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, joined, required, variant};
+use super::code::{File, Result, joined, required, slice, variant};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -70,9 +70,10 @@ pub(crate) fn signs(file: &File) -> Result {
 
 /// A slice of `Printed`.
 pub(crate) fn columns(file: &File) -> Result {
+    let list = |names: &[String]| slice(names, |it| required("columns", it));
     file.rows(|it: &Table| {
         required("columns", &it.columns.concat())?;
-        let (resource, always, wide) = (required("resource", &it.resource)?, joined(&it.columns, ",")?, joined(&it.wide, ",")?);
+        let (resource, always, wide) = (required("resource", &it.resource)?, list(&it.columns)?, list(&it.wide)?);
         Ok(format!("Printed {{ resource: {resource}, always: {always}, wide: {wide} }}"))
     })
 }

@@ -6,7 +6,7 @@ use memchr::memmem;
 
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Entry;
-use crate::catalogue::pattern::{Pattern, folded};
+use crate::catalogue::syntax::{Pattern, folded};
 
 /// Without a mark that shows the cut, at most this many bytes of a pattern may be missing.
 const MAX_MISSING_LEN: usize = 16;

@@ -1,9 +1,9 @@
 //! Loads the catalogue: one YAML file for each area in the folder `entries`, checked and embedded by `build.rs`.
 
-use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use crate::catalogue::entry::{Command, Entry, EntryText, Harm};
+use crate::catalogue::index::Index;
 use crate::catalogue::schema::{
     Definition, Group, LastResort, Next, PullFailure, Role, Severity, Site, Speaker, Speakers, Tag, Texts, Variant, When,
 };
@@ -11,34 +11,52 @@ use crate::catalogue::schema::{
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::catalogue::read;
 
-/// `build.rs` wrote this JSON from the same type, so parsing cannot fail.
-static DEFINITIONS: LazyLock<Vec<Definition>> =
-    LazyLock::new(|| serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/catalogue.json"))).unwrap_or_default());
-static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| DEFINITIONS.iter().map(to_entry).collect());
-/// The index of each id and alias.
-static BY_ID: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
-    let ids = |(at, it): (usize, &'static Definition)| std::iter::once(&it.id).chain(&it.aliases).map(move |id| (id.as_str(), at));
-    DEFINITIONS.iter().enumerate().rev().flat_map(ids).collect()
-});
-/// The variants of the entries that have some, each as an entry with the same id.
-static VARIANTS: LazyLock<BTreeMap<&str, Vec<(&When, Entry)>>> = LazyLock::new(|| {
-    let with_variants = DEFINITIONS.iter().filter(|it| !it.variants.is_empty());
-    with_variants.map(|it| (it.id.as_str(), it.variants.iter().map(|variant| (&variant.when, to_variant(it, variant))).collect())).collect()
-});
+static JSON: &str = include_str!(concat!(env!("OUT_DIR"), "/catalogue.json"));
+/// `build.rs` wrote the index and the JSON from the same types, so parsing cannot fail.
+pub(super) static INDEX: LazyLock<Index<'_>> =
+    LazyLock::new(|| postcard::from_bytes(include_bytes!(concat!(env!("OUT_DIR"), "/catalogue.index"))).unwrap_or_default());
 
-/// Every entry, in the order of the files' names.
+/// An entry that has been parsed.
+struct Loaded {
+    definition: &'static Definition,
+    entry: Entry,
+    /// Each as an entry with the same id.
+    variants: Vec<(&'static When, Entry)>,
+}
+
+/// Parses an entry when it is first needed.
+fn load(at: usize) -> Option<&'static Loaded> {
+    static ALL: LazyLock<Vec<OnceLock<Box<Loaded>>>> = LazyLock::new(|| INDEX.entries.iter().map(|_| OnceLock::new()).collect());
+    let bytes = INDEX.entries.get(at)?;
+    Some(ALL.get(at)?.get_or_init(|| {
+        let definition: &Definition = Box::leak(JSON.get(bytes.clone()).and_then(|it| serde_json::from_str(it).ok()).unwrap_or_default());
+        let variants = definition.variants.iter().map(|it| (&it.when, to_variant(definition, it))).collect();
+        Box::new(Loaded { definition, entry: to_entry(definition), variants })
+    }))
+}
+
+fn load_by_id(id: &str) -> Option<&'static Loaded> {
+    load(INDEX.ids.get(INDEX.ids.binary_search_by_key(&id, |(own, _)| own).ok()?)?.1)
+}
+
+/// Every entry, in the order of the files' names. The first call parses the whole catalogue.
 pub fn entries() -> &'static [Entry] {
-    &ENTRIES
+    static ALL: LazyLock<Vec<Entry>> = LazyLock::new(|| (0..INDEX.entries.len()).filter_map(entry_at).cloned().collect());
+    &ALL
+}
+
+pub(super) fn entry_at(at: usize) -> Option<&'static Entry> {
+    Some(&load(at)?.entry)
 }
 
 /// The entry with this id or alias.
 pub fn entry(id: &str) -> Option<&'static Entry> {
-    ENTRIES.get(*BY_ID.get(id)?)
+    Some(&load_by_id(id)?.entry)
 }
 
 impl Entry {
     fn definition(&self) -> Option<&'static Definition> {
-        DEFINITIONS.get(*BY_ID.get(self.id)?)
+        Some(load_by_id(self.id)?.definition)
     }
 
     /// Defaults to `Role::Cause`.
@@ -106,7 +124,7 @@ impl Entry {
 
     /// Its variants with their conditions.
     pub(crate) fn variants(&self) -> &'static [(&'static When, Self)] {
-        VARIANTS.get(self.id).map_or(&[], Vec::as_slice)
+        load_by_id(self.id).map_or(&[], |it| &it.variants)
     }
 }
 

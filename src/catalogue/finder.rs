@@ -3,20 +3,15 @@
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use aho_corasick::Input;
-use aho_corasick::automaton::{Automaton, OverlappingState};
-use aho_corasick::dfa::DFA;
-use aho_corasick::nfa::contiguous::NFA;
 use memchr::memmem;
 
 use crate::catalogue::damage::{completed, with_closing_marks, with_single_spaces};
+use crate::catalogue::entries::{INDEX, entry_at};
 use crate::catalogue::entry::Entry;
 use crate::catalogue::level::Level;
-use crate::catalogue::pattern::{Matched, Pattern, folded, words};
+use crate::catalogue::pattern::{Matched, words};
+use crate::catalogue::syntax::{Pattern, folded};
 use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
-
-/// Longer anchors make the automaton larger but hardly more selective.
-const MAX_ANCHOR_LEN: usize = 20;
 
 /// Shorter literals are only separators between slots.
 const MIN_LITERAL_LEN: usize = 4;
@@ -28,20 +23,20 @@ const KNOWN_PROGRAM_WEIGHT: usize = 1_000;
 
 /// The compiled patterns of the catalogue.
 pub struct Finder {
-    automaton: Option<NFA>,
-    /// Indexed by the automaton's pattern id.
-    patterns: Vec<(&'static Entry, Pattern)>,
-    /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, stored here with the indexes of
-    /// its patterns.
-    for_info: OnceLock<(Option<DFA>, Vec<usize>)>,
+    /// In the order of the index. Each is compiled when its anchor first occurs in a text.
+    patterns: Vec<OnceLock<Box<(&'static Entry, Pattern)>>>,
 }
 
 impl Finder {
-    /// Builds the automaton.
-    pub fn new(entries: &'static [Entry]) -> Self {
-        let patterns: Vec<_> = entries.iter().flat_map(|entry| entry.says.iter().map(move |says| (entry, Pattern::new(says)))).collect();
-        let automaton = NFA::builder().ascii_case_insensitive(true).dense_depth(4).build(patterns.iter().map(|(_, it)| anchor(it)));
-        Self { automaton: automaton.ok(), patterns, for_info: OnceLock::new() }
+    pub(super) fn new() -> Self {
+        Self { patterns: INDEX.patterns.iter().map(|_| OnceLock::new()).collect() }
+    }
+
+    fn pattern(&self, at: usize) -> Option<&(&'static Entry, Pattern)> {
+        let (entry, nth) = *INDEX.patterns.get(at)?;
+        let entry = entry_at(entry)?;
+        let written = entry.says.get(nth)?;
+        Some(self.patterns.get(at)?.get_or_init(|| Box::new((entry, Pattern::new(written)))))
     }
 
     /// The best meaning and the best signal for a text. The heaviest match wins.
@@ -109,7 +104,8 @@ impl Finder {
         let lower = folded(&normalise(text));
         let words: Vec<&str> = words(&lower).collect();
         let is_usable = |entry: &Entry| !entry.id.is_empty() && !entry.general && fits(entry, circumstances);
-        let close = self.patterns.iter().filter(|(entry, pattern)| is_usable(entry) && pattern.resembles(&words));
+        let all = (0..self.patterns.len()).filter_map(|at| self.pattern(at));
+        let close = all.filter(|(entry, pattern)| is_usable(entry) && pattern.resembles(&words));
         let close = close.filter(|(entry, pattern)| {
             pattern.names().all(|slot| entry.can_do_without(slot)) && !entry.not.iter().any(|word| lower.contains(&folded(word)))
         });
@@ -124,43 +120,13 @@ impl Finder {
 
     /// The patterns that can apply at a level and whose anchor occurs in the text.
     fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Pattern)> {
-        match level {
+        let found = match level {
             Level::Debug => Vec::new(),
-            Level::Info => {
-                let (automaton, indexes) = self.for_info.get_or_init(|| self.build_for_info());
-                anchors_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(*indexes.get(at)?)).collect()
-            }
-            _ => {
-                anchors_in(&with_single_spaces(text), self.automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(at)).collect()
-            }
-        }
+            Level::Info => INDEX.anchors_for_info.find_in(text),
+            _ => INDEX.anchors.find_in(&with_single_spaces(text)),
+        };
+        found.into_iter().filter_map(|at| self.pattern(at)).collect()
     }
-
-    fn build_for_info(&self) -> (Option<DFA>, Vec<usize>) {
-        let for_info = self.patterns.iter().enumerate().filter(|(_, (entry, _))| entry.info);
-        let (indexes, anchors): (Vec<usize>, Vec<&str>) = for_info.map(|(at, (_, pattern))| (at, anchor(pattern))).unzip();
-        (DFA::builder().ascii_case_insensitive(true).build(anchors).ok(), indexes)
-    }
-}
-
-fn anchor(pattern: &Pattern) -> &str {
-    let anchor = pattern.anchor();
-    anchor.get(..anchor.floor_char_boundary(MAX_ANCHOR_LEN)).unwrap_or(anchor)
-}
-
-/// The indexes of the patterns that occur in a text, in order.
-fn anchors_in(text: &str, automaton: Option<&impl Automaton>) -> Vec<usize> {
-    let Some(automaton) = automaton else { return Vec::new() };
-    let (input, mut state) = (Input::new(text), OverlappingState::start());
-    let mut found: Vec<usize> = Vec::new();
-    while automaton.try_find_overlapping(&input, &mut state).is_ok()
-        && let Some(hit) = state.get_match()
-    {
-        found.push(hit.pattern().as_usize());
-    }
-    found.sort_unstable();
-    found.dedup();
-    found
 }
 
 /// An entry that a text matches.

@@ -1,34 +1,9 @@
-//! A pattern of the catalogue: literals with slots between them.
-//!
-//! In `Failed to pull image "{image}": … not found`, `{image}` captures one word and `…` skips any text. `{reason...}` captures any text.
+//! Matches a pattern of the catalogue against a text.
 
 use memchr::memmem;
 
 use crate::base::strings::MASK;
-
-/// What may appear between two literals.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Gap {
-    /// One word, captured under this name.
-    Word(&'static str),
-    /// Any text, captured under this name; `None` for `…`.
-    Any(Option<&'static str>),
-    /// One captured word, then any text: `{image} …`.
-    First(&'static str),
-    /// Any text, then one captured word: `… {image}`.
-    Last(&'static str),
-}
-
-/// A parsed pattern.
-#[derive(Clone, Debug)]
-pub struct Pattern {
-    /// Folded with [`folded`].
-    literals: Vec<String>,
-    /// The gap before each literal, and one after the last.
-    gaps: Vec<Option<Gap>>,
-    /// Whether the pattern starts with `^`, so that the text must have no other words.
-    alone: bool,
-}
+use crate::catalogue::syntax::{Gap, Pattern};
 
 /// A match of a pattern.
 #[derive(Clone, Debug)]
@@ -45,68 +20,14 @@ const MIN_CUT_LITERAL: usize = 24;
 const MIN_RESEMBLING_WORDS: usize = 7;
 const NEGATIONS: [&str; 5] = ["no", "not", "cannot", "failed", "unable"];
 
-/// Placeholders for escaped braces while a pattern is parsed.
-const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 /// Punctuation that is trimmed from a captured word.
 const PUNCTUATION: &[char] = &['"', '\'', '`', ',', ';', '(', ')', '[', ']', '<', '>', '“', '”', '‘', '’', '。', '，'];
 
 impl Pattern {
-    pub fn new(text: &'static str) -> Self {
-        // `{{` is a literal brace.
-        let text = if text.contains("{{") {
-            let open = [BRACES[0], "{"].concat();
-            let close = ["}", BRACES[1]].concat();
-            &*String::leak(text.replace("{{{", &open).replace("}}}", &close).replace("{{", BRACES[0]).replace("}}", BRACES[1]))
-        } else {
-            text
-        };
-        let alone = text.starts_with('^');
-        let (mut literals, mut gaps) = (Vec::new(), Vec::new());
-        let (mut rest, mut gap) = (text.trim_start_matches('^'), None);
-        loop {
-            let next = rest.find(['{', '…']);
-            let (literal, after) = next.and_then(|at| rest.split_at_checked(at)).unwrap_or((rest, ""));
-            // The spaces around `…` are optional in the text.
-            let literal = if matches!(gap, Some(Gap::Any(None) | Gap::First(_))) { literal.trim_start() } else { literal };
-            let literal = if after.starts_with('…') { literal.trim_end() } else { literal };
-            if !literal.is_empty() {
-                literals.push(folded(literal).replace(BRACES[0], "{").replace(BRACES[1], "}"));
-                gaps.push(gap.take());
-            }
-            if after.is_empty() {
-                break;
-            }
-            if let Some(after) = after.strip_prefix('…') {
-                gap = Some(match gap {
-                    Some(Gap::Word(name)) => Gap::First(name),
-                    Some(gap) => gap,
-                    None => Gap::Any(None),
-                });
-                rest = after;
-                continue;
-            }
-            let (slot, after) = after.get(1..).and_then(|it| it.split_once('}')).unwrap_or((after, ""));
-            gap = Some(match (slot.strip_suffix("..."), gap) {
-                (Some(name), _) => Gap::Any(Some(name)),
-                (None, Some(Gap::Any(None))) => Gap::Last(slot),
-                (None, _) => Gap::Word(slot),
-            });
-            rest = after;
-        }
-        gaps.push(gap);
-        Self { literals, gaps, alone }
-    }
-
     /// The total length of the literals.
     pub fn weight(&self) -> usize {
         self.literals.iter().map(String::len).sum()
-    }
-
-    /// The literal to search for first: the longest run without quotes, backslashes or line breaks, whose spelling varies between formats.
-    pub fn anchor(&self) -> &str {
-        let pieces = self.literals.iter().flat_map(|it| it.split(['"', '\'', '\\', '\n', '`']));
-        pieces.map(str::trim).max_by_key(|it| it.len()).unwrap_or_default()
     }
 
     /// Matches a text. `lower` is the folded `text`, of the same length. A trailing slot is empty if the text was truncated before it.
@@ -114,6 +35,10 @@ impl Pattern {
         let first = self.literals.first()?;
         if self.alone {
             return is_alone(lower, first).then(|| Matched { slots: Vec::new(), literals: vec![(0, lower.len())] });
+        }
+        // Most candidates lack a literal, and this finds that out without preparing a search.
+        if !self.literals.iter().all(|it| lower.contains(it.as_str())) {
+            return None;
         }
         for at in memmem::find_iter(lower.as_bytes(), first) {
             let mut places = vec![(at, at + first.len())];
@@ -211,12 +136,6 @@ pub fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty())
 }
 
-/// Lower-cases ASCII letters and turns all quotes into `"`. The length stays the same.
-pub fn folded(text: &str) -> String {
-    let fold = |byte: u8| if matches!(byte, b'\'' | b'`') { b'"' } else { byte.to_ascii_lowercase() };
-    String::from_utf8(text.bytes().map(fold).collect()).unwrap_or_default()
-}
-
 /// Whether a text consists of these words, optionally after a timestamp or a colon: `bash: Killed`.
 fn is_alone(text: &str, words: &str) -> bool {
     let Some(before) = text.trim_end_matches([':', ' ']).strip_suffix(words).map(str::trim_end) else { return false };
@@ -273,6 +192,7 @@ fn word(text: Option<&str>) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalogue::syntax::folded;
 
     fn read(pattern: &'static str, text: &str) -> Option<Vec<(&'static str, String)>> {
         Pattern::new(pattern).read(text, &folded(text)).map(|it| it.slots)

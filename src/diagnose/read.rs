@@ -8,6 +8,9 @@ pub(crate) mod scheduler;
 pub(crate) mod speaker;
 pub(crate) mod standing;
 
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::catalogue::Circumstances;
@@ -53,6 +56,8 @@ pub(crate) struct Input<'a> {
     pub cluster: &'a Cluster,
     /// Sorted by their place in the text.
     pub messages: Vec<Message<'a>>,
+    /// The offsets, in any source, at which a message begins that something has replaced.
+    places_over: OnceCell<BTreeSet<u32>>,
 }
 
 impl<'a> Input<'a> {
@@ -79,7 +84,7 @@ impl<'a> Input<'a> {
         all.sort_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);
         standing::calls::mark_failing_calls(cluster, &mut all);
-        Self { cluster, messages: all }
+        Self { cluster, messages: all, places_over: OnceCell::new() }
     }
 
     pub(crate) fn message(&self, at: usize) -> Option<&Message<'a>> {
@@ -88,13 +93,8 @@ impl<'a> Input<'a> {
 
     /// The indices of the messages that a candidate quotes, in the order of its evidence.
     pub(crate) fn quoted_by(&self, candidate: &Candidate) -> Vec<usize> {
-        let mut quoted: Vec<usize> = Vec::new();
-        for at in candidate.evidence.iter().flat_map(|evidence| self.on_line(evidence.span, candidate)) {
-            if !quoted.contains(&at) {
-                quoted.push(at);
-            }
-        }
-        quoted
+        let mut seen = BTreeSet::new();
+        candidate.evidence.iter().flat_map(|evidence| self.on_line(evidence.span, candidate)).filter(|at| seen.insert(*at)).collect()
     }
 
     /// The messages at a quoted place. Bytes count, not lines, because a whole list of objects can be one line of JSON.

@@ -15,6 +15,11 @@ pub trait Origin {
     fn is_truncated(&self) -> bool {
         false
     }
+
+    /// Whether it is a stream that had to be stored in memory, which then counts towards the limit on memory.
+    fn is_buffered(&self) -> bool {
+        false
+    }
 }
 
 impl Origin for Vec<u8> {

@@ -53,7 +53,7 @@ fn is_row(line: &str) -> bool {
     false
 }
 
-/// Whether a line begins like a JSON record, a klog line or an indented field. Most lines of a dump do.
+/// Whether a line begins like a JSON record, a log line or an indented field. Most lines of a dump do.
 fn is_data(line: &str) -> bool {
     match line.as_bytes() {
         [b'{', b'"', ..] | [b'I' | b'W' | b'E', b'0'..=b'9', _, _, _, b' ', ..] => true,
@@ -62,6 +62,10 @@ fn is_data(line: &str) -> bool {
             let field = text.strip_prefix(b"- ").unwrap_or(text);
             let key = field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || b"./_-\"".contains(byte)).count();
             matches!(field.get(key..), Some([b':'] | [b':', b' ', ..]))
+        }
+        // A prompt can begin with the time too, but then a sign follows.
+        bytes @ [b'2', b'0', _, _, b'-', _, _, b'-', _, _, b'T', ..] => {
+            line.is_ascii() && memchr::memchr3(b'$', b'#', b'%', bytes).is_none() && !line.contains("kubectl ")
         }
         _ => false,
     }

@@ -24,6 +24,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::order::Set;
 use crate::layout::architecture::gather::notes;
 use crate::layout::architecture::nodes::names;
 use crate::layout::canvas::Canvas;
@@ -33,7 +34,7 @@ use crate::layout::diagram::chips::{LOW, group, words};
 use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::{Rect, Size};
-use crate::layout::health::Ranked;
+use crate::layout::health::{Ranked, StateCache};
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
@@ -98,11 +99,30 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
     draw_cached(report, request, &mut DiagramCache::default())
 }
 
-/// The bands of the last diagram. They do not depend on the size, so a resize only has to fit them again. Valid for one report.
+/// What the diagrams of one report have in common.
 #[derive(Default)]
-pub(crate) struct DiagramCache(Option<Bands>);
+pub(crate) struct DiagramCache {
+    states: StateCache,
+    survey: Option<Survey>,
+    /// The bands of the last diagram. They do not depend on the size, so a resize only has to fit them again.
+    bands: Option<Bands>,
+}
 
-/// The bands whose content takes a pass over the cluster.
+/// What takes a pass over all pods or nodes, and does not depend on the request.
+struct Survey {
+    node_names: Set<String>,
+    workers: Vec<(String, Card)>,
+    inventory: map::Inventory,
+}
+
+impl Survey {
+    fn new(report: &Ranked<'_>) -> Self {
+        let node_names = names(report);
+        Self { workers: machines::workers(report, &node_names), inventory: map::Inventory::new(report), node_names }
+    }
+}
+
+/// The bands for one focus.
 struct Bands {
     /// The request that the bands were built for. Of its size, it only keeps whether the height is limited.
     request: DiagramRequest,
@@ -113,21 +133,20 @@ struct Bands {
 }
 
 impl Bands {
-    fn gather(report: &Ranked<'_>, focus: &Focus<'_>, request: DiagramRequest) -> Self {
-        let node_names = names(report);
-        let mut on_nodes = machines::OnNodes::new(report, &node_names, focus);
-        let map = map::Map::new(report, focus, request.height == 0);
+    fn gather(report: &Ranked<'_>, survey: &Survey, focus: &Focus<'_>, request: DiagramRequest) -> Self {
+        let mut on_nodes = machines::OnNodes::new(report, &survey.node_names, focus);
+        let map = map::Map::new(report, &survey.inventory, focus, request.height == 0);
         let control = control::ControlPlane::new(report, focus, &mut on_nodes, !map.is_empty());
-        let machines = machines::Machines::new(report, focus, &node_names, &mut on_nodes);
+        let machines = machines::Machines::new(report, focus, &survey.workers, &mut on_nodes);
         Self { request, control, machines, addons: addons::AddOns::new(report, focus, &map), map }
     }
 }
 
-/// Like [`draw`], but reuses the bands of the last call if only the size differs.
+/// Like [`draw`], but reuses what earlier calls have computed.
 pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut DiagramCache) -> Scene {
     let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
     let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
-    let report = &Ranked::new(report);
+    let report = &Ranked::with_states(report, cache.states.clone());
     let backends = backends::Backends::new(report, &request.parts);
     if let Some(band) = backends.as_ref().filter(|_| request.only_focus) {
         return band.scene(room);
@@ -137,8 +156,9 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
         return generic::draw(report, &focus, room);
     }
     let content = DiagramRequest { width: 0, height: request.height.min(1), ..request.clone() };
-    cache.0.take_if(|it| it.request != content);
-    let Bands { control, machines, addons, map, .. } = &*cache.0.get_or_insert_with(|| Bands::gather(report, &focus, content));
+    let survey = cache.survey.get_or_insert_with(|| Survey::new(report));
+    cache.bands.take_if(|it| it.request != content);
+    let Bands { control, machines, addons, map, .. } = &*cache.bands.get_or_insert_with(|| Bands::gather(report, survey, &focus, content));
     let (close, note) = (Line::close(request), Line::note(report));
     // The lines of a node's incident stay short if the nodes are between the control plane and their pods.
     let bands: Vec<&dyn Band> = if !map.is_empty() && (request.namespace.is_some() || request.parts.contains(&only_map())) {
@@ -199,5 +219,34 @@ impl Band for Line {
             canvas.add(None, Rect { x: 0.0, y: 0.0, w, h: LOW - 4.0 }, Shape::Chip, card);
         }
         canvas
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{DiagramCache, DiagramRequest, draw, draw_cached};
+    use crate::session::Session;
+    use crate::teach::examples::EXAMPLES;
+
+    #[test]
+    fn earlier_diagrams_leave_no_trace_in_later_ones() {
+        for example in EXAMPLES {
+            let mut session = Session::default();
+            for (name, text) in example.files {
+                session.add(name, text.as_bytes().to_vec());
+            }
+            let (report, mut cache) = (session.analyze(), DiagramCache::default());
+            let first = DiagramRequest { width: 1_000, height: 700, incident: Some(0), ..DiagramRequest::default() };
+            let opened = draw(&report, &first).parts.iter().filter_map(|it| it.id.opened()).collect();
+            let namespace = report.cluster.pods.keys().next_back().and_then(|it| it.namespace.clone());
+            for request in [
+                DiagramRequest { opened, ..first.clone() },
+                DiagramRequest { incident: Some(1), ..first.clone() },
+                DiagramRequest { incident: None, namespace, ..first.clone() },
+                first,
+            ] {
+                assert!(draw_cached(&report, &request, &mut cache) == draw(&report, &request), "{}: {request:?}", example.id);
+            }
+        }
     }
 }

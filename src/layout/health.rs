@@ -3,7 +3,7 @@
 mod states;
 
 use std::collections::BTreeSet;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
@@ -17,6 +17,7 @@ use crate::model::pod::Pod;
 use crate::model::topology::Presence;
 use crate::phrase;
 use crate::report::Report;
+use crate::report::excerpt::is_excerpt;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::layout_health::*;
@@ -27,18 +28,27 @@ pub struct Ranked<'a> {
     report: &'a Report,
     findings: ByObject<'a>,
     /// Filled on first use; `None` if only a few pods are looked up.
-    states: Option<OnceLock<PodStates>>,
+    states: Option<StateCache>,
+    is_excerpt: bool,
 }
+
+/// The states of the pods of one report, for several pictures.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct StateCache(Arc<OnceLock<PodStates>>);
 
 impl<'a> Ranked<'a> {
     /// Indexes the findings.
     pub fn new(report: &'a Report) -> Self {
-        Self { report, findings: report.diagnosis.by_object(), states: Some(OnceLock::new()) }
+        Self::with_states(report, StateCache::default())
+    }
+
+    pub(crate) fn with_states(report: &'a Report, states: StateCache) -> Self {
+        Self { report, findings: report.diagnosis.by_object(), states: Some(states), is_excerpt: is_excerpt(&report.sources) }
     }
 
     /// Indexes only findings about `wanted` objects. The others then have none.
     pub fn among(report: &'a Report, wanted: &dyn Fn(&ObjectRef) -> bool) -> Self {
-        Self { report, findings: report.diagnosis.by_object_of(wanted), states: None }
+        Self { report, findings: report.diagnosis.by_object_of(wanted), states: None, is_excerpt: is_excerpt(&report.sources) }
     }
 
     /// The findings about an object.
@@ -52,7 +62,7 @@ impl<'a> Ranked<'a> {
     }
 
     fn state(&self, pod: &Pod) -> PodState {
-        let known = self.states.as_ref().and_then(|it| it.get_or_init(|| self.all_states()).get(pod));
+        let known = self.states.as_ref().and_then(|it| it.0.get_or_init(|| self.all_states()).get(pod));
         known.unwrap_or_else(|| self.look_up_state(pod))
     }
 
@@ -143,11 +153,13 @@ pub(crate) struct Readiness {
     /// Pods that were last reported as ready, on a node that is lost.
     pub unreachable: u32,
     pub all: u32,
+    /// Whether pods may have been left out. The caption is then a plain count, which `layout::counts` can remove.
+    pub is_of_excerpt: bool,
 }
 
 impl Readiness {
     pub(crate) fn of<'a>(report: &Ranked<'_>, pods: impl Iterator<Item = &'a Pod>) -> Self {
-        let mut count = Self::default();
+        let mut count = Self { is_of_excerpt: report.is_excerpt, ..Self::default() };
         for state in pods.map(|pod| report.state(pod)).filter(|it| !it.finished) {
             count.all += 1;
             count.ready += u32::from(state.serving == Some(true));
@@ -162,8 +174,8 @@ impl Readiness {
     }
 
     pub(crate) fn caption(self) -> Caption {
-        let Self { ready, unreachable, all } = self;
-        if unreachable == 0 {
+        let Self { ready, unreachable, all, is_of_excerpt } = self;
+        if unreachable == 0 || is_of_excerpt {
             return Caption::ReadyOf(ready, all);
         }
         Caption::Words(phrase!(

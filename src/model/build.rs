@@ -5,6 +5,7 @@
 //! once.
 
 mod absorb;
+mod admit;
 mod append;
 pub(crate) mod budget;
 mod by_events;
@@ -17,6 +18,7 @@ mod endpoint;
 mod events;
 mod finish;
 mod flatten;
+mod footprint;
 mod gone;
 mod hide;
 mod logs;
@@ -41,6 +43,7 @@ mod scope;
 mod specs;
 mod topology;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
@@ -81,6 +84,8 @@ pub struct Builder {
     /// Whether reading stopped early, so that a dump may lack namespaces.
     pub(crate) is_partial: bool,
     budget: Rc<Budget>,
+    /// The workloads that the budget has counted as faults, with their namespaces.
+    failing: BTreeSet<(Option<String>, String)>,
 }
 
 impl Builder {
@@ -103,20 +108,6 @@ impl Builder {
     pub(crate) fn collection_gaps(&self) -> impl Iterator<Item = &str> {
         let messages = self.seen.iter().filter_map(|it| if let Observation::Message(message) = &it.what { Some(message) } else { None });
         messages.filter(|it| it.is_collection_gap()).map(|it| it.text.as_str())
-    }
-
-    fn see(&mut self, mut what: Observation) {
-        let is_kept = match &what {
-            Observation::Event(_) => self.budget.take(Resource::Events, 1),
-            Observation::Other(it) => self.budget.take(Resource::Objects, 1) && self.budget.take(Resource::Fields, it.fields.len()),
-            _ => self.budget.take(Resource::Objects, 1),
-        };
-        if !is_kept {
-            return;
-        }
-        hide::hide(&mut what);
-        let at = u32::try_from(self.seen.len()).unwrap_or(u32::MAX);
-        self.seen.push(Observed { part: u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX), at, what });
     }
 
     fn ignored(&self) -> bool {
@@ -271,7 +262,7 @@ fn id(resource: &str, namespace: Option<&str>, name: &str) -> ObjectRef {
 
 impl Sink for Builder {
     fn begin(&mut self, at: Span, context: &Context) {
-        if !self.budget.take(Resource::Parts, 1) {
+        if !self.budget.take(Resource::Parts, 1) || !self.budget.take(Resource::Memory, footprint::PART) {
             return;
         }
         self.parts.push(Part::new(at, context));

@@ -12,5 +12,5 @@ pub fn calls(cluster: &Cluster) -> Vec<(&ObjectRef, &ObjectRef, Option<i64>)> {
 
 /// Each object that holds a reference or makes a call, with the objects at which that ends.
 pub fn references(cluster: &Cluster) -> Vec<(&ObjectRef, Vec<&ObjectRef>)> {
-    cluster.graph.links().iter().map(|it| (&it.from, it.ends())).collect()
+    cluster.graph.links().iter().map(|it| (&it.from, it.ends().iter().collect())).collect()
 }

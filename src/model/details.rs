@@ -84,6 +84,16 @@ impl Fields {
         self.made.get_mut()
     }
 
+    /// The fields extracted so far.
+    pub(super) fn made(&self) -> Option<&Map<String, Seen<String>>> {
+        self.made.get()
+    }
+
+    /// The length of the text that is kept for it. All fields of a pod share one text.
+    pub(super) fn kept_len(&self) -> usize {
+        self.unread.as_ref().map_or(0, |it| it.kept.text.len())
+    }
+
     /// Sets a field.
     pub fn insert(&mut self, path: String, seen: Seen<String>) {
         let mut all = std::mem::take(self).into_map();
@@ -97,9 +107,7 @@ impl Fields {
             *self = newer;
         } else if !newer.is_none() {
             let mut all = std::mem::take(self).into_map();
-            for (path, seen) in newer.into_map() {
-                all.insert(path, seen);
-            }
+            all.insert_all(newer.into_map());
             *self = all.into();
         }
     }

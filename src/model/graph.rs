@@ -65,7 +65,7 @@ impl Graph {
         links.extend(refusals::links(cluster, &graph));
         links.sort_by(|a, b| a.from.cmp(&b.from));
         let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();
-        for (at, link) in links.iter().enumerate() {
+        for (at, link) in links.iter().enumerate().filter(|(_, it)| it.from.kind != Kind::NetworkPolicy) {
             for target in link.targets.iter().filter(|it| graph.spec(it).is_some()) {
                 incoming.entry(target.clone()).or_default().push(at);
             }
@@ -120,6 +120,9 @@ impl Graph {
 
     /// The spec among [`Self::workloads`] that represents a pod or a controller.
     pub(crate) fn workload_of(&self, cluster: &Cluster, id: &ObjectRef) -> Option<&Spec> {
+        if self.templates.is_empty() {
+            return None;
+        }
         let of = |id: &ObjectRef| self.specs.get(*self.templates.get(id)?);
         let by_name = || {
             // A table does not show the owner, but the name of a pod begins with that of its controller.
@@ -153,7 +156,8 @@ impl Graph {
         equal_range(&self.links, |it| it.from.cmp(id))
     }
 
-    /// The references that lead to an object that has a spec.
+    /// The references that lead to an object that has a spec. Those of `NetworkPolicies` are in [`Policies`], because each of them may
+    /// select every workload.
     pub(crate) fn links_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Link> + use<'_> {
         self.incoming.get(id).into_iter().flatten().filter_map(|at| self.links.get(*at))
     }
@@ -165,12 +169,12 @@ impl Graph {
 
     /// The unfinished pods that the selector of an object matches.
     pub(crate) fn selected_pods<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a Pod> + use<'a> {
-        self.selection(id).into_iter().flat_map(|it| &it.targets).filter_map(|id| cluster.pods.get(id))
+        self.selection(id).into_iter().flat_map(|it| it.targets.iter()).filter_map(|id| cluster.pods.get(id))
     }
 
     /// The workloads whose pods the selector of an object matches, each once.
     pub(crate) fn selected_workloads(&self, cluster: &Cluster, id: &ObjectRef) -> Vec<&Spec> {
-        let targets = self.selection(id).into_iter().flat_map(|it| &it.targets);
+        let targets = self.selection(id).into_iter().flat_map(|it| it.targets.iter());
         let distinct: BTreeMap<&ObjectRef, &Spec> = targets.filter_map(|id| self.workload_of(cluster, id)).map(|it| (&it.id, it)).collect();
         distinct.into_values().collect()
     }

@@ -46,26 +46,30 @@ impl Cluster {
     }
 
     fn other_is_healthy(&self, it: &Other) -> Option<bool> {
-        let has_address = |path: &str| it.at(path).map(|cell| !matches!(cell.value.as_str(), "" | "<pending>" | "<none>"));
-        match it.id.kind {
-            Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::ReplicationController => {
-                it.replicas().map(|replicas| replicas.ready >= replicas.wanted)
-            }
-            Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
-            Kind::PersistentVolumeClaim => it.at("status.phase").map(|phase| phase.value == "Bound"),
-            Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
-            Kind::Service if self.no_endpoints(it).is_some() => Some(false),
-            Kind::Service if it.load_balancer_sign().is_some() => has_address("status.loadBalancer.ingress"),
-            Kind::Service => has_address("summary.endpoints"),
-            Kind::Ingress => has_address("status.loadBalancer.ingress"),
-            Kind::HorizontalPodAutoscaler => {
-                let by_column = it.column("summary.metrics").map(|cell| !cell.value.contains("<unknown>"));
-                by_column.or_else(|| truth(it.condition("ScalingActive")?.status))
-            }
-            _ => {
-                let by_column = it.at("summary.ready").or_else(|| it.at("summary.available")).and_then(|cell| truth(&cell.value));
-                by_column.or_else(|| ["Ready", "Available"].iter().find_map(|name| truth(it.condition(name)?.status)))
-            }
+        if it.id.kind == Kind::Service && self.no_endpoints(it).is_some() { Some(false) } else { is_healthy_by_itself(it) }
+    }
+}
+
+/// Whether its own fields show an object as healthy.
+pub(super) fn is_healthy_by_itself(it: &Other) -> Option<bool> {
+    let has_address = |path: &str| it.at(path).map(|cell| !matches!(cell.value.as_str(), "" | "<pending>" | "<none>"));
+    match it.id.kind {
+        Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::ReplicationController => {
+            it.replicas().map(|replicas| replicas.ready >= replicas.wanted)
+        }
+        Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
+        Kind::PersistentVolumeClaim => it.at("status.phase").map(|phase| phase.value == "Bound"),
+        Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
+        Kind::Service if it.load_balancer_sign().is_some() => has_address("status.loadBalancer.ingress"),
+        Kind::Service => has_address("summary.endpoints"),
+        Kind::Ingress => has_address("status.loadBalancer.ingress"),
+        Kind::HorizontalPodAutoscaler => {
+            let by_column = it.column("summary.metrics").map(|cell| !cell.value.contains("<unknown>"));
+            by_column.or_else(|| truth(it.condition("ScalingActive")?.status))
+        }
+        _ => {
+            let by_column = it.at("summary.ready").or_else(|| it.at("summary.available")).and_then(|cell| truth(&cell.value));
+            by_column.or_else(|| ["Ready", "Available"].iter().find_map(|name| truth(it.condition(name)?.status)))
         }
     }
 }

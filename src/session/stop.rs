@@ -84,6 +84,18 @@ fn over_budget(resource: Resource) -> (Phrase, &'static str) {
             (phrase!("the input has more than {n} separate outputs and messages", "输入中独立的输出和消息超过 {n} 段", n = n), OVERVIEW)
         }
         Resource::Issues => (phrase!("more than {n} lines were not recognised", "未能识别的行超过 {n} 行", n = n), OVERVIEW),
+        Resource::Faults => (
+            phrase!(
+                "the input has more than {n} failing objects, warning events and errors",
+                "输入中出故障的对象、警告事件和错误合计超过 {n} 个",
+                n = n
+            ),
+            ONE_NAMESPACE,
+        ),
+        Resource::Memory => {
+            let n = thousands((resource.limit() >> 20) as u64);
+            (phrase!("the input needs more than {n} MiB of memory", "输入所需的内存超过 {n} MiB", n = n), OVERVIEW)
+        }
         Resource::ShortLines => (
             phrase!(
                 "the input has more than {n} lines that are too short to be kubectl output",

@@ -139,6 +139,28 @@ fn short_lines_stop_reading() {
 }
 
 #[test]
+fn bytes_and_faults_stop_reading_before_the_number_of_objects_does() {
+    let annotated =
+        |at: usize| pod(&format!("cart-{at}")).replace("\"uid\"", &format!(r#""annotations": {{"a": "{}"}}, "uid""#, "a b ".repeat(9_000)));
+    let crashing = |rows: usize| table("web", rows).replace("1/1     Running", "0/1     Error  ");
+    for (text, reason) in [((0..50).map(annotated).collect(), "MiB of memory"), (crashing(60), "failing objects")] {
+        let mut session = Session::default();
+        session.add("pods.txt", text.into_bytes());
+        let (clusters, sources, _) = result(session, 1, Amounts::default().divided_by(1_000));
+        assert!(first_notice(&sources).contains(reason), "{sources:?}");
+        assert!((20..=50).contains(&clusters[0].pods.len()));
+    }
+}
+
+#[test]
+fn the_failing_pods_of_one_workload_are_one_fault() {
+    let mut session = Session::default();
+    session.add("pods.txt", (0..60).flat_map(|at| pod(&format!("cart-5d9-{at}")).into_bytes()).collect());
+    let (clusters, sources, _) = result(session, 1, Amounts::default().divided_by(1_000));
+    assert_eq!((first_notice(&sources), clusters[0].pods.len()), ("", 60));
+}
+
+#[test]
 fn the_documented_limits_are_the_real_ones() {
     let limits = Limits::default();
     let count = |resource: Resource| crate::base::i18n::thousands(resource.limit() as u64);
@@ -147,6 +169,8 @@ fn the_documented_limits_are_the_real_ones() {
         format!("| {} fields", count(Resource::Fields)),
         format!("| {} events", count(Resource::Events)),
         format!("| {} separate outputs", count(Resource::Blocks)),
+        format!("| {} faults", count(Resource::Faults)),
+        format!("| {} MiB of memory", crate::base::i18n::thousands((Resource::Memory.limit() >> 20) as u64)),
         format!("| {} notices", count(Resource::Issues)),
         format!("| {} very short lines (under {} bytes", count(Resource::ShortLines), text::SHORT_LINE),
         format!("| {} entries", crate::base::i18n::thousands(u64::from(limits.entries))),

@@ -10,8 +10,7 @@ use std::sync::mpsc::{self, Receiver, Sender, SyncSender, TryRecvError};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, Scope};
 
-use crate::ingest::decode::HEAD;
-use crate::ingest::window::Window;
+use crate::ingest::decode::{HEAD, sniff};
 use crate::model::build::budget::Amounts;
 use crate::model::build::detached::Detached;
 use crate::session::reading::{Reading, Scheduler};
@@ -132,14 +131,14 @@ impl Pool<'_, '_> {
     }
 
     /// Loads a file into `bytes`; returns whether that is all that reading it needs.
-    fn load(&self, file: &File, from: &mut dyn Read, size: Option<u64>, bytes: &mut Vec<u8>) -> bool {
+    fn load(&self, from: &mut dyn Read, size: Option<u64>, bytes: &mut Vec<u8>) -> bool {
         let Some(size) = usize::try_from(size.unwrap_or_default()).ok().filter(|size| *size <= MAX_FILE_BYTES) else { return false };
         bytes.reserve(size.min(HEAD));
         if Read::take(&mut *from, HEAD as u64).read_to_end(bytes).is_err() {
             return false;
         }
         // A file that is not text is refused by its first bytes, and the rest is not unpacked.
-        if bytes.len() < HEAD || Window::new(file.id, &mut bytes.as_slice(), self.shared.settings.gb18030, 0).is_err() {
+        if bytes.len() < HEAD || sniff(bytes, self.shared.settings.gb18030.is_some()).is_err() {
             return true;
         }
         bytes.reserve(size.saturating_sub(HEAD));
@@ -150,7 +149,7 @@ impl Pool<'_, '_> {
 impl Scheduler for Pool<'_, '_> {
     fn submit(&mut self, reading: &mut Reading<'_>, file: File, content: Content<'_>, size: Option<u64>) {
         let mut bytes = Vec::new();
-        if !self.load(&file, content.bytes, size, &mut bytes) || (content.is_cut)() {
+        if !self.load(content.bytes, size, &mut bytes) || (content.is_cut)() {
             self.drain(reading);
             return reading.read(file, Content { bytes: &mut bytes.as_slice().chain(content.bytes), is_cut: content.is_cut });
         }

@@ -19,6 +19,8 @@ pub mod flags;
 #[cfg(feature = "web")]
 pub mod focus;
 #[cfg(feature = "web")]
+pub(crate) mod fold;
+#[cfg(feature = "web")]
 pub mod link_field;
 #[cfg(feature = "web")]
 pub mod menu;

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { openPage } from './browser.mjs';
+import { address, openPage, paste, settled } from './browser.mjs';
 import { page as pageFile } from '../../scripts/serve.mjs';
+import { RECORDING, record } from '../../scripts/start-screen.mjs';
 import { requestTag } from './requests.mjs';
 
 for (const scheme of ['http', 'file']) {
@@ -131,12 +132,50 @@ test('without JavaScript the page says that it needs it', async (t) => {
 
 test('while the page starts, it says so', async (t) => {
   const stall = () => {
-    WebAssembly.compile = () => new Promise(() => {});
+    WebAssembly.compileStreaming = () => new Promise(() => {});
   };
   const { page } = await openPage(t, { settle: false, prepare: (context) => context.addInitScript(stall) });
   const text = await page.locator('#boot-loading').innerText();
   assert.match(text, /Starting/);
   assert.match(text, /正在启动/);
+});
+
+test('the copy of the start screen is what the page renders', async () => {
+  assert.equal(await readFile(RECORDING, 'utf8'), await record(), 'run `make start-screen`');
+});
+
+/** Opens the page, which starts only once `start` is called. @param {import('node:test').TestContext} t @param {string} [lang] */
+async function openUnstarted(t, lang) {
+  const delay = () => {
+    const compile = WebAssembly.compileStreaming;
+    WebAssembly.compileStreaming = (source) => new Promise((resolve) => addEventListener('start', () => resolve(compile(source))));
+  };
+  const { page } = await openPage(t, { url: await address('http'), lang, settle: false, prepare: (context) => context.addInitScript(delay) });
+  return { page, start: () => page.evaluate(() => dispatchEvent(new Event('start'))).then(() => settled(page)) };
+}
+
+for (const lang of ['en-US', 'zh-CN']) {
+  test(`the field keeps its place, text and focus when the page starts, in ${lang}`, async (t) => {
+    const { page, start } = await openUnstarted(t, lang);
+    const field = page.locator('.input-field');
+    const look = async () => [await page.locator('h1').innerText(), await field.boundingBox()];
+    const before = await look();
+    await field.pressSequentially('Error: ImagePull');
+    await start();
+    assert.deepEqual(await look(), before);
+    assert.ok(await page.locator('.input-actions .is-primary').isEnabled());
+    await page.keyboard.type('BackOff');
+    assert.equal(await field.inputValue(), 'Error: ImagePullBackOff');
+  });
+}
+
+test('a paste into the field before the page has started is analysed', async (t) => {
+  const { page, start } = await openUnstarted(t);
+  await page.locator('.input-field').focus();
+  await paste(page, 'NAME     READY   STATUS             RESTARTS   AGE\ncart-0   0/1     CrashLoopBackOff   9          25m\n');
+  assert.ok(await page.locator('#boot-loading').isVisible());
+  await start();
+  assert.match(await page.locator('.verdict').innerText(), /cart-0 is crash-looping/);
 });
 
 test('a damaged file is named as such', async (t) => {

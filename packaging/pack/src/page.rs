@@ -11,13 +11,16 @@ pub(crate) fn assemble(parts: &Parts, variant: Variant) -> io::Result<String> {
     if parts.style.to_ascii_lowercase().contains("</style") {
         return Err(io::Error::other("a style sheet contains </style"));
     }
+    let early = script::escape(&parts.early);
     let glue = script::escape(&parts.glue);
     let boot = script::escape(&parts.boot);
     let worker = script::escape(&parts.worker);
     let install = script::escape(&parts.install);
     // The worker's script needs no hash: as text/plain it does not run here, and the policy allows workers from blobs.
-    let mut run: Vec<&str> = vec![&glue, &boot];
-    let mut scripts = format!(
+    let mut run: Vec<&str> = vec![&early, &glue, &boot];
+    // The start screen comes before the megabytes of data, so that the browser can show it while it reads them.
+    let mut scripts = format!("{}<script>{early}</script>\n", parts.start_screens);
+    scripts += &format!(
         "{}\n<script type=\"text/plain\" id=\"worker\">{worker}</script>\n{}\n<script id=\"glue\">{glue}</script>\n<script>{boot}</script>",
         parts.wasm.element("wasm"),
         parts.gallery.element("gallery"),
@@ -57,6 +60,8 @@ mod tests {
             template: "<head>\n<!-- pack:csp -->\n<!-- pack:style -->\n</head>\n<!-- pack:scripts -->\n".to_owned(),
             reloader: Some("reload()".to_owned()),
             style: "a { color: red }\n".to_owned(),
+            start_screens: "<template></template>".to_owned(),
+            early: "show()".to_owned(),
             glue: "let wasm_bindgen = '</script>';".to_owned(),
             boot: "start()".to_owned(),
             worker: "work()".to_owned(),
@@ -74,7 +79,7 @@ mod tests {
 
     #[test]
     fn the_policy_names_the_hash_of_each_inline_part_as_it_appears_in_the_page() {
-        for (variant, scripts) in [(Variant::File, 1), (Variant::Site, 2)] {
+        for (variant, scripts) in [(Variant::File, 2), (Variant::Site, 3)] {
             let html = assemble(&parts(), variant).unwrap();
             let policy = contents(&html, "content=\"", "\"").concat();
             let mut inline = contents(&html, "<style>", "</style>");

@@ -20,6 +20,10 @@ pub struct Parts {
     pub reloader: Option<String>,
     /// The styles of the loading screen, then those of the page.
     pub style: String,
+    /// A copy of the start screen in each language.
+    pub start_screens: String,
+    /// The script that shows one of them until the page has started.
+    pub early: String,
     /// The glue that wasm-bindgen wrote (a classic script).
     pub glue: String,
     /// The script that starts the page, and the functions that Rust calls.
@@ -45,6 +49,8 @@ impl Parts {
             template,
             reloader,
             style: text(&project.join("packaging/boot/boot.css"))? + &style::bundle(&project.join("styles/main.css"))?,
+            start_screens: text(&project.join("packaging/boot/start.html"))?,
+            early: text(&project.join("packaging/boot/early.js"))?,
             glue: text(&staging.join(GLUE))?,
             boot: boot.collect::<io::Result<_>>()?,
             worker: text(&project.join("packaging/boot/worker.js"))?,

@@ -164,6 +164,17 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         }
     }
 
+    /// Like [`Self::insert`] for each item, without moving the entries each time.
+    pub(crate) fn insert_all(&mut self, items: impl IntoIterator<Item = (E::Key, E::Value)>) {
+        self.0.extend(items.into_iter().map(|(key, value)| E::of(key, value)));
+        if !self.0.is_sorted_by(|a, b| a.pair().0 < b.pair().0) {
+            // The sort is stable, so this puts the last value of each key first.
+            self.0.reverse();
+            self.0.sort_by(|a, b| a.pair().0.cmp(b.pair().0));
+            self.0.dedup_by(|a, b| a.pair().0 == b.pair().0);
+        }
+    }
+
     /// Adds entries whose keys are not in the map yet. Sorts once, which is cheaper than inserting one by one.
     pub fn extend(&mut self, more: Vec<E>) {
         if !more.is_empty() {
@@ -227,9 +238,7 @@ impl<E> IntoIterator for Entries<E> {
 impl<E: Entry<Key: Ord>> FromIterator<(E::Key, E::Value)> for Entries<E> {
     fn from_iter<I: IntoIterator<Item = (E::Key, E::Value)>>(items: I) -> Self {
         let mut map = Self::default();
-        for (key, value) in items {
-            map.insert(key, value);
-        }
+        map.insert_all(items);
         map
     }
 }

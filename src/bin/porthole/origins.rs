@@ -111,4 +111,8 @@ impl Origin for Piped {
     fn is_truncated(&self) -> bool {
         self.is_truncated
     }
+
+    fn is_buffered(&self) -> bool {
+        true
+    }
 }

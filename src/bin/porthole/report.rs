@@ -41,7 +41,10 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
         notice(&problem, options.lang);
         return printed.map(|()| FAILED);
     }
-    printed.map(|()| exit_code(&report, options.fail_on))
+    let code = exit_code(&report, options.fail_on);
+    // The program exits next, which is faster than freeing each object.
+    std::mem::forget((session, report));
+    printed.map(|()| code)
 }
 
 fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {

@@ -46,8 +46,11 @@ fn manager(spec: &Spec) -> Option<&'static str> {
 fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<FixCommands> {
     let (graph, [edit]) = (&input.graph, candidate.evidence.edits()) else { return None };
     let workload = graph.workload_of(input, &candidate.subject);
-    let configuration =
-        workload.into_iter().flat_map(|it| graph.links_from(&it.id)).flat_map(|it| &it.targets).filter(|it| it.kind == Kind::ConfigMap);
+    let configuration = workload
+        .into_iter()
+        .flat_map(|it| graph.links_from(&it.id))
+        .flat_map(|it| it.targets.iter())
+        .filter(|it| it.kind == Kind::ConfigMap);
     let mut holders = candidate.objects().chain(configuration).filter_map(|id| graph.spec(id)).chain(workload);
     let (holder, command) = holders.find_map(|spec| Some((spec, edit.command(spec)?)))?;
     let mut commands = vec![command];

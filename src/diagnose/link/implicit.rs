@@ -1,6 +1,6 @@
 //! Links that no rule declares: a deeper candidate explains a shallower one about the same line or workload.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Seen;
 use crate::catalogue::level::Level;
@@ -14,6 +14,10 @@ use crate::diagnose::read::{Input, Record};
 use crate::diagnose::texts::link_implicit as texts;
 use crate::model::query::pods::pod_status;
 
+/// Of the candidates with the same id and objects, only this many can explain more than their own lines. An effect needs one cause, and
+/// comparing every pair takes quadratic time.
+const MAX_ALIKE_CAUSES: usize = 16;
+
 pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
     let cluster = input.cluster;
     // These can be explained by something about another object.
@@ -22,12 +26,16 @@ pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) 
     };
     let open: Vec<usize> = candidates.iter().enumerate().filter(|(_, it)| reaches_out(it)).map(|(at, _)| at).collect();
     let mut edges = Vec::new();
+    let mut alike = BTreeMap::new();
     for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
         let on_line = cause.messages.iter().flat_map(|message| index.quoting(*message));
-        let on_workload = cause.objects().flat_map(|id| index.about(cluster, id));
+        let place = alike.entry((cause.id, &cause.subject, &cause.also)).and_modify(|it| *it += 1).or_insert(0);
+        let is_among_first = *place < MAX_ALIKE_CAUSES;
+        let open = if is_among_first { open.as_slice() } else { &[] };
+        let on_workload = cause.objects().filter(|_| is_among_first).flat_map(|id| index.about(cluster, id));
         let shares_workload: BTreeSet<usize> = on_workload.copied().collect();
-        let mut near: BTreeSet<usize> = on_line.chain(&open).chain(&shares_workload).copied().collect();
-        if cause.chain().is_some() && (cause.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
+        let mut near: BTreeSet<usize> = on_line.chain(open).chain(&shares_workload).copied().collect();
+        if is_among_first && cause.chain().is_some() && (cause.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
             near.extend(0..candidates.len());
         }
         for (effect_at, effect) in near.into_iter().filter(|at| *at != cause_at).filter_map(|at| Some((at, candidates.get(at)?))) {
@@ -65,7 +73,7 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         return Some(Wording::Empty);
     }
     if is_of_service(effect) && is_logged_by_service(input, cause, effect) {
-        return Some(say!(own_messages_report));
+        return Some(Wording::Empty);
     }
     if is_custom_state(effect) && cause.depth > Depth::State && is_named_in_spec(cluster, &cause.subject, &effect.subject) {
         return Some(say!(resource_depends, kind = cause.subject.kind.name(), name = cause.subject.name));
@@ -86,7 +94,7 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         Depth::State => shares_workload && (cause.severity >= effect.severity || is_logged_error(input, cause)),
         _ => shares_workload && !cause.is_vague() && cause.severity >= effect.severity,
     };
-    (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then(|| say!(own_messages_report))
+    (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then_some(Wording::Empty)
 }
 
 fn is_custom_state(it: &Candidate) -> bool {

@@ -85,8 +85,13 @@ impl Input<'_> {
 
     /// An event outlives its object and its fault, and then still explains a state. It is over once something has replaced it.
     fn is_event_over(&self, event: &Event) -> bool {
-        let own = self.starting_at(event.span).find(|it| matches!(it.record, Record::Event(other) if other.reason == event.reason));
-        own.is_some_and(|it| matches!(it.standing, Standing::Resolved(Resolution::Succeeded | Resolution::Superseded | Resolution::Old)))
+        let is_over =
+            |it: &Message<'_>| matches!(it.standing, Standing::Resolved(Resolution::Succeeded | Resolution::Superseded | Resolution::Old));
+        // Many rules ask for every event, and few events are over.
+        let places =
+            self.places_over.get_or_init(|| self.messages.iter().filter(|it| is_over(it)).map(|it| it.statement.span.start).collect());
+        let is_own = |it: &&Message<'_>| matches!(it.record, Record::Event(other) if other.reason == event.reason);
+        places.contains(&event.span.start) && self.starting_at(event.span).find(is_own).is_some_and(is_over)
     }
 
     fn is_log_over(&self, fact: &LogFact) -> bool {

@@ -33,7 +33,11 @@ fn findings(input: &Input<'_>) -> Vec<Candidate> {
     // Next to failed lookups from other pods, a note about DNS would be mistaken for their cause.
     let would_mislead = !errors.is_empty();
     let (mut found, mut reported, mut checked) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
-    for policy in restricting {
+    // Policies with equal selectors share their list of targets, which is checked once.
+    let mut lists = BTreeSet::new();
+    let selects_others =
+        |policy: &&Spec| input.graph.selection(&policy.id).is_none_or(|it| it.targets.is_empty() || lists.insert(it.targets.as_ptr()));
+    for policy in restricting.filter(selects_others) {
         let mut ends = End::all_selected(input, &policy.id);
         if ends.is_empty() {
             ends.push(End::any_selected(policy));

@@ -1,6 +1,6 @@
 //! Pods of several workloads fail on one node, and hardly any elsewhere: the node is the likely cause.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::termination::share_object;
@@ -46,8 +46,12 @@ fn fails(input: &Input<'_>, pod: &Pod) -> bool {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let failing: Vec<&Pod> = input.noteworthy_pods().filter(|pod| fails(input, pod)).collect();
-    let nodes: BTreeSet<_> = failing.iter().map(|pod| pod.node.as_ref().map(|it| it.value.as_str())).collect();
-    nodes.iter().filter_map(|node| finding(input, &failing, *node)).collect()
+    let mut by_node: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
+    // If the node is not shown, only a pod in an unknown state points to a node fault.
+    for pod in failing.iter().filter(|pod| pod.node.is_some() || is_unknown(pod)) {
+        by_node.entry(pod.node.as_ref().map(|it| it.value.as_str())).or_default().push(pod);
+    }
+    by_node.iter().filter_map(|(node, here)| finding(input, *node, here, failing.len() - here.len())).collect()
 }
 
 /// Whether all times are within [`TOGETHER_SECS`] of each other; `None` if there are fewer than two.
@@ -56,13 +60,9 @@ fn at_once(times: &[i64]) -> Option<bool> {
     (times.len() > 1).then_some(last - first <= TOGETHER_SECS)
 }
 
-fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Candidate> {
-    let there = |pod: &&&Pod| pod.node.as_ref().map(|it| it.value.as_str()) == node;
-    // If the node is not shown, only a pod in an unknown state points to a node fault.
-    let here: Vec<&Pod> = failing.iter().filter(|pod| there(pod) && (node.is_some() || is_unknown(pod))).copied().collect();
+fn finding(cluster: &Cluster, node: Option<&str>, here: &[&Pod], elsewhere: usize) -> Option<Candidate> {
     let (first, rest) = here.split_first()?;
     let workloads = here.iter().map(|pod| (pod.id.namespace.as_deref(), workload_name(pod))).collect::<BTreeSet<_>>().len();
-    let elsewhere = failing.len() - here.len();
     if workloads < MIN_WORKLOADS || elsewhere * 3 > here.len() {
         return None;
     }

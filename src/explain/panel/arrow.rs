@@ -35,5 +35,5 @@ pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
         draft.add_serious_findings(&first.from);
     }
     draft.add_section(list(text!("From", "起点"), [link_with_kind(&first.from)]));
-    draft.add_section(list(text!("To", "终点"), ends.into_iter().map(link_with_kind)));
+    draft.add_section(list(text!("To", "终点"), ends.iter().map(link_with_kind)));
 }

@@ -159,6 +159,15 @@ impl Machine {
     }
 }
 
+/// The nodes outside the control plane with their headings, in natural order.
+pub(super) fn workers(report: &Ranked<'_>, names: &Set<String>) -> Vec<(String, Card)> {
+    let members = &report.cluster.topology.control_plane;
+    let workers = names.iter().filter(|name| members.iter().all(|it| it.node != **name));
+    let mut cards: Vec<(String, Card)> = workers.map(|name| (name.clone(), heading(report, name))).collect();
+    cards.sort_by(|a, b| compare_names(&a.0, &b.0));
+    cards
+}
+
 /// The band of worker nodes.
 pub(super) struct Machines {
     /// The most important first.
@@ -170,16 +179,14 @@ pub(super) struct Machines {
 }
 
 impl Machines {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, names: &Set<String>, on_nodes: &mut OnNodes<'_>) -> Self {
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, workers: &[(String, Card)], on_nodes: &mut OnNodes<'_>) -> Self {
         let members = &report.cluster.topology.control_plane;
-        let workers = names.iter().filter(|name| members.iter().all(|it| it.node != **name));
-        let mut cards: Vec<(&String, Card)> = workers.map(|name| (name, heading(report, name))).collect();
-        cards.sort_by(|a, b| compare_names(a.0, b.0));
+        let mut cards: Vec<&(String, Card)> = workers.iter().collect();
         let hosts: Vec<&str> =
             focus.objects.iter().filter_map(|id| Some(report.cluster.pods.get(id)?.node.as_ref()?.value.as_str())).collect();
         let is_many = cards.len() > MAX_DETAILED / 2;
         cards.sort_by_cached_key(|(name, card)| {
-            let receives = focus.request.moves.iter().any(|(_, to)| to == *name);
+            let receives = focus.request.moves.iter().any(|(_, to)| to == name);
             let health = Reverse(card.health.max(Health::Unknown));
             (focus.rank(card).unwrap_or(usize::MAX), !receives, health, is_many && !hosts.contains(&name.as_str()))
         });
@@ -197,7 +204,7 @@ impl Machines {
             .chain(focus.lights(Section::ControlPlane).filter(|_| !panels.is_empty()))
             .min()
             .map(|rank| (1, rank));
-        let cards = cards.into_iter().map(|(_, card)| card).collect();
+        let cards = cards.into_iter().map(|(_, card)| card.clone()).collect();
         Self {
             panels,
             cards,

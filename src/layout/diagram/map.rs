@@ -14,6 +14,7 @@ mod inventory;
 mod panel;
 mod plan;
 mod selection;
+mod shared;
 mod sizes;
 mod symbol;
 
@@ -23,12 +24,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub(super) use self::cards::short_kind;
+pub(super) use self::inventory::Inventory;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{GAP, LOW, NARROW, PAD, column_width, folded, grid, group, limited, per_row};
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
-use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
+use crate::layout::diagram::map::inventory::{Item, Layer};
 use crate::layout::diagram::map::plan::{Plan, Style, plans};
 use crate::layout::diagram::map::selection::Selection;
 use crate::layout::diagram::wires::Wire;
@@ -84,12 +86,12 @@ struct Plans {
 }
 
 impl Map {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, is_unlimited: bool) -> Self {
-        let all = Inventory::new(report, focus, false);
+    pub fn new(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>, is_unlimited: bool) -> Self {
+        let all = inventory.focused(report, focus, false);
         let chosen = focus.request.namespace.as_deref();
         let mut spaces = namespaces(&all, chosen);
         let is_opened = |name: &str| ["namespace", "workloads", "victims"].iter().any(|by| focus.is_opened(&group(by, name)));
-        let items = |members: &'_ [usize]| members.iter().filter_map(|at| all.items.get(*at)).collect::<Vec<&Item>>();
+        let items = |members: &'_ [usize]| members.iter().filter_map(|at| all.items.get(*at)).map(|it| &**it).collect::<Vec<&Item>>();
         let rank_of = |members: &[usize]| items(members).iter().filter_map(|it| it.rank).min();
         spaces.sort_by_cached_key(|(name, members)| {
             let items = items(members);
@@ -109,7 +111,7 @@ impl Map {
         let other = |(name, members): &(&str, Vec<usize>)| {
             let is_shown = |it: &Item| is_unlimited || it.card.presence != Drawn::NotShown;
             let own: Vec<usize> =
-                members.iter().copied().filter(|at| !taken.contains(at) && all.items.get(*at).is_some_and(is_shown)).collect();
+                members.iter().copied().filter(|at| !taken.contains(at) && all.items.get(*at).is_some_and(|it| is_shown(it))).collect();
             (!own.is_empty()).then(|| Selection::new(&all, name, &own, focus))
         };
         let mut left = MAX_UNLIMITED;
@@ -123,7 +125,7 @@ impl Map {
 
         let is_tiny = spaces.len() == 1 && all.items.len() <= MAX_OPENED_UNASKED && !is_forced;
         let opened = main.as_ref().filter(|_| is_tiny).and_then(|main| {
-            let all = Inventory::new(report, focus, true);
+            let all = inventory.focused(report, focus, true);
             let (_, members) = namespaces(&all, chosen).into_iter().find(|(name, _)| *name == main.namespace)?;
             Some(Selection::new(&all, &main.namespace, &with_guests(&all, &members, true), focus))
         });

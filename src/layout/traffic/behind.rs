@@ -67,7 +67,7 @@ impl<'a> Index<'a> {
         }
         // An unmatched selector is only meaningful if all pods are shown with their labels.
         let listed = self.report.cluster.scope.covering(&Kind::Pod, namespace).is_some() && namespace.is_some();
-        let all = || self.report.cluster.pods.values().filter(|pod| pod.id.namespace.as_deref() == namespace && !pod.has_finished());
+        let all = || self.report.cluster.pods_in(namespace).filter(|pod| !pod.has_finished());
         let has_selector = self.report.cluster.graph.selection(&service.id).is_some();
         if has_selector && listed && all().all(|pod| !pod.labels.is_empty()) { Behind::Nothing } else { Behind::NotShown }
     }

@@ -7,6 +7,7 @@ use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
 use crate::layout::workloads::owner::{Place, Set, find_workload, of_object, owner_set};
 use crate::model::cluster::Other;
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 #[doc(hidden)]
@@ -46,10 +47,19 @@ pub type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
 
 /// All namespaces; the name is empty if it is unknown.
 pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
+    gather_where(report, &|_| true)
+}
+
+/// The workloads of one of those namespaces.
+pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'a> {
+    gather_where(report, &|id| id.namespace.as_deref().unwrap_or_default() == namespace).into_values().next().unwrap_or_default()
+}
+
+fn gather_where<'a>(report: &'a Ranked<'a>, is_wanted: &dyn Fn(&ObjectRef) -> bool) -> Map<&'a str, Drafts<'a>> {
     let cluster = &report.cluster;
     let mut spaces: Map<&str, Drafts<'a>> = Map::new();
     let pods: Vec<(Option<&str>, Set<'_>, &Pod)> =
-        cluster.pods.values().map(|pod| (pod.id.namespace.as_deref(), owner_set(pod), pod)).collect();
+        cluster.pods.values().filter(|pod| is_wanted(&pod.id)).map(|pod| (pod.id.namespace.as_deref(), owner_set(pod), pod)).collect();
     // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
     let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
     runs.sort_by_key(|run| run.first().map(|it| (it.0, it.1)));
@@ -67,7 +77,7 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
     for kind in
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::ReplicationController, Kind::Job, Kind::ReplicaSet]
     {
-        for it in cluster.others_of(&kind.clone()) {
+        for it in cluster.others_of(&kind).filter(|it| is_wanted(&it.id)) {
             // An old ReplicaSet without replicas is irrelevant.
             let idle = kind == Kind::ReplicaSet && it.replicas().is_none_or(|it| it.wanted == 0);
             if idle {

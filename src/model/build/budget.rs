@@ -18,10 +18,15 @@ pub(crate) enum Resource {
     Issues,
     /// Lines in stretches of text whose lines are far shorter than those of any kubectl output.
     ShortLines,
+    /// What the diagnosis has to explain one by one: failing objects, warning events and errors of kubectl.
+    Faults,
+    /// Bytes, as `footprint.rs` estimates them.
+    Memory,
 }
 
 impl Resource {
-    const ALL: [Self; 7] = [Self::Objects, Self::Fields, Self::Events, Self::Blocks, Self::Parts, Self::Issues, Self::ShortLines];
+    const ALL: [Self; 9] =
+        [Self::Objects, Self::Fields, Self::Events, Self::Blocks, Self::Parts, Self::Issues, Self::ShortLines, Self::Faults, Self::Memory];
 
     /// The limit for all inputs together. The largest cluster that Kubernetes supports has 5,000 nodes and 150,000 pods.
     pub(crate) const fn limit(self) -> usize {
@@ -31,6 +36,8 @@ impl Resource {
             Self::Events | Self::Blocks | Self::Parts => 250_000,
             Self::Issues => 500_000,
             Self::ShortLines => 1_000_000,
+            Self::Faults => 50_000,
+            Self::Memory => 1_300 << 20,
         }
     }
 }
@@ -53,6 +60,14 @@ impl Amounts {
             *left = left.checked_sub(used)?;
         }
         Some(self)
+    }
+
+    /// What is left beside inputs that take this many bytes of memory themselves.
+    pub(crate) fn beside(mut self, bytes: u64) -> Self {
+        if let Some(left) = self.0.get_mut(Resource::Memory as usize) {
+            *left = left.saturating_sub(usize::try_from(bytes).unwrap_or(usize::MAX));
+        }
+        self
     }
 
     /// A fraction of each amount.

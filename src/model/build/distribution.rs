@@ -197,7 +197,9 @@ fn by_pods(cluster: &Cluster) -> Option<Inference> {
     let mut found: [Option<Span>; POD_SIGNS.len()] = [None; POD_SIGNS.len()];
     for pod in cluster.pods.values() {
         for (found, sign) in found.iter_mut().zip(POD_SIGNS).filter(|(found, _)| found.is_none()) {
-            *found = pod.sightings.first().copied().filter(|_| (sign.is_on)(pod));
+            if (sign.is_on)(pod) {
+                *found = pod.sightings.first().copied();
+            }
         }
     }
     let (span, sign) = found.into_iter().zip(POD_SIGNS).find_map(|(found, sign)| Some((found?, sign)))?;

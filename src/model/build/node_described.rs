@@ -4,6 +4,7 @@ use crate::base::span::Seen;
 use crate::base::time::Stamp;
 use crate::model::build::node_object::{OLD_ROLE_LABEL, ROLE_LABEL, status};
 use crate::model::build::part::Part;
+use crate::model::build::pod_described::{annotations, labels};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Condition;
@@ -16,7 +17,6 @@ pub(super) fn read(node: &mut Node, it: &Described, part: &mut Part) {
     if let Some(labels) = find(&it.fields, "Labels") {
         for (label, span) in labels.values() {
             let (key, value) = label.split_once('=').unwrap_or((label, ""));
-            node.labels.insert(key.to_owned(), value.to_owned());
             if let Some(role) =
                 key.strip_prefix(ROLE_LABEL).or_else(|| (key == OLD_ROLE_LABEL).then_some(value)).filter(|role| !role.is_empty())
             {
@@ -25,11 +25,8 @@ pub(super) fn read(node: &mut Node, it: &Described, part: &mut Part) {
             }
         }
     }
-    for (annotation, _) in find(&it.fields, "Annotations").into_iter().flat_map(Field::values) {
-        if let Some((key, value)) = annotation.split_once(": ") {
-            node.annotations.insert(key.to_owned(), value.to_owned());
-        }
-    }
+    node.labels = labels(it);
+    node.annotations = annotations(it);
     if let Some(provider) = find(&it.fields, "ProviderID").filter(|field| field.known().is_some()) {
         node.fields.insert("spec.providerID".to_owned(), Seen::new(provider.value.clone(), provider.span));
     }

@@ -6,6 +6,7 @@ use crate::base::time::Stamp;
 use crate::base::tree::Value;
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
+use crate::model::build::pod_object::metadata_map;
 use crate::model::node::Node;
 use crate::model::pod::Condition;
 use crate::parse::record::Object;
@@ -24,16 +25,13 @@ pub(super) fn read(node: &mut Node, it: Object<'_>, part: &mut Part) {
     node.roles_seen = it.metadata.get("labels").map(|labels| it.span(labels));
     for label in of_meta("labels") {
         let value = label.str().unwrap_or_default();
-        node.labels.insert(label.key().to_owned(), value.to_owned());
         let role = label.key().strip_prefix(ROLE_LABEL).or_else(|| (label.key() == OLD_ROLE_LABEL).then_some(value));
         if let Some(role) = role.filter(|role| !role.is_empty()) {
             node.roles.insert(role.to_owned());
             node.roles_seen = Some(it.span(label));
         }
     }
-    for entry in of_meta("annotations") {
-        node.annotations.insert(entry.key().to_owned(), entry.str().unwrap_or_default().to_owned());
-    }
+    (node.labels, node.annotations) = (metadata_map(it, "labels"), metadata_map(it, "annotations"));
     let text = |value: Value<'_>, key: &str| value.get(key).and_then(Value::str).unwrap_or_default().to_owned();
     let taint = |taint: Value<'_>| {
         let value = text(taint, "value");

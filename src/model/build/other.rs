@@ -57,7 +57,7 @@ pub(super) fn described_object(id: ObjectRef, it: &Described) -> Option<Other> {
     if it.resource.is_empty() || it.name.is_empty() {
         return None;
     }
-    let mut fields = Map::default();
+    let mut fields = Vec::new();
     // The events themselves are read elsewhere. That there are none is worth recording.
     let is_kept =
         |field: &&Field| !matches!(field.key.as_str(), "" | "Name" | "Namespace") && (field.key != "Events" || field.value == "<none>");
@@ -73,29 +73,30 @@ pub(super) fn described_object(id: ObjectRef, it: &Described) -> Option<Other> {
             continue;
         }
         let value = field.values().map(|(value, _)| value).collect::<Vec<_>>().join("\n");
-        fields.insert(field.key.clone(), Seen::new(value, field.span));
+        fields.push((field.key.clone(), Seen::new(value, field.span)));
         if field.key == "Conditions" {
             // `Conditions.Progressing` = `False ProgressDeadlineExceeded`, with the row as its place.
             for row in field.table().rows() {
                 let text = [row.cell("Status"), row.cell("Reason")].into_iter().flatten().collect::<Vec<_>>().join(" ");
                 if let Some(kind) = row.cell("Type") {
                     if let Some(message) = row.cell("Message") {
-                        fields.insert(format!("Conditions.{kind}.message"), Seen::new(message.to_owned(), row.span));
+                        fields.push((format!("Conditions.{kind}.message"), Seen::new(message.to_owned(), row.span)));
                     }
-                    fields.insert(format!("Conditions.{kind}"), Seen::new(text, row.span));
+                    fields.push((format!("Conditions.{kind}"), Seen::new(text, row.span)));
                 }
             }
         }
         for child in field.children.iter().filter(|child| !child.key.is_empty()) {
-            fields.insert(format!("{}.{}", field.key, child.key), Seen::new(child.value.clone(), child.span));
+            fields.push((format!("{}.{}", field.key, child.key), Seen::new(child.value.clone(), child.span)));
         }
         // The paths of an Ingress are listed below their host, and the terms of a volume below whether they are required.
         if matches!((&id.kind, field.key.as_str()), (Kind::Ingress, "Rules") | (Kind::PersistentVolume, "Node Affinity")) {
             for (at, line) in field.children.iter().flat_map(|host| &host.children).enumerate() {
-                fields.insert(format!("{}.{at}", field.key), Seen::new(line.raw.trim().to_owned(), line.span));
+                fields.push((format!("{}.{at}", field.key), Seen::new(line.raw.trim().to_owned(), line.span)));
             }
         }
     }
+    let mut fields: Map<_, _> = fields.into_iter().collect();
     if id.kind == Kind::Service {
         ports(&mut fields, it);
     }

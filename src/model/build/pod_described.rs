@@ -40,15 +40,8 @@ pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {
         let namespace = if kind.namespaced() == Some(false) { None } else { pod.id.namespace.clone() };
         pod.owner = Some(Seen::new(ObjectRef { kind, namespace, name: name.to_owned() }, owner.span));
     }
-    for (label, _) in field("Labels").into_iter().flat_map(Field::values) {
-        let (key, value) = label.split_once('=').unwrap_or((label, ""));
-        pod.labels.insert(key.to_owned(), value.to_owned());
-    }
-    for (annotation, _) in field("Annotations").into_iter().flat_map(Field::values) {
-        if let Some((key, value)) = annotation.split_once(": ") {
-            pod.annotations.insert(key.to_owned(), value.to_owned());
-        }
-    }
+    pod.labels = labels(it);
+    pod.annotations = annotations(it);
     for (section, init) in [("Init Containers", true), ("Containers", false)] {
         for child in field(section).into_iter().flat_map(|field| &field.children) {
             pod.containers.push(container(child, init, part));
@@ -130,6 +123,16 @@ fn derive(pod: &mut Pod, phase: &str) {
     }
 }
 
+pub(super) fn labels(it: &Described) -> Map<String, String> {
+    let lines = find(&it.fields, "Labels").into_iter().flat_map(Field::values);
+    lines.map(|(line, _)| line.split_once('=').unwrap_or((line, ""))).map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
+}
+
+pub(super) fn annotations(it: &Described) -> Map<String, String> {
+    let lines = find(&it.fields, "Annotations").into_iter().flat_map(Field::values);
+    lines.filter_map(|(line, _)| line.split_once(": ")).map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
+}
+
 fn container(field: &Field, init: bool, part: &mut Part) -> Container {
     let seen = |key: &str| field.child(key).and_then(|it| Some(Seen::new(it.known()?.to_owned(), it.span)));
     let below = |state: &str, key: &str| {
@@ -145,9 +148,8 @@ fn container(field: &Field, init: bool, part: &mut Part) -> Container {
     let number = |state: &str, key: &str| below(state, key).and_then(|it| Some(Seen::new(it.value.parse().ok()?, it.span)));
     let mut fields = Map::new();
     for (section, path) in [("Limits", "resources.limits"), ("Requests", "resources.requests"), ("Environment", "env")] {
-        for child in field.child(section).into_iter().flat_map(|it| &it.children) {
-            fields.insert(format!("{path}.{}", child.key), Seen::new(child.value.clone(), child.span));
-        }
+        let children = field.child(section).into_iter().flat_map(|it| &it.children);
+        fields.insert_all(children.map(|it| (format!("{path}.{}", it.key), Seen::new(it.value.clone(), it.span))));
     }
     // `smtp  Secret  Optional: false`: the outline parses this line as a key with a value.
     for (at, from) in field.child("Environment Variables from").into_iter().flat_map(|it| &it.children).enumerate() {

@@ -42,6 +42,11 @@ fn below<'t>(value: Option<Value<'t>>, key: &str) -> impl Iterator<Item = Value<
     value.and_then(|value| value.get(key)).into_iter().flat_map(Value::children)
 }
 
+/// The labels or annotations of an object.
+pub(super) fn metadata_map(it: Object<'_>, key: &str) -> Map<String, String> {
+    below(Some(it.metadata), key).map(|entry| (entry.key().to_owned(), entry.str().unwrap_or_default().to_owned())).collect()
+}
+
 /// Reads the fields of an object.
 pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
     let (spec, status) = (it.value.get("spec"), it.value.get("status"));
@@ -62,11 +67,7 @@ pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
         let namespace = if kind.namespaced() == Some(false) { None } else { pod.id.namespace.clone() };
         Some(Seen::new(ObjectRef { kind, namespace, name: owner.get("name")?.str()?.to_owned() }, it.span(owner)))
     });
-    for (into, key) in [(&mut pod.labels, "labels"), (&mut pod.annotations, "annotations")] {
-        for entry in below(Some(it.metadata), key) {
-            into.insert(entry.key().to_owned(), entry.str().unwrap_or_default().to_owned());
-        }
-    }
+    (pod.labels, pod.annotations) = (metadata_map(it, "labels"), metadata_map(it, "annotations"));
     for condition in below(status, "conditions") {
         let text = |key: &str| condition.get(key).and_then(Value::str);
         let status_field = condition.get("status");

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::model::build::footprint;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -27,6 +28,8 @@ pub(super) struct Specs {
     pub notes: ManifestNotes,
     /// The lines of the last YAML document that was not read completely.
     pub incomplete: Option<Span>,
+    /// The size of the last spec, until it is charged to the budget together with its object.
+    pub uncharged_bytes: usize,
 }
 
 impl Specs {
@@ -75,12 +78,15 @@ impl Specs {
 
     fn add(&mut self, mut spec: Spec) {
         mask::mask(&mut spec);
+        self.uncharged_bytes += footprint::of_spec(&spec);
         self.by_sighting.insert(spec.span, spec);
     }
 
     /// The specs of a cluster's objects. Objects other than pods that only a table shows get one from their row.
     pub(super) fn take(&mut self, cluster: &Cluster) -> Vec<Spec> {
-        let pods: Vec<Spec> = cluster.pods.values().filter_map(|pod| self.best(cluster, &pod.id, &pod.sightings)).collect();
+        let has_pods = self.by_sighting.values().any(|it| it.id.kind == Kind::Pod);
+        let pods: Vec<Spec> =
+            cluster.pods.values().filter(|_| has_pods).filter_map(|pod| self.best(cluster, &pod.id, &pod.sightings)).collect();
         let others = cluster.others.values().filter(|it| it.id.kind != Kind::Cluster);
         let others: Vec<Spec> = others.map(|it| self.best(cluster, &it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
         pods.into_iter().chain(others).collect()

@@ -1,5 +1,8 @@
 //! An edge of the dependency graph.
 
+use std::slice;
+use std::sync::Arc;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
@@ -29,7 +32,8 @@ pub(crate) struct Link {
     /// Whether the holder works without the target.
     pub is_optional: bool,
     /// The objects that it leads to. A selector of pods leads to pods and to the workloads whose templates match.
-    pub targets: Vec<ObjectRef>,
+    /// Equal selectors share the list.
+    pub targets: Arc<[ObjectRef]>,
     pub state: State,
 }
 
@@ -117,17 +121,17 @@ impl Link {
             port: None,
             keys: Vec::new(),
             is_optional: false,
-            targets: Vec::new(),
+            targets: Arc::default(),
             state: State::NotPasted,
         }
     }
 
     /// The objects at which it ends. For a misspelt name or selector, that is the evident counterpart.
-    pub(crate) fn ends(&self) -> Vec<&ObjectRef> {
+    pub(crate) fn ends(&self) -> &[ObjectRef] {
         match &self.state {
-            State::Broken(Break::NearMiss(it) | Break::OtherNamespace(it)) => vec![it],
-            _ if self.targets.is_empty() && !self.wanted.name.is_empty() => vec![&self.wanted],
-            _ => self.targets.iter().collect(),
+            State::Broken(Break::NearMiss(it) | Break::OtherNamespace(it)) => slice::from_ref(it),
+            _ if self.targets.is_empty() && !self.wanted.name.is_empty() => slice::from_ref(&self.wanted),
+            _ => &self.targets,
         }
     }
 

@@ -106,7 +106,7 @@ pub(super) fn resolve(cluster: &Cluster, graph: &Graph, mut links: Vec<Link>) ->
             link.state = State::Undecided;
         } else if let Some(target) = graph.find(link.wanted.kind.name(), link.wanted.namespace.as_deref(), &link.wanted.name) {
             link.state = check(graph, link, target);
-            link.targets = vec![target.id.clone()];
+            link.targets = [target.id.clone()].into();
         }
     }
     let loose = LooseEnds::new(graph, &links);

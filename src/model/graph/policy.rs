@@ -3,18 +3,20 @@
 //! Policies only add up: a pod that no policy isolates accepts and sends anything, and an isolated one what any of its policies allows.
 
 mod end;
+mod group;
 mod labels;
 mod rule;
 
 use std::collections::BTreeMap;
 
 pub(crate) use self::end::{End, Port};
-use self::labels::is_added_label;
+use self::group::Group;
+use self::labels::required_labels;
 pub(crate) use self::rule::Miss;
 use crate::base::kind::Kind;
 use crate::base::strings::contains_word;
 use crate::model::cluster::Cluster;
-use crate::model::spec::{Form, Node, Selector, Spec, is_placeholder};
+use crate::model::spec::{Form, Node, Spec, is_placeholder};
 
 /// Pods whose labels are unknown are not compared with more policies than this.
 const MAX_CANDIDATES: usize = 200;
@@ -69,7 +71,7 @@ pub(crate) enum Verdict<'a> {
 #[derive(Clone, Debug)]
 pub(crate) struct Block<'a> {
     pub direction: Direction,
-    /// All that isolate the pods.
+    /// Those that isolate the pods. Of very many, those for other peers are left out.
     pub policies: Vec<&'a Spec>,
     /// The one among them that comes nearest to allowing it.
     pub policy: &'a Spec,
@@ -80,6 +82,10 @@ impl Direction {
     /// The rules of a policy for this direction.
     pub(crate) fn rules(self, policy: &Spec) -> Vec<&Node> {
         policy.root.select(if self == Self::Ingress { "spec.ingress.*" } else { "spec.egress.*" })
+    }
+
+    fn peers(self, rule: &Node) -> Vec<&Node> {
+        rule.select(if self == Self::Ingress { "from.*" } else { "to.*" })
     }
 
     /// The field that makes a policy isolate pods in this direction. Without `policyTypes`, Ingress always applies, and Egress if it has
@@ -95,7 +101,7 @@ impl Direction {
     }
 }
 
-type ByLabel<'a> = BTreeMap<Option<(&'a str, &'a str)>, Vec<&'a Spec>>;
+type ByLabel<'a> = BTreeMap<Option<(&'a str, &'a str)>, Group<'a>>;
 
 /// The policies of a cluster, indexed by namespace and by one label of their selector.
 pub(crate) struct Policies<'a> {
@@ -109,11 +115,9 @@ impl<'a> Policies<'a> {
         let mut index: BTreeMap<Option<&'a str>, ByLabel<'a>> = BTreeMap::new();
         for policy in Self::all(cluster) {
             let by_label = index.entry(policy.namespace().filter(|it| !is_placeholder(it))).or_default();
-            let selector = policy.root.at("spec.podSelector").filter(|it| !it.has_placeholder()).map(Selector::new).unwrap_or_default();
-            let pairs = selector.pairs.into_iter().filter(|it| !is_added_label(&it.key));
-            let labels = pairs.filter_map(|it| Some((it.key.as_str(), it.text()?)));
-            let label = labels.min_by_key(|it| by_label.get(&Some(*it)).map_or(0, Vec::len));
-            by_label.entry(label).or_default().push(policy);
+            let labels = required_labels(policy.root.at("spec.podSelector"));
+            let label = labels.min_by_key(|it| by_label.get(&Some(*it)).map_or(0, |group| group.policies.len()));
+            by_label.entry(label).or_default().policies.push(policy);
         }
         Self { cluster, has_other_kinds: !index.is_empty() && cluster.graph.specs().iter().any(Self::is_of_plugin), index }
     }
@@ -135,7 +139,7 @@ impl<'a> Policies<'a> {
         if own.id.is_some_and(|it| it.kind == Kind::Pod) && own.id == peer.id {
             return Verdict::Open;
         }
-        let candidates = self.candidates(own);
+        let candidates = self.candidates(direction, own, peer);
         if let Some(&policy) = candidates.get(MAX_CANDIDATES).filter(|_| !own.labels.is_complete) {
             return Verdict::Undecided(policy, Doubt::PodLabels);
         }
@@ -143,7 +147,7 @@ impl<'a> Policies<'a> {
         let (mut isolating, mut misses) = (Vec::new(), Vec::new());
         // `may_block` and `may_allow` hold the first policy that leaves the answer open.
         let (mut allowed, mut may_block, mut may_allow) = (None, None, None);
-        for policy in candidates {
+        for &policy in &candidates {
             let applies = isolates(policy, direction, own);
             if applies == Match::No {
                 continue;
@@ -159,8 +163,8 @@ impl<'a> Policies<'a> {
                     allowed = Some(Verdict::Allowed(policy, rule));
                     may_allow = may_allow.or(Some((policy, doubt)));
                 }
-                (_, Some((Match::Maybe(doubt), _))) => return self.allowed_or(direction, own, &connection, policy, doubt),
-                _ if !shows_rules(policy) => return self.allowed_or(direction, own, &connection, policy, Doubt::Rules),
+                (_, Some((Match::Maybe(doubt), _))) => return Self::allowed_or(&candidates, own, &connection, policy, doubt),
+                _ if !shows_rules(policy) => return Self::allowed_or(&candidates, own, &connection, policy, Doubt::Rules),
                 (Match::Maybe(doubt), _) => may_block = may_block.or(Some((policy, doubt))),
                 _ => {
                     isolating.push(policy);
@@ -188,14 +192,14 @@ impl<'a> Policies<'a> {
 
     /// One policy leaves the answer open, unless another one certainly allows the connection.
     fn allowed_or(
-        &self,
-        direction: Direction,
+        candidates: &[&'a Spec],
         own: &End<'a>,
         connection: &rule::Connection<'_>,
         unclear: &'a Spec,
         doubt: Doubt,
     ) -> Verdict<'a> {
-        let mut certain = self.candidates(own).into_iter().filter(|it| isolates(it, direction, own) == Match::Yes);
+        let direction = connection.direction;
+        let mut certain = candidates.iter().copied().filter(|it| isolates(it, direction, own) == Match::Yes);
         let allowing = certain.find_map(|policy| {
             let rule = direction.rules(policy).into_iter().find(|it| connection.compare(policy, it).0 == Match::Yes)?;
             Some(Verdict::Allowed(policy, rule))
@@ -203,19 +207,25 @@ impl<'a> Policies<'a> {
         allowing.unwrap_or(Verdict::Undecided(unclear, doubt))
     }
 
-    /// The policies that may select these pods.
-    fn candidates(&self, end: &End<'a>) -> Vec<&'a Spec> {
+    /// The policies that may select these pods and matter for this peer.
+    fn candidates(&self, direction: Direction, end: &End<'a>, peer: &End<'a>) -> Vec<&'a Spec> {
         let namespaces: Vec<&ByLabel<'a>> = match end.namespace.filter(|it| !is_placeholder(it)) {
             Some(namespace) => [Some(namespace), None].iter().filter_map(|it| self.index.get(it)).collect(),
             None => self.index.values().collect(),
         };
         if !end.labels.is_complete {
-            return namespaces.into_iter().flat_map(BTreeMap::values).flatten().copied().take(MAX_CANDIDATES + 1).collect();
+            return namespaces
+                .into_iter()
+                .flat_map(BTreeMap::values)
+                .flat_map(|it| &it.policies)
+                .copied()
+                .take(MAX_CANDIDATES + 1)
+                .collect();
         }
         let mut found = Vec::new();
         for by_label in namespaces {
             let labels = end.labels.known.iter().map(|(key, value)| Some((*key, *value))).chain([None]);
-            found.extend(labels.filter_map(|label| by_label.get(&label)).flatten().copied());
+            found.extend(labels.filter_map(|label| by_label.get(&label)).flat_map(|it| it.relevant_to(direction, peer)));
         }
         found
     }

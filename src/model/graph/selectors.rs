@@ -1,6 +1,7 @@
 //! Resolves selectors. They are indexed by their first label, so that one pass over all pods serves them all.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::base::kind::Kind;
 use crate::base::strings::MASK;
@@ -108,18 +109,25 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[Link]) -> Vec<Lin
             continue;
         }
         let members = members(cluster, graph, &kind);
-        let matched = match_all(&queries, &members);
-        let loose = LooseEnds::new(cluster, graph, &queries, &members, &matched);
-        for (query, targets) in queries.iter().zip(&matched) {
-            let wanted = ObjectRef { kind: kind.clone(), namespace: query.holder.id.namespace.clone(), name: String::new() };
-            let state = match targets.as_slice() {
-                [] => loose.explain(query, &kind, &calls),
-                // Two masks look alike, whatever they hide.
-                _ if query.selector.pairs.iter().any(|it| it.text() == Some(MASK)) => State::Undecided,
-                _ => State::Resolved,
-            };
-            let targets = targets.iter().map(|it| it.id().clone()).collect();
-            links.push(Link { targets, state, ..Link::new(&query.holder.id, Relation::Selects, query.field, wanted) });
+        let groups = equal_queries(&queries);
+        let matched = match_all(&groups.iter().filter_map(|it| it.first().copied()).collect::<Vec<_>>(), &members);
+        let loose = LooseEnds::new(cluster, graph, &groups, &members, &matched);
+        for (group, targets) in groups.iter().zip(&matched) {
+            let targets: Arc<[ObjectRef]> = targets.iter().map(|it| it.id().clone()).collect();
+            for query in group {
+                let wanted = ObjectRef { kind: kind.clone(), namespace: query.holder.id.namespace.clone(), name: String::new() };
+                let state = match *targets {
+                    [] => loose.explain(query, &kind, &calls),
+                    // Two masks look alike, whatever they hide.
+                    _ if query.selector.pairs.iter().any(|it| it.text() == Some(MASK)) => State::Undecided,
+                    _ => State::Resolved,
+                };
+                links.push(Link {
+                    targets: Arc::clone(&targets),
+                    state,
+                    ..Link::new(&query.holder.id, Relation::Selects, query.field, wanted)
+                });
+            }
         }
     }
     links
@@ -131,6 +139,17 @@ fn queries<'a>(graph: &'a Graph, kind: &Kind) -> Vec<Query<'a>> {
     let all = all.map(|(holder, field)| Query { holder, field, selector: Selector::new(field) });
     // Unlike any other, the empty selector of a Service selects nothing: its endpoints are managed manually.
     all.filter(|it| it.holder.id.kind != Kind::Service || !it.selector.is_empty() && !it.holder.is_external_name()).collect()
+}
+
+/// Groups the queries of one kind of holder that select the same members, so that each selector is evaluated once.
+fn equal_queries<'q, 'a>(queries: &'q [Query<'a>]) -> Vec<Vec<&'q Query<'a>>> {
+    let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for query in queries {
+        let Spec { id, root, .. } = query.holder;
+        let own_scope = root.at("spec.namespaceSelector").map(|_| &id.name);
+        groups.entry((&id.kind, &id.namespace, own_scope, query.selector.to_string())).or_default().push(query);
+    }
+    groups.into_values().collect()
 }
 
 fn members<'a>(cluster: &'a Cluster, graph: &'a Graph, kind: &Kind) -> Vec<Member<'a>> {
@@ -150,7 +169,7 @@ fn members<'a>(cluster: &'a Cluster, graph: &'a Graph, kind: &Kind) -> Vec<Membe
 }
 
 /// The members that each query selects.
-fn match_all<'a>(queries: &[Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Member<'a>>> {
+fn match_all<'a>(queries: &[&Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Member<'a>>> {
     type Label<'a> = Option<(&'a str, &'a str)>;
     let mut index: BTreeMap<Label<'_>, BTreeMap<Option<&str>, Vec<usize>>> = BTreeMap::new();
     for (at, query) in queries.iter().enumerate() {
@@ -194,7 +213,13 @@ struct LooseEnds<'a> {
 }
 
 impl<'a> LooseEnds<'a> {
-    fn new(cluster: &'a Cluster, graph: &'a Graph, queries: &[Query<'a>], members: &[Member<'a>], matched: &[Vec<Member<'a>>]) -> Self {
+    fn new(
+        cluster: &'a Cluster,
+        graph: &'a Graph,
+        groups: &[Vec<&Query<'a>>],
+        members: &[Member<'a>],
+        matched: &[Vec<Member<'a>>],
+    ) -> Self {
         let mut loose = Self {
             cluster,
             graph,
@@ -211,9 +236,10 @@ impl<'a> LooseEnds<'a> {
             loose.by_namespace.entry(namespace).or_default().push((member, is_known));
             *loose.all_known.entry((namespace, &member.id().kind)).or_insert(true) &= is_known;
         }
-        for (query, targets) in queries.iter().zip(matched) {
+        for (group, targets) in groups.iter().zip(matched) {
+            let Some(query) = group.first() else { continue };
             let kind = &query.holder.id.kind;
-            *loose.unmatched.entry(kind).or_default() += usize::from(targets.is_empty());
+            *loose.unmatched.entry(kind).or_default() += if targets.is_empty() { group.len() } else { 0 };
             loose.selected.extend(targets.iter().filter(|_| !query.selector.is_empty()).map(|it| (kind, it.id())));
         }
         loose

@@ -15,6 +15,9 @@ pub(super) fn signature(text: &str, level: Level, of: &LogOf<'_>) -> Option<&'st
 
 /// Whether a line is from the help that a program prints after a wrong option: `--port int    The port to…`.
 pub(super) fn describes_option(text: &str) -> bool {
+    if !text.starts_with('-') {
+        return false;
+    }
     let option =
         text.split_once("   ").map(|(option, _)| option).filter(|it| it.starts_with("--") || it.starts_with('-') && it.contains(", --"));
     option.is_some_and(|it| it.split(' ').count() <= 3 && !it.contains([':', '=']))

@@ -1,5 +1,9 @@
 //! Finds the host that a log line connects to or fails on.
 
+use std::sync::LazyLock;
+
+use crate::catalogue::literals::Literals;
+
 /// After these words and `to`, an address follows soon: `connecting to the database at db:5432`.
 const VERBS: [&str; 5] = ["connect", "connected", "connecting", "connection", "reconnecting"];
 /// The words that may appear between `to` and the address.
@@ -12,6 +16,8 @@ const BEFORE_HOST: [&str; 7] =
 
 /// The URL, `host:port` or host that a line names as its peer.
 pub(super) fn peer(line: &str) -> Option<&str> {
+    static MARKERS: LazyLock<Literals<'_>> = LazyLock::new(|| Literals::new(VERBS.into_iter().chain(BEFORE_ADDRESS).chain(BEFORE_HOST)));
+    MARKERS.find_in(line).first()?;
     let after = |marker: &&str| words(line.split_once(*marker)?.1).next();
     let has_port = |word: &&str| word.contains(':');
     BEFORE_HOST.iter().find_map(after).or_else(|| BEFORE_ADDRESS.iter().filter_map(after).find(has_port)).or_else(|| {

@@ -81,7 +81,11 @@ impl Edge {
 
 /// Whether a line can be the rest of the one above.
 fn is_continuation(look: Lookahead<'_>, at: usize) -> bool {
-    !look.text(at).trim().is_empty() && line(look.text(at)).is_none()
+    // Two lines that begin with the same date and hour are two records, which saves parsing each line twice.
+    let hour = |at: usize| {
+        look.text(at).as_bytes().first_chunk().filter(|it| matches!(it, [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T', _, _, b':']))
+    };
+    hour(at).is_none_or(|it| hour(0) != Some(it)) && !look.text(at).trim().is_empty() && line(look.text(at)).is_none()
 }
 
 /// A logfmt line that a terminal or chat wrapped, joined again, with the number of lines: `level=error msg="…"`, then

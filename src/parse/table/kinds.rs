@@ -8,25 +8,25 @@ pub struct Printed {
     /// Plural resource name.
     pub resource: &'static str,
     /// The columns that it always has.
-    always: &'static str,
+    always: &'static [&'static str],
     /// Additional columns of `-o wide` or of some objects.
-    wide: &'static str,
+    wide: &'static [&'static str],
 }
 
 impl Printed {
     /// The columns that it always has, in order.
     pub fn always(self) -> impl Iterator<Item = &'static str> + Clone {
-        self.always.split(',')
+        self.always.iter().copied()
     }
 
     /// Whether these are columns of k9s, not of kubectl.
     pub fn is_screen(self) -> bool {
-        self.wide.contains("%CPU")
+        self.wide().any(|it| it.contains("%CPU"))
     }
 
     /// Additional columns of `-o wide` or of some objects.
     pub fn wide(self) -> impl Iterator<Item = &'static str> + Clone {
-        self.wide.split(',').filter(|it| !it.is_empty())
+        self.wide.iter().copied()
     }
 }
 
@@ -70,6 +70,11 @@ pub fn identify(header: &[&str]) -> Vec<&'static str> {
         // Order matters: `NAME STATUS AGE` and `NAME AGE STATUS` belong to different kinds.
         let found = it.always().filter(|want| rest.by_ref().any(|have| have == *want)).count();
         let complete = found == it.always().count();
+        // A header without all columns was cut off at the right, or is not one.
+        let cut = !complete && found == all && found >= 3;
+        if !complete && !cut {
+            continue;
+        }
         // Label columns come last. Extra columns between the others mean a custom resource.
         let known = |have: &&&str| it.always().chain(it.wide()).any(|column| column == **have);
         let end = header.iter().rposition(|have| known(&have)).unwrap_or(0);
@@ -78,11 +83,6 @@ pub fn identify(header: &[&str]) -> Vec<&'static str> {
             continue;
         }
         let wide = header.iter().filter(|have| it.wide().any(|wide| wide == **have)).count();
-        // A header without all columns was cut off at the right, or is not one.
-        let cut = !complete && found == all && found >= 3;
-        if !complete && !cut {
-            continue;
-        }
         let score = (found + wide) * 6 + usize::from(!cut);
         let score = score.saturating_sub(all.saturating_sub(found + wide) * 2);
         if score > best.0 {

@@ -1,8 +1,10 @@
 //! The gallery of practice clusters. They are unpacked on first use.
 
 use std::cell::OnceCell;
+use std::io;
 use std::rc::Rc;
 
+use flate2::read::GzDecoder;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
@@ -20,7 +22,7 @@ use crate::ui::widgets::modal::modal;
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = porthole, js_name = gallery)]
-    fn joined_stories() -> Vec<u8>;
+    fn gzipped_stories() -> Vec<u8>;
 }
 
 thread_local! {
@@ -29,7 +31,8 @@ thread_local! {
 
 /// The lesson, and the stories that `packaging/pack/src/gallery.rs` joined.
 fn unpacked() -> Rc<[Story]> {
-    lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
+    let joined = io::read_to_string(GzDecoder::new(gzipped_stories().as_slice())).unwrap_or_default();
+    lesson().into_iter().chain(stories(&joined)).collect()
 }
 
 fn all_stories() -> Rc<[Story]> {

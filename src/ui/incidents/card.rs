@@ -15,15 +15,18 @@ use crate::ui::incidents::{headline_strings, strings as incidents};
 use crate::ui::share::assistant::AssistantFold;
 use crate::ui::state::view::View;
 use crate::ui::widgets::command::steps;
+use crate::ui::widgets::fold::Fold;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 
 /// The steps with their proof and the fix. Everything else is in one fold.
 pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
-    let root = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root));
     let is_cause_known = app.state.analysis.as_ref().is_some_and(|it| it.brief.diagnosis.causes.contains(&incident.root));
     let next = app.state.next_steps();
-    let further: Vec<Step> = next.iter().skip(1).copied().cloned().collect();
+    let content = {
+        let app = app.clone();
+        move |()| details(&app, index).unwrap_or_default()
+    };
     let label = if incident.alternatives.is_empty() { incidents::DETAILS } else { incidents::DETAILS_AND_CAUSES };
     html! {
         <article key={index} class={classes!("incident", "is-open", severity_class(incident.severity))}>
@@ -35,20 +38,28 @@ pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
             if !next.is_empty() && !app.state.is_proved() { { fix(app, incident) } }
             if !is_cause_known { <AssistantFold app={app.clone()} is_prominent=true /> }
             { copy_summary(app) }
-            <details class="incident-more">
-                <summary>{ app.t(label) }</summary>
-                { impact(app, incident, Rows::Rest) }
-                { alternatives(app, incident) }
-                if !further.is_empty() {
-                    <h4>{ app.t(incidents::FURTHER) }</h4>
-                    { steps(app, &further) }
-                }
-                <h4>{ app.t(incidents::EVIDENCE) }</h4>
-                { all_evidence(app, index, incident) }
-                if let Some(root) = root { { dismiss(app, incident.root, root) } }
-            </details>
+            <Fold class="incident-more" summary={app.t(label)} {content} />
         </article>
     }
+}
+
+fn details(app: &App, index: usize) -> Option<Html> {
+    let analysis = app.state.analysis.as_ref()?;
+    let incident = analysis.brief.diagnosis.incidents.get(index)?;
+    let further: Vec<Step> = app.state.next_steps().into_iter().skip(1).cloned().collect();
+    Some(html! {
+        <>
+            { impact(app, incident, Rows::Rest) }
+            { alternatives(app, incident) }
+            if !further.is_empty() {
+                <h4>{ app.t(incidents::FURTHER) }</h4>
+                { steps(app, &further) }
+            }
+            <h4>{ app.t(incidents::EVIDENCE) }</h4>
+            { all_evidence(app, index, incident) }
+            if let Some(root) = analysis.finding(incident.root) { { dismiss(app, incident.root, root) } }
+        </>
+    })
 }
 
 /// The whole incident with nothing folded.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ pub fn StartPreview(props: &StartPreviewProps) -> Html {
     let preview = use_state(|| Preview::Loading);
     let (client, setter) = (app.services.client.clone(), preview.setter());
     use_effect_with((), move |()| {
-        spawn_local(async move {
+        let draw = async move {
             // The box in start.css has the same proportions.
             let request = DiagramRequest {
                 width: 560,
@@ -47,7 +48,10 @@ pub fn StartPreview(props: &StartPreviewProps) -> Html {
             };
             let answer = client.sample(PREVIEW.1, &request).await;
             setter.set(answer.map_or(Preview::Failed, |it| Preview::Ready(Rc::new(it))));
-        });
+        };
+        // A link or an early paste replaces the start screen before this fires, so the worker is free for the user's own text.
+        let timer = Timeout::new(0, || spawn_local(draw));
+        move || drop(timer)
     });
     let (headline, drawing) = match &*preview {
         Preview::Failed => return Html::default(),

@@ -2,6 +2,7 @@
 //! explanations, lessons and source lines on demand.
 
 use std::borrow::Cow;
+use std::cmp::Ordering::{Equal, Less};
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,7 @@ use crate::diagnose::glance::incident_age;
 use crate::explain::overview::{Fact, overview, properties};
 use crate::model::cluster::Cluster;
 use crate::model::moment::all_moments;
+use crate::model::object_ref::ObjectRef;
 use crate::report::excerpt::is_excerpt;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
@@ -90,7 +92,12 @@ fn export_name(cluster: &Cluster) -> String {
 }
 
 fn namespaces(cluster: &Cluster) -> Vec<String> {
-    let all: BTreeSet<&String> = cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
+    // Pods are sorted by namespace, so the first of each is enough.
+    let after = |id: &&ObjectRef| {
+        cluster.pods.part(&|it| if (&it.kind, &it.namespace) > (&id.kind, &id.namespace) { Equal } else { Less }).next().map(|(id, _)| id)
+    };
+    let first_pods = std::iter::successors(cluster.pods.keys().next(), after);
+    let all: BTreeSet<&String> = first_pods.chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
     all.into_iter().cloned().collect()
 }
 

@@ -33,7 +33,7 @@ pub(in crate::diagnose::read) fn mark_failing_calls(cluster: &Cluster, messages:
     let mut open: Vec<&ObjectRef> = failing.iter().copied().collect();
     while let Some(service) = open.pop() {
         let called = cluster.graph.selected_workloads(cluster, service).into_iter().flat_map(|it| calls_of(cluster, &it.id));
-        open.extend(called.flat_map(|it| &it.targets).filter(|it| failing.insert(it)));
+        open.extend(called.flat_map(|it| it.targets.iter()).filter(|it| failing.insert(it)));
     }
     for message in recurring {
         let services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
@@ -77,7 +77,7 @@ pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'
         None if Address::all_in(statement.text).next().is_some() || calls(message, Site::Dns) => Vec::new(),
         None => {
             let by_product = services_of_product(cluster, caller, statement.text);
-            if by_product.is_empty() { links.flat_map(|it| &it.targets).collect() } else { by_product }
+            if by_product.is_empty() { links.flat_map(|it| it.targets.iter()).collect() } else { by_product }
         }
     }
 }

@@ -74,7 +74,7 @@ impl Builder<'_, '_> {
             let rank = self.focus.objects.len();
             for (at, id) in [(from, &link.from), (to, &link.wanted)] {
                 let Some(item) = self.all.items.get_mut(at) else { continue };
-                item.card.objects.extend(Some(id.clone()).filter(|it| !item.card.objects.contains(it)));
+                item.list(id);
                 item.card.presence = Drawn::Seen;
                 item.card.health = item.card.health.max(Health::Look);
                 item.rank = item.rank.or(Some(rank));
@@ -93,8 +93,7 @@ impl Builder<'_, '_> {
 
     /// Adds the arrows of a link. Returns `false` if its holder has no card yet.
     fn add_link(&mut self, link: &Link) -> bool {
-        let mut ends = link.ends();
-        ends.truncate(MAX_ENDS);
+        let ends = link.ends();
         let from = match self.all.find(self.report, &link.from) {
             Some(from) => from,
             // An opened card also shows what acts on it.
@@ -107,7 +106,7 @@ impl Builder<'_, '_> {
             None => return false,
         };
         let fails = self.is_finding(link, from);
-        for id in ends {
+        for id in ends.iter().take(MAX_ENDS) {
             let to = match self.all.find(self.report, id) {
                 Some(to) => to,
                 None if self.needs_card(link, from, id, fails) => self.all.add_object(self.report, id, Some(from)),
@@ -160,6 +159,7 @@ impl Builder<'_, '_> {
 
     fn join(&mut self, link: &Link, from: usize, to: usize, fails: bool) {
         let Some(target) = self.all.items.get_mut(to).filter(|_| from != to) else { return };
+        let target = &mut **target;
         let card = &mut target.card;
         if matches!(link.state, State::Broken(Break::Missing(_))) && card.id == PartId::Pod(link.wanted.clone()) {
             card.captions.truncate(2);

@@ -25,6 +25,13 @@ pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
     draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
 }
 
+/// The count of a workload's pods, with those that it wants and has not created. The text shows all pods if the ready ones agree.
+pub(super) fn readiness(report: &Ranked<'_>, draft: &Draft<'_>, pods: &[&Pod]) -> Readiness {
+    let count = Readiness::of(report, pods.iter().copied());
+    let replicas = draft.listed.and_then(|it| it.replicas()).filter(|it| count.all > 0 && it.ready == u64::from(count.ready));
+    Readiness { all: replicas.and_then(|it| u32::try_from(it.wanted).ok()).unwrap_or_default().max(count.all), ..count }
+}
+
 /// The card of a workload. It has the id of its object if that was pasted, else that of its worst pod.
 pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
     let mut pods = pods_of(draft);
@@ -43,7 +50,10 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
         card.health = if wanted == 0 { Health::Unknown } else { ready_health(ready, wanted) };
         card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
     }
-    let count = Readiness::of(report, pods.iter().copied());
+    let count = readiness(report, draft, &pods);
+    for caption in card.captions.iter_mut().filter(|it| matches!(it, Caption::ReadyOf(..)) && count.all > 0) {
+        *caption = count.caption();
+    }
     if count.unreachable > 0 {
         card.health = card.health.max(ready_health(count.ready, count.all));
     }

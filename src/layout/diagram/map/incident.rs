@@ -1,5 +1,7 @@
 //! Puts the open incident on the map: a card for each of its objects, and the verdict's colours on cards and arrows.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::card::Card;
@@ -47,8 +49,11 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
 
 /// Ranks and colours the cards and arrows.
 pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
-    for item in &mut all.items {
-        item.rank = focus.rank(&item.card).or(item.rank);
+    let in_focus: BTreeSet<usize> = focus.objects.iter().flat_map(|id| all.listings.of(id)).collect();
+    for (at, item) in all.items.iter_mut().enumerate() {
+        if item.is_unique() || in_focus.contains(&at) || focus.request.parts.contains(&item.card.id) {
+            item.rank = focus.rank(&item.card).or(item.rank);
+        }
         if item.card.presence == Drawn::NotShown && item.card.captions.len() <= 2 {
             item.card.captions.push(words(phrase!("not shown", "未展示")));
         }
@@ -65,7 +70,7 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
         if place < affected.len() {
             *flag = true;
             item.card.health = item.card.health.max(Health::Look);
-            item.card.objects.extend(Some(id.clone()).filter(|it| !item.card.objects.contains(it)));
+            item.list(id);
         }
     }
     let cause = all.find(report, &root.subject);
@@ -74,13 +79,13 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     }
     add_unreferenced(all, report, focus, cause);
     colour_arrows(all, focus, &is_affected, cause);
-    let mut ranked: Vec<&mut Item> = all.items.iter_mut().filter(|it| it.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
+    let mut ranked: Vec<_> = all.items.iter_mut().filter(|it| it.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
     ranked.sort_by_key(|it| it.rank);
     for item in ranked.into_iter().take(MAX_CALLOUTS) {
         item.callout = callout(&report.cluster, focus, item.holders());
     }
-    for item in &mut all.items {
-        item.is_muted = item.rank.is_none() && item.card.health >= Health::Look;
+    for item in all.items.iter_mut().filter(|it| it.rank.is_none() && it.card.health >= Health::Look) {
+        item.is_muted = true;
     }
     show_add_ons(all, cause);
 }

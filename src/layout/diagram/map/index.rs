@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
+use crate::layout::card::Card;
 use crate::model::object_ref::ObjectRef;
 
 /// The card of each object.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct CardIndex(BTreeMap<u64, usize>);
 
 impl CardIndex {
@@ -16,6 +17,24 @@ impl CardIndex {
 
     pub fn get(&self, id: &ObjectRef) -> Option<usize> {
         self.0.get(&digest(id)).copied()
+    }
+}
+
+/// Every card that lists an object.
+#[derive(Default)]
+pub(super) struct Listings(Vec<(u64, usize)>);
+
+impl Listings {
+    pub fn new<'a>(cards: impl Iterator<Item = &'a Card>) -> Self {
+        let mut all: Vec<_> = cards.enumerate().flat_map(|(at, card)| card.objects.iter().map(move |id| (digest(id), at))).collect();
+        all.sort_unstable_by_key(|(digest, _)| *digest);
+        Self(all)
+    }
+
+    pub fn of(&self, id: &ObjectRef) -> impl Iterator<Item = usize> {
+        let wanted = digest(id);
+        let first = self.0.partition_point(|(it, _)| *it < wanted);
+        self.0.iter().skip(first).take_while(move |(it, _)| *it == wanted).map(|(_, card)| *card)
     }
 }
 

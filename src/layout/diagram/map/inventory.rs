@@ -1,15 +1,17 @@
 //! The cards of the map: one for each workload with its Services, and one for each entry. `arrows` adds what they refer to.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use crate::base::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::addons::is_infrastructure;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
-use crate::layout::diagram::map::cards::{object, pods_of, workload};
+use crate::layout::diagram::map::cards::{object, pods_of, readiness, workload};
 use crate::layout::diagram::map::details::{self, Field};
-use crate::layout::diagram::map::index::CardIndex;
+use crate::layout::diagram::map::index::{CardIndex, Listings};
+use crate::layout::diagram::map::shared::Shared;
 use crate::layout::diagram::map::{arrows, incident, symbol};
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
 use crate::layout::objects::{object_ref, pod_image, template_image};
@@ -17,7 +19,7 @@ use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::layout::traffic::behind::{Behind, Index};
 use crate::layout::traffic::ports::{exposure, ports};
 use crate::layout::traffic::routes::is_way_in;
-use crate::layout::workloads::gather::{Draft, gather};
+use crate::layout::workloads::gather::{Draft, gather, gather_in};
 use crate::layout::workloads::owner;
 use crate::model::cluster::Other;
 use crate::model::component::{Placement, Role};
@@ -43,6 +45,8 @@ pub(super) struct Item {
     pub layer: Layer,
     /// The object whose spec has the references of its pods.
     pub holder: Option<ObjectRef>,
+    /// Its position among the workloads of its namespace, if it is one.
+    pub position: Option<usize>,
     pub dots: Vec<(ObjectRef, Health)>,
     pub count: Readiness,
     pub ports: Vec<String>,
@@ -74,6 +78,7 @@ impl Item {
             symbol,
             layer: Layer::Application,
             holder: None,
+            position: None,
             dots: Vec::new(),
             count: Readiness::default(),
             ports: Vec::new(),
@@ -85,6 +90,13 @@ impl Item {
         }
     }
 
+    /// Adds an object to the card, unless it has it.
+    pub fn list(&mut self, id: &ObjectRef) {
+        if !self.card.objects.contains(id) {
+            self.card.objects.push(id.clone());
+        }
+    }
+
     /// The objects that can hold a reference.
     pub fn holders(&self) -> impl Iterator<Item = &ObjectRef> {
         self.card.objects.iter().filter(|it| it.kind != Kind::Pod && Some(*it) != self.holder.as_ref()).chain(&self.holder)
@@ -92,28 +104,40 @@ impl Item {
 }
 
 /// All cards and arrows of a cluster.
-#[derive(Default)]
-pub(super) struct Inventory {
-    pub items: Vec<Item>,
-    pub arrows: Vec<Arrow>,
+#[derive(Clone, Default)]
+pub(in crate::layout::diagram) struct Inventory {
+    pub(super) items: Vec<Shared<Item>>,
+    pub(super) arrows: Vec<Arrow>,
     index: CardIndex,
+    /// The objects on the cards, before a focus changed any.
+    pub(super) listings: Rc<Listings>,
 }
 
 impl Inventory {
-    /// With `opens_all`, every card is open, not only those that the user has opened.
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, opens_all: bool) -> Self {
-        let is_open = |id: &PartId| opens_all || !focus.request.opened.is_empty() && id.opened().is_some_and(|it| focus.is_opened(&it));
+    /// The cards that do not depend on the focus. This visits every pod, so it is done once for a report.
+    pub fn new(report: &Ranked<'_>) -> Self {
         let mut all = Self::default();
         for (namespace, drafts) in gather(report) {
-            for draft in drafts.values() {
-                all.add_workload(report, namespace, draft, &is_open);
+            for (position, draft) in drafts.values().enumerate() {
+                all.add_workload(report, namespace, draft, position);
             }
         }
         all.add_services(report);
         all.add_entries(report);
+        Self { listings: Rc::new(Listings::new(all.items.iter().map(|it| &it.card))), ..all }
+    }
+
+    /// A copy with the arrows and the open incident. With `opens_all`, every card is open, not only those that the user has opened.
+    pub(super) fn focused(&self, report: &Ranked<'_>, focus: &Focus<'_>, opens_all: bool) -> Self {
+        let is_open = |id: &PartId| opens_all || !focus.request.opened.is_empty() && id.opened().is_some_and(|it| focus.is_opened(&it));
+        let mut all = self.clone();
         for item in all.items.iter_mut().filter(|it| is_open(&it.card.id)) {
             item.is_open = true;
-            item.fields.splice(0..0, details::of_card(&report.cluster, item));
+            item.fields = details::of_card(&report.cluster, item);
+            let drafts = gather_in(report, &item.namespace);
+            if let Some((_, draft)) = item.position.and_then(|at| drafts.nth(at)) {
+                item.fields.extend(details::revisions(report, draft));
+            }
         }
         incident::add_objects(&mut all, report, focus);
         arrows::add(&mut all, report, focus);
@@ -124,18 +148,18 @@ impl Inventory {
 
     /// Manifests often name their namespace in some objects only. If they name just one, the others belong to it.
     fn fill_namespaces(&mut self) {
-        let named: BTreeSet<&String> = self.items.iter().map(|it| &it.namespace).filter(|it| !it.is_empty()).collect();
-        if let Some(only) = named.first().filter(|_| named.len() == 1).map(|it| (*it).clone()) {
+        let mut named = self.items.iter().map(|it| &it.namespace).filter(|it| !it.is_empty());
+        if let Some(only) = named.next().filter(|first| named.all(|it| it == *first)).cloned() {
             self.items.iter_mut().filter(|it| it.namespace.is_empty()).for_each(|it| it.namespace = only.clone());
         }
     }
 
     /// Adds a card, and returns its index.
-    pub fn add(&mut self, item: Item) -> usize {
+    pub(super) fn add(&mut self, item: Item) -> usize {
         for id in item.card.objects.iter().chain(&item.holder) {
             self.index.insert(id, self.items.len());
         }
-        self.items.push(item);
+        self.items.push(Shared::new(item));
         self.items.len() - 1
     }
 
@@ -160,7 +184,7 @@ impl Inventory {
         self.index.get(id).or_else(|| self.index.get(&workload_of(report, id)?))
     }
 
-    fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, is_open: &dyn Fn(&PartId) -> bool) {
+    fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, position: usize) {
         let Some(card) = workload(report, draft) else { return };
         let (cluster, pods) = (&report.cluster, pods_of(draft));
         let id = object_ref(
@@ -187,14 +211,13 @@ impl Inventory {
         let holder = card.objects.iter().take(3).find_map(|id| cluster.graph.workload_of(cluster, id)).map(|it| it.id.clone());
         let has_dots = pods.len() <= MAX_DOTS && pods.iter().any(|it| it.status.is_some());
         let dots = pods.iter().filter(|_| has_dots).map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
-        let fields = if is_open(&card.id) { details::revisions(report, draft) } else { Vec::new() };
-        let count = Readiness::of(report, pods.iter().copied());
+        let count = readiness(report, draft, &pods);
         // A pod is found through its workload, unless the kind of that is unknown.
         let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.place.kind.is_none());
         for id in indexed.chain(&holder).chain([&id]) {
             self.index.insert(id, self.items.len());
         }
-        self.items.push(Item { layer, holder, dots, count, fields, ..Item::new(card, namespace, symbol) });
+        self.items.push(Shared::new(Item { layer, holder, position: Some(position), dots, count, ..Item::new(card, namespace, symbol) }));
     }
 
     /// A Service joins the card of its only workload. Otherwise it gets a card of its own.
@@ -235,7 +258,7 @@ impl Inventory {
         let behind = index.behind(service);
         let pods = if let Behind::Pods(pods) = &behind { pods.as_slice() } else { &[] };
         let selected = report.cluster.graph.selection(&service.id).map(|it| it.ends()).unwrap_or_default();
-        let ends = pods.iter().map(|it| &it.id).take(MAX_ENDS).chain(selected.into_iter().take(MAX_ENDS));
+        let ends = pods.iter().map(|it| &it.id).take(MAX_ENDS).chain(selected.iter().take(MAX_ENDS));
         let found: BTreeSet<usize> = ends.filter_map(|id| self.find(report, id)).collect();
         if !found.is_empty() || behind == Behind::Elsewhere {
             return found.into_iter().collect();

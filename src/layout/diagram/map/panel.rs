@@ -22,7 +22,8 @@ pub(super) fn chip<'a>(name: &str, items: impl Iterator<Item = &'a Item> + Clone
     let add = |sum: Readiness, it: Readiness| Readiness {
         ready: sum.ready + it.ready,
         unreachable: sum.unreachable + it.unreachable,
-        all: sum.all + it.all,
+        all: sum.all.saturating_add(it.all),
+        is_of_excerpt: sum.is_of_excerpt || it.is_of_excerpt,
     };
     let count = items.clone().filter(|it| it.card.health != Health::Unknown).map(|it| it.count).fold(Readiness::default(), add);
     let workloads = u32::try_from(items.filter(|it| it.symbol.is_workload()).count()).unwrap_or(u32::MAX);

@@ -8,6 +8,7 @@ use crate::layout::diagram::chips::{group, merged, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
+use crate::layout::diagram::map::shared::Shared;
 use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::phrase;
 
@@ -19,7 +20,7 @@ const MIN_WITHOUT_TARGET: usize = 7;
 /// The cards of a map, the most important first, and the arrows between them.
 pub(super) struct Selection {
     pub namespace: String,
-    pub items: Vec<Item>,
+    pub items: Vec<Shared<Item>>,
     pub arrows: Vec<Arrow>,
     /// How many of the first cards show the focus: its objects, their way to the entry, and what they depend on.
     pub essential: usize,
@@ -29,10 +30,11 @@ impl Selection {
     /// The map of the cards `members`, which are indices into the inventory.
     pub fn new(all: &Inventory, namespace: &str, members: &[usize], focus: &Focus<'_>) -> Self {
         let places: BTreeMap<usize, usize> = members.iter().enumerate().map(|(place, at)| (*at, place)).collect();
-        let mut items: Vec<Item> = members.iter().filter_map(|at| all.items.get(*at)).cloned().collect();
+        let mut items: Vec<_> = members.iter().filter_map(|at| all.items.get(*at)).cloned().collect();
         for item in items.iter_mut().filter(|it| it.namespace != namespace && !it.namespace.is_empty()) {
             if item.card.objects.first().is_none_or(|it| it.namespace.is_some()) {
-                item.card.captions.insert(item.card.captions.len().min(1), located(&item.namespace));
+                let Item { card, namespace, .. } = &mut **item;
+                card.captions.insert(card.captions.len().min(1), located(namespace));
             }
         }
         let inside = |it: &Arrow| Some(Arrow { from: *places.get(&it.from)?, to: *places.get(&it.to)?, ..it.clone() });
@@ -69,7 +71,7 @@ impl Selection {
             Some(only) if *only != self.namespace => card.captions.push(located(only)),
             _ => {}
         }
-        let sum = |count: fn(&Item) -> u32| of_members().map(count).sum();
+        let sum = |count: fn(&Item) -> u32| of_members().map(|it| count(it)).fold(0, u32::saturating_add);
         card.captions.extend([Caption::PodsReady(sum(|it| it.count.ready), sum(|it| it.count.all)), Caption::Fold(true)]);
         let item = Item { rank: of_members().filter_map(|it| it.rank).min(), ..Item::new(card, &self.namespace, Symbol::Group) };
         let order: Vec<usize> = (0..=self.items.len()).filter(|it| !members.contains(it)).collect();
@@ -80,7 +82,7 @@ impl Selection {
         arrows.sort_by_key(|it| (it.from, it.to, Reverse(it.health)));
         arrows.dedup_by_key(|it| (it.from, it.to));
         self.arrows = arrows;
-        self.items.push(item);
+        self.items.push(Shared::new(item));
         self.reorder(&order);
     }
 
@@ -94,8 +96,8 @@ impl Selection {
             targets.get_mut(arrow.from).into_iter().for_each(|it| it.push(arrow.to));
         }
         let of = |lists: &[Vec<usize>], at: usize| lists.get(at).cloned().unwrap_or_default();
-        let mut by_importance: Vec<(usize, &Item)> = self.items.iter().enumerate().collect();
-        by_importance.sort_by_key(|(at, it)| {
+        let mut by_importance: Vec<_> = self.items.iter().enumerate().collect();
+        by_importance.sort_by_cached_key(|(at, it)| {
             let is_minor = it.namespace != self.namespace || it.card.presence == Drawn::NotShown || it.layer != Layer::Application;
             let degree = callers.get(*at).map_or(0, Vec::len) + targets.get(*at).map_or(0, Vec::len);
             (
@@ -130,7 +132,7 @@ impl Selection {
     /// Keeps the cards in `order`.
     fn reorder(&mut self, order: &[usize]) {
         let places: BTreeMap<usize, usize> = order.iter().enumerate().map(|(place, at)| (*at, place)).collect();
-        let mut old: Vec<Option<Item>> = std::mem::take(&mut self.items).into_iter().map(Some).collect();
+        let mut old: Vec<_> = std::mem::take(&mut self.items).into_iter().map(Some).collect();
         self.items = order.iter().filter_map(|at| old.get_mut(*at)?.take()).collect();
         let moved = |it: Arrow| Some(Arrow { from: *places.get(&it.from)?, to: *places.get(&it.to)?, ..it });
         self.arrows = std::mem::take(&mut self.arrows).into_iter().filter_map(moved).collect();

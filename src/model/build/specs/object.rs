@@ -50,7 +50,12 @@ impl Reader<'_> {
         }
         self.left -= 1;
         let text = || truncate(value.str().unwrap_or_default(), MAX_CHARS);
-        let mut children = || value.children().filter_map(|it| self.node(it, depth + 1)).collect();
+        let mut children = || {
+            // A growing vector would reserve room for four nodes, and most maps have fewer.
+            let mut nodes = Vec::with_capacity(value.children().count().min(self.left));
+            nodes.extend(value.children().filter_map(|it| self.node(it, depth + 1)));
+            nodes
+        };
         let content = match value.sort() {
             Sort::Map => Content::Map(children()),
             Sort::List => Content::List(children()),

@@ -62,7 +62,7 @@ impl<'a> End<'a> {
     pub(crate) fn all_selected(cluster: &'a Cluster, holder: &ObjectRef) -> Vec<Self> {
         let graph = &cluster.graph;
         let mut distinct = BTreeMap::new();
-        for id in graph.selection(holder).into_iter().flat_map(|it| &it.targets) {
+        for id in graph.selection(holder).into_iter().flat_map(|it| it.targets.iter()) {
             let id = graph.workload_of(cluster, id).map_or(id, |it| &it.id);
             distinct.entry(id.workload()).or_insert(id);
         }

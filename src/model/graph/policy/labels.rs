@@ -51,8 +51,14 @@ impl<'a> Labels<'a> {
     }
 }
 
+/// The labels that a pod template must have to match a selector.
+pub(super) fn required_labels(selector: Option<&Node>) -> impl Iterator<Item = (&str, &str)> {
+    let selector = selector.filter(|it| !it.has_placeholder()).map(Selector::new).unwrap_or_default();
+    selector.pairs.into_iter().filter(|it| !is_added_label(&it.key)).filter_map(|it| Some((it.key.as_str(), it.text()?)))
+}
+
 /// Whether a controller adds this label to the pods that it creates, so that their template lacks it.
-pub(super) fn is_added_label(key: &str) -> bool {
+fn is_added_label(key: &str) -> bool {
     let prefixes = ["statefulset.kubernetes.io/", "apps.kubernetes.io/", "batch.kubernetes.io/"];
     key.ends_with("-hash") || key == "job-name" || prefixes.iter().any(|it| key.starts_with(it))
 }

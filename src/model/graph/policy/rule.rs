@@ -45,7 +45,7 @@ pub(super) struct Connection<'c> {
 impl Connection<'_> {
     /// Whether a rule allows it, and which field is at fault if not. An empty list of peers or ports allows all.
     pub(super) fn compare<'a>(&self, policy: &Spec, rule: &'a Node) -> (Match, Miss<'a>) {
-        let peers = rule.select(if self.direction == Direction::Ingress { "from.*" } else { "to.*" });
+        let peers = self.direction.peers(rule);
         let ports = rule.select("ports.*");
         let peer = peers.iter().map(|it| self.is_peer(policy, it)).max().unwrap_or(Match::Yes);
         let port = ports.iter().map(|it| self.is_port(it)).max().unwrap_or(Match::Yes);
@@ -117,7 +117,7 @@ impl Connection<'_> {
     }
 }
 
-fn mentions_dns(node: &Node) -> bool {
+pub(super) fn mentions_dns(node: &Node) -> bool {
     node.key.contains("dns") || node.text().is_some_and(|it| it.contains("dns")) || node.children().iter().any(mentions_dns)
 }
 

@@ -1,0 +1,106 @@
+//! Finds which of thousands of literals occur in a text, ignoring ASCII case.
+//!
+//! Each literal is indexed by its rarest few bytes, and the text is hashed at every position. Unlike an Aho-Corasick automaton for the
+//! catalogue, this index is small enough to embed, and to stay in the processor's cache. `build.rs` shares this file.
+
+use serde::{Deserialize, Serialize};
+
+/// The number of bytes by which a literal is indexed, unless one of them is shorter.
+const MAX_KEY_LEN: usize = 6;
+const HASH_BITS: u32 = 18;
+
+/// A set of literals. An empty one never matches.
+#[derive(Default, Deserialize, Serialize)]
+pub(crate) struct Literals<'a> {
+    #[serde(borrow)]
+    texts: Vec<&'a str>,
+    key_len: usize,
+    /// One bit for each hash. It rules out nearly every position of a text.
+    filter: Vec<u64>,
+    /// Sorted.
+    keys: Vec<Key>,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+struct Key {
+    hash: usize,
+    literal: usize,
+    /// The position of the key's last byte in the literal.
+    last: usize,
+}
+
+impl<'a> Literals<'a> {
+    pub(crate) fn new(literals: impl IntoIterator<Item = &'a str>) -> Self {
+        let literals: Vec<&str> = literals.into_iter().collect();
+        let key_len = literals.iter().map(|it| it.len()).filter(|it| *it > 0).fold(MAX_KEY_LEN, usize::min);
+        let possible_keys = |literal| hashes(literal, key_len).skip(key_len - 1);
+        let mut counts = vec![0_u8; 1 << HASH_BITS];
+        for (_, hash) in literals.iter().copied().flat_map(possible_keys) {
+            counts.get_mut(hash).into_iter().for_each(|it| *it = it.saturating_add(1));
+        }
+        let (mut filter, mut keys) = (vec![0; (1 << HASH_BITS) / 64], Vec::with_capacity(literals.len()));
+        for (literal, text) in literals.iter().enumerate() {
+            let Some((last, hash)) = possible_keys(text).min_by_key(|(_, hash)| counts.get(*hash)) else { continue };
+            filter.get_mut(hash / 64).into_iter().for_each(|it| *it |= 1 << (hash % 64));
+            keys.push(Key { hash, literal, last });
+        }
+        keys.sort_unstable();
+        Self { texts: literals, key_len, filter, keys }
+    }
+
+    /// The indices of the literals that occur in a text, ascending.
+    pub(crate) fn find_in(&self, text: &str) -> Vec<usize> {
+        let mut found = Vec::new();
+        for (at, hash) in hashes(text, self.key_len) {
+            if self.filter.get(hash / 64).is_some_and(|bits| bits & (1 << (hash % 64)) != 0) {
+                self.compare(text.as_bytes(), at, hash, &mut found);
+            }
+        }
+        found
+    }
+
+    /// Adds the literals whose key has this hash and ends at this position.
+    #[cold]
+    fn compare(&self, text: &[u8], at: usize, hash: usize, found: &mut Vec<usize>) {
+        let first = self.keys.partition_point(|it| it.hash < hash);
+        for key in self.keys.iter().skip(first).take_while(|it| it.hash == hash) {
+            if let Some((literal, start)) = self.texts.get(key.literal).zip(at.checked_sub(key.last))
+                && text.get(start..start + literal.len()).is_some_and(|it| it.eq_ignore_ascii_case(literal.as_bytes()))
+                && let Err(place) = found.binary_search(&key.literal)
+            {
+                found.insert(place, key.literal);
+            }
+        }
+    }
+}
+
+/// Each position of a text, with the hash of the `len` bytes that end there.
+fn hashes(text: &str, len: usize) -> impl Iterator<Item = (usize, usize)> {
+    // The zeros at the end of the factor shift the earlier bytes out of the product.
+    let factor = 0x9e37_79b9_7f4a_7c15_u64 << (64 - 8 * len);
+    let mut recent = 0_u64;
+    let hash = move |byte: u8| {
+        // This bit is the only difference between upper and lower case.
+        recent = (recent << 8) | u64::from(byte | 0x20);
+        usize::try_from(recent.wrapping_mul(factor) >> (64 - HASH_BITS)).unwrap_or_default()
+    };
+    text.bytes().map(hash).enumerate()
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::Literals;
+
+    proptest! {
+        #[test]
+        fn finds_what_a_plain_search_finds(text in "[abAB@`界]{0,60}", cuts in prop::collection::vec((0..60_usize, 0..12_usize, "[ab]?"), 0..8)) {
+            let piece = |(from, len, more): &(usize, usize, String)| text.chars().skip(*from).take(*len).collect::<String>().to_lowercase() + more;
+            let literals: Vec<String> = cuts.iter().map(piece).collect();
+            let occurs = |at: &usize| !literals[*at].is_empty() && text.to_lowercase().contains(&literals[*at]);
+            let expected: Vec<usize> = (0..literals.len()).filter(occurs).collect();
+            prop_assert_eq!(Literals::new(literals.iter().map(String::as_str)).find_in(&text), expected);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Charges observations and specs to the budget, and keeps those that fit.
+
+use crate::model::build::budget::Resource;
+use crate::model::build::observed::{Observation, Observed};
+use crate::model::build::{Builder, footprint, hide};
+use crate::model::health::is_healthy_by_itself;
+use crate::model::pod::Pod;
+use crate::model::query::workload::workload_of;
+
+/// An older restart does not count as a fault.
+const RECENT_SECS: i64 = 3_600;
+
+impl Builder {
+    pub(super) fn see(&mut self, mut what: Observation) {
+        let faults = usize::from(self.is_new_fault(&what));
+        let bytes = footprint::of_observation(&what) + faults * footprint::FAULT + std::mem::take(&mut self.specs.uncharged_bytes);
+        let is_counted = match &what {
+            Observation::Event(_) => self.budget.take(Resource::Events, 1),
+            Observation::Other(it) => self.budget.take(Resource::Objects, 1) && self.budget.take(Resource::Fields, it.fields.len()),
+            _ => self.budget.take(Resource::Objects, 1),
+        };
+        if is_counted && self.budget.take(Resource::Faults, faults) && self.budget.take(Resource::Memory, bytes) {
+            hide::hide(&mut what);
+            let at = u32::try_from(self.seen.len()).unwrap_or(u32::MAX);
+            self.seen.push(Observed { part: u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX), at, what });
+        }
+    }
+
+    /// Whether it may become a finding of its own. The pods of a workload share one.
+    fn is_new_fault(&mut self, what: &Observation) -> bool {
+        match what {
+            Observation::Pod(it) => is_troubled(it) && self.failing.insert((it.id.namespace.clone(), workload_of(it))),
+            Observation::Node(it) => it.is_ready() == Some(false),
+            Observation::Other(it) => is_healthy_by_itself(it) == Some(false),
+            Observation::Event(it) => it.kind != "Normal",
+            Observation::Message(_) => true,
+            _ => false,
+        }
+    }
+}
+
+fn is_troubled(pod: &Pod) -> bool {
+    pod.is_well() == Some(false) || pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS)
+}
