@@ -58,7 +58,11 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload) -> Op
     let unrelated: Vec<Unit> = groups.iter().filter(is_free).map(|(_, unit)| unit.clone()).collect();
     let all_outputs: Vec<usize> = (0..outline.outputs.len()).collect();
     reducer.marks.outputs.extend(&all_outputs);
-    let is_marked = reducer.try_without(&unrelated);
+    let all_but = |kept: &Unit| unrelated.iter().filter(|it| *it != kept).cloned().collect::<Vec<_>>();
+    let is_marked = reducer.try_without(&unrelated)
+        || second_namespace(&report.cluster, &groups, &involved)
+            .and_then(|it| groups.get(&it))
+            .is_some_and(|it| reducer.try_without(&all_but(it)));
     if !is_marked {
         // The incident depends on a complete list, or on objects that no finding names.
         reducer.marks.outputs.clear();
@@ -82,6 +86,17 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload) -> Op
     reducer.drop_fields(items(false).chain(items(true)).filter(|it| reducer.is_kept(&it.lines)).flat_map(|it| it.fields.clone()).collect());
     reducer.drop_most(&singles(&reducer, true));
     Some(reducer.payload())
+}
+
+/// Titles name the namespace only if the text has several. If the incident has just one, the smallest healthy group of another one stays.
+fn second_namespace<'a>(cluster: &'a Cluster, groups: &BTreeMap<Group<'a>, Unit>, involved: &BTreeSet<Group<'a>>) -> Option<Group<'a>> {
+    let mut namespaces = involved.iter().filter_map(|(namespace, _)| *namespace);
+    let own = namespaces.next().filter(|first| namespaces.all(|it| it == *first))?;
+    let elsewhere = || cluster.pods.values().filter(|it| it.id.namespace.as_deref().is_some_and(|it| it != own));
+    let failing: BTreeSet<Group<'_>> = elsewhere().filter(|it| it.is_well() != Some(true)).map(|it| group(cluster, &it.id)).collect();
+    let healthy = elsewhere().map(|it| (it, group(cluster, &it.id))).filter(|(_, it)| !failing.contains(it));
+    // An application comes first, because a lone part of the platform leads to conclusions about the others.
+    healthy.min_by_key(|(pod, it)| (pod.component.is_some(), groups.get(it).map(Vec::len))).map(|(_, it)| it)
 }
 
 fn is_about_same(one: &Report, its: &Incident, other: &Report, others: &Incident) -> bool {
@@ -175,6 +190,7 @@ impl<'a> Sender<'a> {
             && claims(excerpt).all(|it| self.claims.contains(&it))
             && pod_counts(&excerpt.cluster).iter().all(|(group, count)| self.pod_counts.get(group) == Some(count))
             && has_same_states(&excerpt.cluster, &self.report.cluster)
+            && keeps_missing_replicas(&excerpt.cluster, &self.report.cluster)
     }
 }
 
@@ -193,6 +209,17 @@ fn pod_counts(cluster: &Cluster) -> BTreeMap<Group<'_>, usize> {
         *counts.entry(group(cluster, &pod.id)).or_default() += 1;
     }
     counts
+}
+
+/// Whether the excerpt has the controller of each of its workloads that wants more pods than it has, because the card counts those too.
+fn keeps_missing_replicas(excerpt: &Cluster, whole: &Cluster) -> bool {
+    pod_counts(excerpt).into_iter().all(|((namespace, name), count)| {
+        [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().all(|kind| {
+            let id = ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() };
+            excerpt.others.contains_key(&id)
+                || whole.others.get(&id).and_then(|it| it.replicas()).is_none_or(|it| it.wanted <= count as u64)
+        })
+    })
 }
 
 /// Whether every object of an excerpt has the state and the counts that it has in the whole text.

@@ -34,7 +34,7 @@ fn counts(report: &Report) -> Vec<String> {
         .parts
         .iter()
         .flat_map(|part| part.captions.iter().map(move |it| format!("{:?} {}", part.captions[0], caption_text(it, Lang::En))));
-    texts.filter(|it| it.ends_with(" ready") || it.contains('×')).collect()
+    texts.filter(|it| it.contains(" ready") || it.contains('×')).collect()
 }
 
 #[test]
@@ -53,4 +53,38 @@ fn each_incident_reads_the_same_in_its_link() {
         }
     }
     assert!(excerpts >= INPUTS.len(), "{excerpts}");
+}
+
+/// 600 nodes, of which one is lost, with a pod of kube-proxy and of an application on each. In another namespace, one workload crashes.
+fn large_cluster() -> String {
+    let suffix = |n: usize| (0..5).map(|at| char::from(b"bcdfghjklmnpqrstvwxz"[n * 7_919 / 20_usize.pow(at) % 20])).collect::<String>();
+    let mut text = "$ kubectl get nodes\nNAME       STATUS     ROLES    AGE   VERSION\n".to_owned();
+    for n in 0..600 {
+        text += &format!("node-{n:03}   {:11}<none>   61d   v1.36.1\n", if n == 7 { "NotReady" } else { "Ready" });
+    }
+    text += &format!("$ kubectl get pods -A -o wide\nNAMESPACE     {:32}READY   STATUS             RESTARTS   AGE   NODE\n", "NAME");
+    let mut add = |namespace: &str, name: String, state: &str, n: usize| {
+        text += &format!("{namespace:14}{name:32}{state:27}0          9d    node-{n:03}\n");
+    };
+    for n in 0..600 {
+        add("kube-system", format!("kube-proxy-{}", suffix(n)), "1/1     Running", n);
+        add("retail", format!("app{}-5f6d8c7b9d-{}", n / 3, suffix(n + 600)), "1/1     Running", n);
+    }
+    for n in 0..2 {
+        add("shop", format!("cart-5f6d8c7b9d-{}", suffix(n)), "0/1     CrashLoopBackOff", n);
+    }
+    text
+}
+
+#[test]
+fn the_links_of_a_large_cluster_are_short_and_have_no_other_counts() {
+    let (session, report) = read(&vec![("cluster.txt".to_owned(), large_cluster().into_bytes())]);
+    let at = report.diagnosis.incidents.iter().position(|it| it.headline.en.contains("shop/cart")).unwrap();
+    let true_counts = counts(&report);
+    for (scope, max_pods) in [(Scope::Incident(at), 10), (Scope::Needed, 700)] {
+        let shared = scope.link(&session, &report, &Notes::default(), HideOptions::default());
+        let (_, received) = opened(&shared);
+        assert!(received.cluster.pods.len() < max_pods, "{scope:?}");
+        assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{scope:?}");
+    }
 }

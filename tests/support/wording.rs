@@ -10,7 +10,9 @@ const COUNTED: &str = "pods nodes lines times restarts replicas containers membe
 const DANGLING: [&str; 9] = ["the", "a", "an", "and", "or", "because", "its", "than", "that"];
 
 /// Captions that would fit any command or line.
-const STOCK_CAPTIONS: [&str; 14] = [
+const STOCK_CAPTIONS: [&str; 16] = [
+    "the rejection",
+    "STATUS and RESTARTS",
     "the same",
     "same here",
     "also affected",

@@ -93,3 +93,17 @@ fn common_spellings_are_accepted() {
     assert!(json(&["rules", "-o", "json"])["rules"].as_array().unwrap().iter().any(|it| it["id"] == "crashloop"));
     assert!(json(&["explain", "etcd", "--json"])["article"]["what"].as_str().unwrap().contains("key-value"));
 }
+
+#[test]
+fn replicas_that_were_never_created_count_in_the_impact_and_on_the_card() {
+    let path = "gallery/university/outputs.txt";
+    assert!(out(&run(&[path])).contains("Impact: statistics-1/notebook needs 20 ready pods and has 12."));
+    let diagram = out(&run(&["draw", path]));
+    assert!(diagram.contains("12 of 20 ready") && !diagram.contains("12 of 12 ready"), "{diagram}");
+}
+
+#[test]
+fn a_missing_service_in_two_fields_is_one_incident() {
+    let quiet = out(&run(&["-q", "gallery/brewery/outputs.txt"]));
+    assert_eq!(quiet, "Critical  Deployment production/kettle-control calls recipes-db, which does not exist\n");
+}

@@ -102,6 +102,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
     affected.extend(failing.iter().map(|(link, _)| &link.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
     all.extend(dependents::sentences(cluster, &failing).into_iter().map(|phrase| hit(Topic::Other, phrase)));
     if down.is_empty() {
+        all.extend(members.iter().find_map(|it| missing_replicas(cluster, it)).map(|phrase| hit(Topic::Other, phrase)));
         return all;
     }
     let mut workloads = replicas.workloads_of(&down);
@@ -119,6 +120,19 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
     }
     all.extend(other_pods(cluster, replicas, &down));
     all
+}
+
+/// Pods that were never created are in no list, so only their controller shows the loss.
+fn missing_replicas(cluster: &Cluster, finding: &Finding) -> Option<Phrase> {
+    let id = Some(&finding.subject).filter(|it| matches!(it.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet))?;
+    let replicas = cluster.others.get(id)?.replicas().filter(|it| it.ready < it.wanted && finding.severity == Severity::Critical)?;
+    Some(phrase!(
+        "{name} needs {wanted} ready ‹pod|pods› and has {ready}.",
+        "{name} 需要 {wanted} 个就绪的 Pod，现在只有 {ready} 个。",
+        name = ObjectRef::path(id.namespace.as_deref(), &id.name),
+        ready = replicas.ready,
+        wanted = replicas.wanted
+    ))
 }
 
 fn tier_of(serving: &Serving<'_>) -> Tier {

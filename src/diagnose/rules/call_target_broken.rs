@@ -39,7 +39,11 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let declared = calls.filter(|it| it.broken().is_some() && !proved.contains(&(it.from.clone(), it.wanted.clone())));
     let with_errors =
         declared.map(|link| (link, failed_lookup(input, link, &failed))).chain(refused.iter().map(|(link, fact)| (link, Some(*fact))));
-    let mut found: Vec<Candidate> = with_errors.filter_map(|(link, error)| of_link(input, link, error)).collect();
+    let mut all: Vec<_> = with_errors.filter_map(|(link, error)| Some((link, of_link(input, link, error)?))).collect();
+    // A workload can name the same missing Service in several fields. A misspelt name or a wrong port has a fix for each.
+    let mut reported = BTreeSet::new();
+    all.retain(|(link, it)| !matches!(link.broken(), Some(Break::Missing(_))) || reported.insert((&link.from, &link.wanted, it.severity)));
+    let mut found: Vec<Candidate> = all.into_iter().map(|(_, it)| it).collect();
     let mut callers: BTreeSet<ObjectRef> = found.iter().flat_map(Candidate::objects).cloned().collect();
     let of_errors = failed.iter().filter_map(|fact| of_error(input, fact));
     found.extend(of_errors.filter(|it| callers.insert(it.subject.clone())));

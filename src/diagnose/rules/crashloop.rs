@@ -130,7 +130,7 @@ fn only_killer(container: &Container, exit_code: i64) -> Option<&Seen<String>> {
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
     let pod = group.first;
     let count = group.pods().filter_map(|pod| pod.restarts.as_ref()).map(|it| it.value.count).max();
-    let note = if count.is_some() { say!(note_status_restarts) } else { say!(note_kubelet_message) };
+    let note = if count.is_some() { Wording::Empty } else { say!(note_kubelet_message) };
     let mut evidence = group.quote(note);
     let init = pod_status(pod).starts_with("Init:");
     let once = !crashing(pod);

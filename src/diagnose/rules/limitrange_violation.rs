@@ -24,6 +24,6 @@ fn finding(refused: &Refused<'_>) -> Option<Candidate> {
             .why(say!(why, bound))
             .fix(say!(fix))
             .run(command!("kubectl describe limitrange{of}", of = namespace_flag(&refused.workload)).suggest(say!(shows)))
-            .proof(Proof::new(refused.event.span, say!(note))),
+            .proof(Proof::new(refused.event.span, Wording::Empty)),
     )
 }

@@ -8,7 +8,7 @@ en:
   why_node_pool: The node's pool stays degraded and its nodes are not updated until this is fixed. The cause is in the machine config daemon's log.
   title: Node {name} cannot apply its machine configuration
   fix: 'Revert any manual changes on the node: file contents and permissions must match the machine config.'
-  shows_not_match: what does not match
+  shows_not_match: which file or setting on the node differs from its MachineConfig
   shows_pool_status: the pool's status
 zh:
   summary: OpenShift 节点无法应用其机器配置。
@@ -20,5 +20,5 @@ zh:
   why_node_pool: 修复之前，该节点所属的配置池处于降级状态，池中节点不会更新。原因见机器配置守护进程的日志。
   title: 节点 {name} 无法应用其机器配置
   fix: 撤销在该节点上手工做的改动：文件的内容和权限必须与机器配置一致。
-  shows_not_match: 哪里不一致
+  shows_not_match: 节点上哪个文件或设置与 MachineConfig 不一致
   shows_pool_status: 配置池的状态

@@ -54,6 +54,6 @@ fn finding(refused: &Refused<'_>) -> Option<Candidate> {
             .fix(fix)
             .run(command!("kubectl describe quota{scope} {quota}", scope, quota).suggest(say!(shows_usage_limit)))
             .run(listing)
-            .proof(Proof::new(refused.event.span, say!(note))),
+            .proof(Proof::new(refused.event.span, Wording::Empty)),
     )
 }

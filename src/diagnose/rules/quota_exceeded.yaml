@@ -11,7 +11,6 @@ en:
   shows_pods_count: which pods count against the quota
   title: '{name} cannot create {objects}: quota {quota} is exceeded'
   shows_usage_limit: usage and limit for each resource
-  note: the rejection
 zh:
   summary: 配额已用尽，无法创建新的 Pod。
   why_one_more_job: 再创建一个 Job 就会超出配额，因此被 API 服务器拒绝。已结束的 Job 在删除之前仍占用配额。
@@ -25,4 +24,3 @@ zh:
   shows_pods_count: 哪些 Pod 占用了配额
   title: '{name} 无法再创建 {objects}：配额 {quota} 已用尽'
   shows_usage_limit: 每种资源的已用量与上限
-  note: 拒绝的消息

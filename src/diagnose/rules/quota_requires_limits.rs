@@ -34,6 +34,6 @@ fn finding(refused: &Refused<'_>) -> Option<Candidate> {
             .fix(say!(fix, wanted))
             .run(command!("kubectl describe quota{scope} {quota}", scope, quota).suggest(say!(shows_resources_quota)))
             .run(command!("kubectl describe limitrange{scope}", scope).suggest(say!(shows_limitrange_sets)))
-            .proof(Proof::new(refused.event.span, say!(note))),
+            .proof(Proof::new(refused.event.span, Wording::Empty)),
     )
 }

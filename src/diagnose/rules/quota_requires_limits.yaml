@@ -5,7 +5,6 @@ en:
   fix: Set {wanted} for each container of the workload, or add a LimitRange with defaults to the namespace.
   shows_resources_quota: which resources the quota covers
   shows_limitrange_sets: whether a LimitRange sets defaults
-  note: the rejection
 zh:
   summary: 配额要求 Pod 设置请求或限制，而 Pod 没有设置。
   title: '{name} 无法创建 Pod：配额 {quota} 要求设置 {wanted}，而它的容器没有设置'
@@ -13,4 +12,3 @@ zh:
   fix: 为工作负载的每个容器设置 {wanted}，或在命名空间里用 LimitRange 提供默认值。
   shows_resources_quota: 配额统计哪些资源
   shows_limitrange_sets: 是否有 LimitRange 设置了默认值
-  note: 拒绝的消息

@@ -63,5 +63,5 @@ fn finding(refused: &Refused<'_>) -> Candidate {
         .why(say!(why_api_server_each, said = shorten_message(message)))
         .fix(say!(fix_change_pod))
         .run(events(&refused.workload))
-        .proof(Proof::new(refused.event.span, say!(note_rejection)))
+        .proof(Proof::new(refused.event.span, Wording::Empty))
 }

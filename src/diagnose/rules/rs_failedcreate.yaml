@@ -8,7 +8,6 @@ en:
   title_cannot_create_api: '{name} cannot create pods: the API server rejects them'
   why_api_server_each: 'The API server rejects each pod at creation, so there is no pod to describe. The controller keeps retrying. The event says: `{said}`.'
   fix_change_pod: Change the pod template as the message requires, or change the policy that rejects it.
-  note_rejection: the rejection
 zh:
   summary: 工作负载的 Pod 被拒绝创建：Pod 安全标准、ServiceAccount 或 Webhook。
   title_cannot_create: '{name} 无法再创建 Pod：创建请求失败'
@@ -19,4 +18,3 @@ zh:
   title_cannot_create_api: '{name} 无法再创建 Pod：API 服务器拒绝了创建请求'
   why_api_server_each: API 服务器在 Pod 创建之前就拒绝了，因此看不到 Pod；控制器会不断重试。事件原文：`{said}`。
   fix_change_pod: 按消息的要求修改 Pod 模板，或修改拒绝它的策略。
-  note_rejection: 拒绝的消息
