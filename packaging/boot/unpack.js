@@ -9,6 +9,21 @@ function fromBase64(text) {
   return bytes;
 }
 
+// Unlike a timer, a message is not delayed in a background tab. The channel is global, so that it cannot be collected while a stream waits.
+const taskChannel = new MessageChannel(),
+  waitingForTask = [];
+taskChannel.port1.onmessage = function () {
+  waitingForTask.shift()();
+};
+
+function nextTask() {
+  'use strict';
+  return new Promise(function (resume) {
+    waitingForTask.push(resume);
+    taskChannel.port2.postMessage(null);
+  });
+}
+
 /**
  * A stream of data in pieces, each in a task of its own. Browsers compress and decompress on the main thread, one whole piece at a time.
  * @param {number} length
@@ -17,23 +32,13 @@ function fromBase64(text) {
 function inPieces(length, piece) {
   'use strict';
   const PIECE_LENGTH = 512 * 1024;
-  // Unlike a timer, a message is not delayed in a background tab.
-  const channel = new MessageChannel();
   let from = 0;
   return new ReadableStream({
     pull: function (stream) {
-      if (from >= length) {
-        channel.port1.close();
-        return stream.close();
-      }
+      if (from >= length) return stream.close();
       stream.enqueue(piece(from, from + PIECE_LENGTH));
       from += PIECE_LENGTH;
-      return new Promise(function (resume) {
-        channel.port1.onmessage = function () {
-          resume(undefined);
-        };
-        channel.port2.postMessage(null);
-      });
+      return nextTask();
     },
   });
 }

@@ -396,8 +396,8 @@ for (const [what, deny] of Object.entries({
 
 test('a paste during startup is read once the page runs', async (t) => {
   const slow = () => {
-    const compile = WebAssembly.compile;
-    WebAssembly.compile = async (bytes) => {
+    const compile = WebAssembly.compileStreaming;
+    WebAssembly.compileStreaming = async (bytes) => {
       await new Promise((resolve) => {
         globalThis.goOn = resolve;
       });
