@@ -1,5 +1,6 @@
 //! An index of the pasted texts: every command with its output, and every appearance of an object.
 
+use std::collections::BTreeMap;
 use std::io::Read;
 use std::rc::Rc;
 
@@ -99,10 +100,10 @@ impl Pasted {
                 _ => self.runs.push(Run { command, output }),
             }
         }
-        for it in &mut places.found {
-            if it.form == Form::Object {
-                it.at.to = self.end_of_object(it.at);
-            }
+        // A list in JSON can have thousands of objects on one line.
+        let mut ends = BTreeMap::new();
+        for it in places.found.iter_mut().filter(|it| it.form == Form::Object) {
+            it.at.to = *ends.entry(it.at.from).or_insert_with(|| self.end_of_object(it.at));
         }
         self.sightings.append(&mut places.found);
     }
