@@ -37,7 +37,7 @@ impl<'a> Group<'a> {
         let (mut index, mut selectors) = (ByPeer::new(), BTreeSet::new());
         for (at, policy) in self.policies.iter().enumerate().filter(|(_, it)| !shows_rules(it) || direction.declared_in(it).is_some()) {
             let selector = policy.root.at("spec.podSelector").map(|it| Selector::new(it).to_string());
-            // The first policy with a selector isolates its pods, whoever the peer is.
+            // The first policy with a selector isolates its pods for every peer.
             if !shows_rules(policy) || selectors.insert((policy.namespace(), selector)) {
                 index.entry(None).or_default().push(at);
             }
