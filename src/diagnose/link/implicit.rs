@@ -73,7 +73,7 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         return Some(Wording::Empty);
     }
     if is_of_service(effect) && is_logged_by_service(input, cause, effect) {
-        return Some(Wording::Empty);
+        return Some(say!(own_messages_report));
     }
     if is_custom_state(effect) && cause.depth > Depth::State && is_named_in_spec(cluster, &cause.subject, &effect.subject) {
         return Some(say!(resource_depends, kind = cause.subject.kind.name(), name = cause.subject.name));
@@ -94,7 +94,7 @@ fn because(input: &Input<'_>, cause: &Candidate, effect: &Candidate, shares_work
         Depth::State => shares_workload && (cause.severity >= effect.severity || is_logged_error(input, cause)),
         _ => shares_workload && !cause.is_vague() && cause.severity >= effect.severity,
     };
-    (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then_some(Wording::Empty)
+    (is_deeper && explains && !is_wider_note(cluster, cause, effect)).then(|| say!(own_messages_report))
 }
 
 fn is_custom_state(it: &Candidate) -> bool {

@@ -4,6 +4,7 @@ en:
   workload_other_members: the workload's other members are not running
   pod_networking_down: pod networking is down there
   every_node_taint: every node has this taint
+  own_messages_report: its own messages report the reason
   resource_depends: "{kind} {name} refers to it, and has failed"
 zh:
   resource_depends: "{kind} {name} 引用了它，且已失败"
@@ -12,3 +13,4 @@ zh:
   workload_other_members: 同一工作负载的其他成员没有运行
   pod_networking_down: 那里的 Pod 都无法获得网络
   every_node_taint: 所有节点都带有该污点
+  own_messages_report: 它自己的消息说明了原因
