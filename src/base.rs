@@ -5,6 +5,7 @@ pub mod i18n;
 pub mod kind;
 pub mod licences;
 pub mod order;
+pub(crate) mod scan;
 pub(crate) mod shell;
 pub mod span;
 pub mod strings;

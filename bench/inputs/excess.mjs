@@ -16,6 +16,15 @@ function configMap(n, fields, value) {
 /** @param {number} count @param {(n: number) => string} line */
 const lines = (count, line) => `${times(count, line).join('\n')}\n`;
 
+/** A table whose rows differ only in their names. @param {string} header @param {number} count @param {string} cells */
+const table = (header, count, cells) => `${'NAME'.padEnd(40)}${header}\n${lines(count, (n) => word(n).padEnd(40) + cells)}`;
+
+/** Its selector does not match its pods. @param {number} n */
+function brokenDeployment(n) {
+  const template = { metadata: { labels: { app: word(n) } }, spec: { containers: [{ name: 'app', image: 'web:2' }] } };
+  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: word(n) }, spec: { selector: { matchLabels: { app: 'web' } }, template } };
+}
+
 const POD_HEADER = `${'NAME'.padEnd(40)}READY   STATUS             RESTARTS   AGE`;
 /** @param {number} n */
 const podRow = (n, state = '1/1     Running         ') => `${podName(n).padEnd(40)}${state}   0          25m`;
@@ -28,6 +37,11 @@ const eventRow = (n) => `40s         Warning   Failed   ${`pod/${podName(n)}`.pa
 export const EXCESS = {
   rows: [450_000, (count) => `${POD_HEADER}\n${lines(count, (n) => podRow(n))}`],
   'failing-rows': [450_000, (count) => `${POD_HEADER}\n${lines(count, (n) => podRow(n, '0/1     CrashLoopBackOff'))}`],
+  'failing-nodes': [450_000, (count) => table('STATUS     ROLES    AGE   VERSION', count, 'NotReady   <none>   25d   v1.36.1')],
+  deployments: [450_000, (count) => table('READY   UP-TO-DATE   AVAILABLE   AGE', count, '0/2     2            0           25d')],
+  services: [450_000, (count) => table('TYPE           CLUSTER-IP   EXTERNAL-IP   PORT(S)        AGE', count, 'LoadBalancer   10.96.0.9    <pending>     80:31000/TCP   25d')],
+  endpoints: [450_000, (count) => table('ENDPOINTS   AGE', count, '<none>      25d')],
+  manifests: [450_000, (count) => lines(count, (n) => `---\n${yaml(brokenDeployment(n))}`)],
   'small-pods': [450_000, (count) => jsonList(times(count, (n) => JSON.stringify(podObject(n, false))))],
   'large-pods': [48_000, podsJson],
   'yaml-pods': [450_000, (count) => lines(count, (n) => `---\n${yaml(podObject(n, false))}`)],

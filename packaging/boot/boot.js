@@ -74,6 +74,7 @@
   globalThis.porthole = {
     // Called by the page once its own paste listener is installed.
     listening: earlyInput.handOver,
+    hasEarlyPaste: earlyInput.hasPaste,
     // Starts a worker with the page's glue and compiled module. worker.js describes the messages.
     spawnWorker: function () {
       let worker = firstWorker;

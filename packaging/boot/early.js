@@ -50,6 +50,9 @@ const earlyInput = (function () {
   addEventListener('dragover', refuseDrop);
 
   return {
+    hasPaste: function () {
+      return pastes.length > 0;
+    },
     // Passes everything to the running page. Only the first call has an effect.
     handOver: function () {
       removeEventListener('paste', holdPaste);

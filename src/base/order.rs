@@ -51,6 +51,18 @@ pub(crate) fn beginning_of_bytes(text: &[u8]) -> u128 {
     }))
 }
 
+/// The items of a sorted slice for which `place` is `Equal`.
+pub(crate) fn equal_range<T>(sorted: &[T], place: impl Fn(&T) -> Ordering) -> &[T] {
+    let rest = sorted.get(sorted.partition_point(|it| place(it).is_lt())..).unwrap_or_default();
+    // Most ranges are short, so the end is searched for from the start.
+    let mut bound = 1;
+    while rest.get(bound).is_some_and(|it| place(it).is_eq()) {
+        bound *= 2;
+    }
+    let near = rest.get(..bound).unwrap_or(rest);
+    near.get(..near.partition_point(|it| place(it).is_eq())).unwrap_or_default()
+}
+
 /// Collects items into a [`Set`].
 pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
     items.into_iter().collect()
@@ -104,6 +116,12 @@ mod tests {
             }
             prop_assert_eq!(ours.iter().collect::<Vec<_>>(), theirs.iter().collect::<Vec<_>>());
             prop_assert_eq!((0..20).map(|key| ours.get(&key)).collect::<Vec<_>>(), (0..20).map(|key| theirs.get(&key)).collect::<Vec<_>>());
+        }
+
+        #[test]
+        fn a_range_has_all_equal_items(mut items in proptest::collection::vec(0u8..5, 0..60), wanted in 0u8..5) {
+            items.sort_unstable();
+            prop_assert!(equal_range(&items, |it| it.cmp(&wanted)).iter().eq(items.iter().filter(|it| **it == wanted)));
         }
 
         #[test]

@@ -19,6 +19,8 @@ pub(crate) struct Literals<'a> {
     filter: Vec<u64>,
     /// Sorted.
     keys: Vec<Key>,
+    /// The position of the first key for each word of the filter.
+    first_keys: Vec<usize>,
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
@@ -45,7 +47,8 @@ impl<'a> Literals<'a> {
             keys.push(Key { hash, literal, last });
         }
         keys.sort_unstable();
-        Self { texts: literals, key_len, filter, keys }
+        let first_keys = (0..filter.len()).map(|word| keys.partition_point(|it| it.hash / 64 < word)).collect();
+        Self { texts: literals, key_len, filter, keys, first_keys }
     }
 
     /// The indices of the literals that occur in a text, ascending.
@@ -62,8 +65,8 @@ impl<'a> Literals<'a> {
     /// Adds the literals whose key has this hash and ends at this position.
     #[cold]
     fn compare(&self, text: &[u8], at: usize, hash: usize, found: &mut Vec<usize>) {
-        let first = self.keys.partition_point(|it| it.hash < hash);
-        for key in self.keys.iter().skip(first).take_while(|it| it.hash == hash) {
+        let first = self.first_keys.get(hash / 64).copied().unwrap_or_default();
+        for key in self.keys.iter().skip(first).take_while(|it| it.hash <= hash).filter(|it| it.hash == hash) {
             if let Some((literal, start)) = self.texts.get(key.literal).zip(at.checked_sub(key.last))
                 && text.get(start..start + literal.len()).is_some_and(|it| it.eq_ignore_ascii_case(literal.as_bytes()))
                 && let Err(place) = found.binary_search(&key.literal)

@@ -2,20 +2,22 @@
 
 use crate::ingest::command::{find_tool, is_tool_command, takes_value};
 
+/// The marks around such a command.
+pub(super) const MARKS: [char; 8] = ['#', '*', '_', '`', ' ', ':', '：', '-'];
+
 /// The command on a line written by hand above its output: as a heading, in bold, as code, or at the end of a sentence.
 pub fn find_bare_command(line: &str) -> Option<&str> {
-    let marks = ['#', '*', '_', '`', ' ', ':', '：', '-'];
     // `<details><summary>kubectl get pods</summary>`
     if line.starts_with('<')
         && let Some((_, title)) = line.split_once("<summary>")
     {
         let title = title.split("</summary>").next().unwrap_or(title);
-        return Some(title.trim_matches(marks)).filter(|it| is_tool_command(it));
+        return Some(title.trim_matches(MARKS)).filter(|it| is_tool_command(it));
     }
-    if !line.starts_with(marks) && !line.ends_with(marks) {
+    if !line.starts_with(MARKS) && !line.ends_with(MARKS) {
         return None;
     }
-    let bare = line.trim_matches(marks);
+    let bare = line.trim_matches(MARKS);
     if is_tool_command(bare) && !bare.contains('`') {
         return Some(bare);
     }
@@ -43,7 +45,7 @@ pub fn find_bare_command(line: &str) -> Option<&str> {
     let mut parts = line.split('`').filter(|part| !part.is_empty());
     let typed = parts.nth(1)?;
     let end = parts.next()?.trim();
-    (parts.next().is_none() && end.chars().all(|c| marks.contains(&c)) && shows(typed)).then_some(typed)
+    (parts.next().is_none() && end.chars().all(|c| MARKS.contains(&c)) && shows(typed)).then_some(typed)
 }
 
 /// Programs other than kubectl whose commands people copy without the prompt, in alphabetical order.
@@ -79,7 +81,7 @@ const MAX_WORDS_BEFORE_OPTION: usize = 4;
 /// Whether a line is a command of such a program: `helm upgrade shop ./chart --wait`. Only an option tells it from a sentence.
 pub(super) fn is_other_command(line: &str) -> bool {
     let Some((program, rest)) = line.strip_prefix("sudo ").unwrap_or(line).split_once(' ') else { return false };
-    if OTHER_TOOLS.binary_search(&program).is_err() || rest.starts_with(' ') || rest.contains(": ") || !rest.is_ascii() {
+    if rest.starts_with(' ') || OTHER_TOOLS.binary_search(&program).is_err() || rest.contains(": ") || !rest.is_ascii() {
         return false;
     }
     let is_option = |word: &str| word.starts_with('-') && word.trim_start_matches('-').starts_with(|c: char| c.is_ascii_alphabetic());

@@ -2,6 +2,7 @@
 
 use memchr::{memchr_iter, memchr3_iter};
 
+use crate::base::scan;
 use crate::ingest::viewer_prefix::{ViewerPrefix, expanded};
 use crate::ingest::white_space::is_unicode_space;
 
@@ -45,8 +46,6 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
 fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
     let bytes = line.as_bytes();
     let allowed = if frame.stops { b' ' } else { b'\t' };
-    // The compiler vectorises a maximum over all bytes, but not a search with an early exit.
-    let is_printable = bytes.iter().map(|&byte| if byte == allowed { 0 } else { byte.wrapping_sub(b' ') }).fold(0, u8::max) <= b'~' - b' ';
     let after = |at: usize| line.get(at + 1..).unwrap_or_default();
     let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
     let has_markup = || {
@@ -58,7 +57,7 @@ fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
     };
     // Rows of wide tables end in `<none>`, which looks like HTML.
     let is_marked = matches!(bytes.trim_ascii(), [b'>' | b'<' | b'`', ..] | [.., b'`']) || line.ends_with('>') && !line.ends_with("<none>");
-    is_printable && !is_marked && !has_code() && !has_markup()
+    scan::is_printable(bytes, allowed) && !is_marked && !has_code() && !has_markup()
 }
 
 /// Removes escape sequences, control characters and zero-width characters.

@@ -5,6 +5,7 @@ mod narrow;
 mod wide;
 
 use crate::base::i18n::Phrase;
+use crate::base::scan;
 use crate::ingest::magic::magic;
 use crate::phrase;
 use narrow::Narrow;
@@ -47,6 +48,9 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
     if let Some(what) = magic(head) {
         return Err(what);
     }
+    if scan::is_printable(head, b'\n') {
+        return Ok((Encoding::Utf8, 0));
+    }
     let found = match head {
         [0xFF, 0xFE, ..] => (Encoding::Utf16Le, 2),
         [0xFE, 0xFF, ..] => (Encoding::Utf16Be, 2),
@@ -57,10 +61,8 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
     let mut decoder = Decoder::new(found.0, gb18030.then_some(Placeholders::boxed));
     decoder.push(head.get(found.1..).unwrap_or_default(), true, &mut text);
     let all = text.chars().count();
-    // Nearly every text has only these bytes, and this check is vectorised.
-    let is_plain = text.bytes().map(|byte| if byte == b'\n' { 0 } else { byte.wrapping_sub(b' ') }).fold(0, u8::max) <= b'~' - b' ';
     let is_odd = |c: &char| c.is_control() && !matches!(c, '\n' | '\r' | '\t' | '\x1b' | '\x08' | '\x0c' | '\x07');
-    let odd = if is_plain { 0 } else { text.chars().filter(is_odd).count() };
+    let odd = text.chars().filter(is_odd).count();
     let lost = usize::try_from(decoder.lost).unwrap_or(all);
     if (odd + lost) * 100 > all * MAX_CONTROL_PERCENT {
         return Err(phrase!(

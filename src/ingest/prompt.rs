@@ -1,6 +1,6 @@
 //! Recognises shell prompts, after which a typed command begins.
 
-use crate::ingest::bare_command::{find_bare_command, is_other_command};
+use crate::ingest::bare_command::{MARKS, find_bare_command, is_other_command};
 
 #[doc(hidden)]
 pub use crate::ingest::command::{find_tool, is_tool_command};
@@ -63,9 +63,10 @@ fn is_data(line: &str) -> bool {
             let key = field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || b"./_-\"".contains(byte)).count();
             matches!(field.get(key..), Some([b':'] | [b':', b' ', ..]))
         }
-        // A prompt can begin with the time too, but then a sign follows.
+        // A prompt can begin with the time too, but then it has a sign, a separator of commands, or a mark at its end.
         bytes @ [b'2', b'0', _, _, b'-', _, _, b'-', _, _, b'T', ..] => {
-            line.is_ascii() && memchr::memchr3(b'$', b'#', b'%', bytes).is_none() && !line.contains("kubectl ")
+            let sign = memchr::memchr3(b'$', b'#', b'%', bytes).or_else(|| memchr::memchr2(b';', b'&', bytes));
+            sign.is_none() && line.is_ascii() && !line.ends_with(MARKS)
         }
         _ => false,
     }
@@ -248,6 +249,8 @@ mod tests {
             ("~/src main ❯ kubectl get po -n shop                          ⎈ prod 10:22:31", "kubectl get po -n shop"),
             ("~/src/moodle$ kubectl get po", "kubectl get po"),
             ("16:41 $ oc get po", "oc get po"),
+            ("2026-05-14T09:21:33Z $ oc get po", "oc get po"),
+            ("2026-05-14T09:21:33Z output of `oc get po`:", "oc get po"),
             ("laptop:src ops$ kubectl get po", "kubectl get po"),
             ("Kubectl get po", "Kubectl get po"),
             ("The output of ```microk8s.kubectl get po -A```:", "microk8s.kubectl get po -A"),

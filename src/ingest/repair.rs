@@ -15,6 +15,7 @@ mod wrapped;
 
 use std::borrow::Cow;
 
+use crate::base::scan;
 use crate::ingest::clean::indent;
 use crate::ingest::repair::section::{Form, next_section};
 use crate::ingest::viewer_prefix::ViewerPrefix;
@@ -66,7 +67,7 @@ pub(crate) fn repair(text: &str) -> (ViewerPrefix, Option<String>) {
 
 /// Repairs each description and each YAML or JSON object. Tables and logs are left to their parsers, which know their columns.
 fn repair_objects(text: &str, frame: &ViewerPrefix) -> Option<String> {
-    let mut lines: Vec<Line<'_>> = text.lines().map(|line| Line::new(line, frame)).collect();
+    let mut lines: Vec<Line<'_>> = scan::lines(text).map(|line| Line::new(line, frame)).collect();
     let mut rest = lines.as_mut_slice();
     while let Some((form, range)) = next_section(rest) {
         let (before, after) = rest.split_at_mut_checked(range.end)?;

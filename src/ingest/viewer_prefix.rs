@@ -2,6 +2,7 @@
 
 mod html;
 
+use crate::base::scan;
 use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 
@@ -33,7 +34,7 @@ impl ViewerPrefix {
     pub fn detect(text: &str) -> Self {
         let mut before: Option<u64> = None;
         let (mut counted, mut all, mut quoted) = (0, 0, false);
-        let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+        let lines: Vec<&str> = scan::lines(text).filter(|line| !line.trim_start().is_empty()).collect();
         for line in lines.iter().take(SAMPLE) {
             let number = number(line).map(|(number, _)| number);
             counted += usize::from(number.is_some() && number == before.map(|it| it + 1));

@@ -1,6 +1,8 @@
 //! Makes the white space of a decoded text ASCII, so that readers of characters, readers of bytes and the search for secrets all agree on
 //! what a space is.
 
+use crate::base::scan;
+
 /// Characters that end lines in a text without line feeds.
 const OTHER_LINE_ENDS: [char; 5] = ['\r', '\u{b}', '\u{85}', '\u{2028}', '\u{2029}'];
 
@@ -20,7 +22,7 @@ impl WhiteSpace {
             let replaced = text.split_off(from).replace(OTHER_LINE_ENDS, "\n");
             text.push_str(&replaced);
         }
-        if text.get(from..).is_some_and(|piece| !piece.is_ascii() && piece.contains(is_unicode_space)) {
+        if text.get(from..).is_some_and(|piece| !scan::is_ascii(piece) && piece.contains(is_unicode_space)) {
             let replaced = text.split_off(from).replace(is_unicode_space, " ");
             text.push_str(&replaced);
         }

@@ -113,12 +113,18 @@ struct Survey {
     node_names: Set<String>,
     workers: Vec<(String, Card)>,
     inventory: map::Inventory,
+    infrastructure: Vec<usize>,
 }
 
 impl Survey {
     fn new(report: &Ranked<'_>) -> Self {
         let node_names = names(report);
-        Self { workers: machines::workers(report, &node_names), inventory: map::Inventory::new(report), node_names }
+        Self {
+            workers: machines::workers(report, &node_names),
+            inventory: map::Inventory::new(report),
+            infrastructure: addons::infrastructure(&report.cluster),
+            node_names,
+        }
     }
 }
 
@@ -138,7 +144,7 @@ impl Bands {
         let map = map::Map::new(report, &survey.inventory, focus, request.height == 0);
         let control = control::ControlPlane::new(report, focus, &mut on_nodes, !map.is_empty());
         let machines = machines::Machines::new(report, focus, &survey.workers, &mut on_nodes);
-        Self { request, control, machines, addons: addons::AddOns::new(report, focus, &map), map }
+        Self { request, control, machines, addons: addons::AddOns::new(report, &survey.infrastructure, focus, &map), map }
     }
 }
 

@@ -188,9 +188,10 @@ impl<'a> Sender<'a> {
         self.place_in(excerpt).is_some()
             && unread_lines(excerpt) <= unread_lines(self.report)
             && claims(excerpt).all(|it| self.claims.contains(&it))
-            && pod_counts(&excerpt.cluster).iter().all(|(group, count)| self.pod_counts.get(group) == Some(count))
+            && pod_counts(&excerpt.cluster).into_iter().all(|(group, count)| {
+                self.pod_counts.get(&group) == Some(&count) && keeps_missing_replicas(&excerpt.cluster, &self.report.cluster, group, count)
+            })
             && has_same_states(&excerpt.cluster, &self.report.cluster)
-            && keeps_missing_replicas(&excerpt.cluster, &self.report.cluster)
     }
 }
 
@@ -211,14 +212,11 @@ fn pod_counts(cluster: &Cluster) -> BTreeMap<Group<'_>, usize> {
     counts
 }
 
-/// Whether the excerpt has the controller of each of its workloads that wants more pods than it has, because the card counts those too.
-fn keeps_missing_replicas(excerpt: &Cluster, whole: &Cluster) -> bool {
-    pod_counts(excerpt).into_iter().all(|((namespace, name), count)| {
-        [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().all(|kind| {
-            let id = ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() };
-            excerpt.others.contains_key(&id)
-                || whole.others.get(&id).and_then(|it| it.replicas()).is_none_or(|it| it.wanted <= count as u64)
-        })
+/// Whether the excerpt has the controller of a workload if that wants more pods than it has, because the card counts those too.
+fn keeps_missing_replicas(excerpt: &Cluster, whole: &Cluster, (namespace, name): Group<'_>, count: usize) -> bool {
+    [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet].into_iter().all(|kind| {
+        let id = ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() };
+        excerpt.others.contains_key(&id) || whole.others.get(&id).and_then(|it| it.replicas()).is_none_or(|it| it.wanted <= count as u64)
     })
 }
 

@@ -24,6 +24,7 @@ pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
 use crate::base::kind::Kind;
+use crate::base::order::equal_range;
 use crate::model::cluster::Cluster;
 use crate::model::lookups::Lookups;
 use crate::model::object_ref::ObjectRef;
@@ -192,10 +193,4 @@ fn controller(pod: &Pod) -> Option<ObjectRef> {
         }
         _ => Some(ObjectRef { namespace: pod.id.namespace.clone(), ..owner.clone() }),
     }
-}
-
-/// The items of a sorted slice for which `place` is `Equal`.
-fn equal_range<T>(sorted: &[T], place: impl Fn(&T) -> std::cmp::Ordering) -> &[T] {
-    let (from, to) = (sorted.partition_point(|it| place(it).is_lt()), sorted.partition_point(|it| place(it).is_le()));
-    sorted.get(from..to).unwrap_or_default()
 }

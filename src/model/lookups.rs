@@ -2,9 +2,11 @@
 //! through all of them for each would take quadratic time. Each index is built when it is first needed.
 
 use std::cmp::Ordering;
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
+use crate::base::order::equal_range;
 use crate::base::span::SourceId;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
@@ -125,7 +127,7 @@ impl Cluster {
             sorted(self.pods.values().enumerate().filter(|(_, pod)| is_renamed(pod)).map(|(at, _)| at).collect(), &key)
         });
         let place = |at: &usize| key(*at).map_or(Ordering::Less, |(own, owner)| own.cmp(&namespace).then_with(|| by_prefix(owner, prefix)));
-        let others = self.pods_at(equal_range(renamed, &place)).filter(|pod| !pod.id.name.starts_with(prefix));
+        let others = self.pods_at(equal_range(renamed, place)).filter(|pod| !pod.id.name.starts_with(prefix));
         let mut pods: Vec<&Pod> = others.collect();
         let is_mixed = !pods.is_empty();
         pods.extend(self.pods_starting(namespace, prefix));
@@ -133,6 +135,15 @@ impl Cluster {
             pods.sort_by(|a, b| a.id.cmp(&b.id));
         }
         pods.into_iter()
+    }
+
+    /// The namespaces of all objects.
+    pub(crate) fn namespaces(&self) -> BTreeSet<&str> {
+        // Pods are sorted by namespace, so the first of each is enough.
+        let count = |first: &ObjectRef| self.pods.part(&|id| id.namespace.cmp(&first.namespace)).len();
+        let next = |at: &usize| Some(at + count(self.pods.nth(*at)?.0).max(1));
+        let first_pods = std::iter::successors(Some(0), next).map_while(|at| Some(self.pods.nth(at)?.0));
+        first_pods.chain(self.others.keys()).filter_map(|it| it.namespace.as_deref()).collect()
     }
 
     /// Whether a pod has one of these roles.
@@ -152,7 +163,7 @@ impl Cluster {
             claims.sort_by(|(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
             claims.into_iter().map(|(at, _)| at).collect()
         });
-        let mut found = equal_range(claims, &|at| place(*at, namespace, suffix, suffix.len())).to_vec();
+        let mut found = equal_range(claims, |at| place(*at, namespace, suffix, suffix.len())).to_vec();
         found.sort_unstable();
         found.into_iter().filter_map(|at| Some(self.others.nth(at)?.1))
     }
@@ -172,7 +183,7 @@ fn by_prefix(name: &str, prefix: &str) -> Ordering {
 
 /// The positions below `len` whose key is the wanted one.
 fn matching<'a, K: Ord>(index: &'a OnceLock<Vec<usize>>, len: usize, key: &dyn Fn(usize) -> K, wanted: &K) -> &'a [usize] {
-    equal_range(index.get_or_init(|| sorted((0..len).collect(), key)), &|at| key(*at).cmp(wanted))
+    equal_range(index.get_or_init(|| sorted((0..len).collect(), key)), |at| key(*at).cmp(wanted))
 }
 
 /// The same for keys that are too costly to compute in each comparison.
@@ -186,16 +197,10 @@ fn paired<'a>(
         all.sort();
         all
     });
-    equal_range(all, &|(id, _)| id.cmp(wanted))
+    equal_range(all, |(id, _)| id.cmp(wanted))
 }
 
 fn sorted<K: Ord>(mut places: Vec<usize>, key: &dyn Fn(usize) -> K) -> Vec<usize> {
     places.sort_by_key(|at| key(*at));
     places
-}
-
-/// The items of a sorted slice for which `place` is `Equal`.
-fn equal_range<'a, T>(sorted: &'a [T], place: &dyn Fn(&T) -> Ordering) -> &'a [T] {
-    let rest = sorted.get(sorted.partition_point(|it| place(it).is_lt())..).unwrap_or_default();
-    rest.get(..rest.partition_point(|it| place(it).is_eq())).unwrap_or_default()
 }

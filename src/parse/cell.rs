@@ -24,7 +24,7 @@ pub fn is_name(text: &str) -> bool {
     text.len() <= 253
         && text.starts_with(alphanumeric)
         && text.ends_with(alphanumeric)
-        && text.chars().all(|c| alphanumeric(c) || matches!(c, '-' | '.'))
+        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
 }
 
 /// Scheme, host and port of a URL: `https://k8s.example.internal:8443/api/v1`.

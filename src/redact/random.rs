@@ -7,7 +7,9 @@ const MIN_RUN_IN_NAME: usize = 24;
 
 /// Whether a value looks generated: a UUID, or a long run of hex, base62 or base64.
 pub(super) fn is_random(value: &str) -> bool {
-    if value.len() < MIN_RUN || !value.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-+/=.%~".contains(&it)) {
+    if value.len() < MIN_RUN
+        || !value.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'+' | b'/' | b'=' | b'.' | b'%' | b'~'))
+    {
         return false;
     }
     let lowercase = !value.bytes().any(|it| it.is_ascii_uppercase());

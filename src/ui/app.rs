@@ -14,8 +14,8 @@ use crate::ui::shell::keys::use_keys;
 use crate::ui::shell::page::page;
 use crate::ui::shell::print::use_print;
 use crate::ui::start::drop::use_drop;
-use crate::ui::start::paste::use_paste;
-use crate::ui::start::shared::use_shared;
+use crate::ui::start::paste::{has_early_paste, use_paste};
+use crate::ui::start::shared::{has_payload, use_shared};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, update};
 use crate::ui::whatif::effects::{use_clock, use_moment_in_view};
@@ -52,7 +52,16 @@ pub fn Root() -> Html {
     use_layer_focus(app.state.overlay);
     use_entry_focus(app.state.reference.clone());
     use_incident_in_view(&app.state);
-    page(&app)
+    if use_awaits_input(&app) { Html::default() } else { page(&app) }
+}
+
+/// Whether this is the first render, and its effects will add an input. The start screen and its sample would then only delay the answer.
+#[hook]
+fn use_awaits_input(app: &App) -> bool {
+    let awaits = use_state_eq(|| app.state.inputs.is_empty() && (has_early_paste() || has_payload()));
+    let setter = awaits.setter();
+    use_effect_with((), move |()| setter.set(false));
+    *awaits
 }
 
 /// The initial state: the session that this tab had before a reload, or an empty one. The URL overrides the stored view.

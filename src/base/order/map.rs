@@ -108,10 +108,7 @@ impl<E: Entry> Entries<E> {
 
     /// The range of entries for which `place` returns `Equal`. It must return `Less` for earlier keys and `Greater` for later ones.
     pub fn part(&self, place: &dyn Fn(&E::Key) -> Ordering) -> Iter<'_, E> {
-        let from = self.0.partition_point(|it| place(it.pair().0) == Ordering::Less);
-        let rest = self.0.get(from..).unwrap_or_default();
-        let many = rest.partition_point(|it| place(it.pair().0) == Ordering::Equal);
-        rest.get(..many).unwrap_or_default().iter().map(E::pair)
+        super::equal_range(&self.0, |it| place(it.pair().0)).iter().map(E::pair)
     }
 
     /// Appends an entry. Its key must be greater than all others.

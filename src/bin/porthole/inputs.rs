@@ -73,7 +73,7 @@ fn files(path: &Path) -> io::Result<Vec<(String, PathBuf)>> {
 /// All files below a folder, sorted by name, without links to folders, which may form a loop. A hidden folder counts as one file.
 fn walk(folder: &Path, prefix: &str, found: &mut Vec<(String, PathBuf)>) -> io::Result<()> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_key(fs::DirEntry::file_name);
+    entries.sort_by_cached_key(fs::DirEntry::file_name);
     for entry in entries {
         let path = entry.path();
         let name = format!("{prefix}/{}", own_name(&path));
@@ -81,7 +81,7 @@ fn walk(folder: &Path, prefix: &str, found: &mut Vec<(String, PathBuf)>) -> io::
             found.push((name, path));
         } else if entry.file_type()?.is_dir() {
             walk(&path, &name, found)?;
-        } else if fs::metadata(&path).is_ok_and(|it| it.is_file()) {
+        } else if entry.file_type()?.is_file() || fs::metadata(&path).is_ok_and(|it| it.is_file()) {
             found.push((name, path));
         }
     }

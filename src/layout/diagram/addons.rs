@@ -30,6 +30,11 @@ pub(super) fn is_infrastructure(pod: &Pod) -> bool {
     })
 }
 
+/// The positions of those pods in the cluster.
+pub(super) fn infrastructure(cluster: &Cluster) -> Vec<usize> {
+    cluster.pods.values().enumerate().filter(|(_, pod)| is_infrastructure(pod)).map(|(at, _)| at).collect()
+}
+
 fn is_in_control_plane(cluster: &Cluster, pod: &Pod, role: Role) -> bool {
     role.is_core() && cluster.topology.control_plane.iter().any(|it| it.presence(role).and_then(|presence| presence.pod()) == Some(&pod.id))
 }
@@ -42,9 +47,9 @@ pub(super) struct AddOns {
 }
 
 impl AddOns {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, map: &Map) -> Self {
+    pub fn new(report: &Ranked<'_>, positions: &[usize], focus: &Focus<'_>, map: &Map) -> Self {
         let mut products: BTreeMap<(bool, Role, &str), Vec<&Pod>> = BTreeMap::new();
-        for pod in report.cluster.pods.values().filter(|it| is_infrastructure(it)) {
+        for (_, pod) in positions.iter().filter_map(|at| report.cluster.pods.nth(*at)) {
             if let Some(it) = pod.component.as_ref().filter(|it| !is_in_control_plane(&report.cluster, pod, it.role)) {
                 products.entry((it.placement == Placement::PerNode, it.role, &it.product)).or_default().push(pod);
             }

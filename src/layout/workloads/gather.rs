@@ -1,5 +1,7 @@
 //! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::layout::health::Ranked;
@@ -47,19 +49,22 @@ pub type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
 
 /// All namespaces; the name is empty if it is unknown.
 pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
-    gather_where(report, &|_| true)
+    gather_each(report).collect()
 }
 
-/// The workloads of one of those namespaces.
+/// One namespace at a time, so that its pods are still in the processor's cache when the caller reads them.
+pub(crate) fn gather_each<'a>(report: &'a Ranked<'a>) -> impl Iterator<Item = (&'a str, Drafts<'a>)> {
+    let names: BTreeSet<&str> = report.cluster.namespaces().into_iter().chain([""]).collect();
+    names.into_iter().map(|name| (name, gather_in(report, name))).filter(|(_, drafts)| !drafts.is_empty())
+}
+
+/// The workloads of one namespace.
 pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'a> {
-    gather_where(report, &|id| id.namespace.as_deref().unwrap_or_default() == namespace).into_values().next().unwrap_or_default()
-}
-
-fn gather_where<'a>(report: &'a Ranked<'a>, is_wanted: &dyn Fn(&ObjectRef) -> bool) -> Map<&'a str, Drafts<'a>> {
     let cluster = &report.cluster;
-    let mut spaces: Map<&str, Drafts<'a>> = Map::new();
+    let by_namespace = |id: &ObjectRef| id.namespace.as_deref().unwrap_or_default().cmp(namespace);
+    let mut drafts = Drafts::new();
     let pods: Vec<(Option<&str>, Set<'_>, &Pod)> =
-        cluster.pods.values().filter(|pod| is_wanted(&pod.id)).map(|pod| (pod.id.namespace.as_deref(), owner_set(pod), pod)).collect();
+        cluster.pods.part(&by_namespace).map(|(id, pod)| (id.namespace.as_deref(), owner_set(pod), pod)).collect();
     // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
     let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
     runs.sort_by_key(|run| run.first().map(|it| (it.0, it.1)));
@@ -67,7 +72,7 @@ fn gather_where<'a>(report: &'a Ranked<'a>, is_wanted: &dyn Fn(&ObjectRef) -> bo
         let Some((namespace, set, _)) = same.first() else { continue };
         let place = find_workload(report, *namespace, *set);
         let between = place.between.clone();
-        let draft = slot(report, &mut spaces, *namespace, place);
+        let draft = slot(report, &mut drafts, *namespace, place);
         let of_set = same.iter().map(|(_, _, pod)| *pod);
         match between {
             Some(key) => between_slot(report, draft, *namespace, key).pods.extend(of_set),
@@ -77,7 +82,7 @@ fn gather_where<'a>(report: &'a Ranked<'a>, is_wanted: &dyn Fn(&ObjectRef) -> bo
     for kind in
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::ReplicationController, Kind::Job, Kind::ReplicaSet]
     {
-        for it in cluster.others_of(&kind).filter(|it| is_wanted(&it.id)) {
+        for (_, it) in cluster.others.part(&|id| id.kind.cmp(&kind).then_with(|| by_namespace(id))) {
             // An old ReplicaSet without replicas is irrelevant.
             let idle = kind == Kind::ReplicaSet && it.replicas().is_none_or(|it| it.wanted == 0);
             if idle {
@@ -86,23 +91,18 @@ fn gather_where<'a>(report: &'a Ranked<'a>, is_wanted: &dyn Fn(&ObjectRef) -> bo
             let namespace = it.id.namespace.as_deref();
             let place = of_object(report, namespace, &kind, &it.id.name, Drawn::Seen);
             let between = place.between.clone();
-            let draft = slot(report, &mut spaces, namespace, place);
+            let draft = slot(report, &mut drafts, namespace, place);
             if let Some(key) = between {
                 between_slot(report, draft, namespace, key);
             }
         }
     }
-    spaces
+    drafts
 }
 
-fn slot<'a, 'b>(
-    report: &'a Ranked<'a>,
-    spaces: &'b mut Map<&'a str, Drafts<'a>>,
-    namespace: Option<&'a str>,
-    place: Place,
-) -> &'b mut Draft<'a> {
+fn slot<'a, 'b>(report: &'a Ranked<'a>, drafts: &'b mut Drafts<'a>, namespace: Option<&'a str>, place: Place) -> &'b mut Draft<'a> {
     let key = (rank(place.kind.as_ref()), place.name.clone(), place.kind.clone());
-    spaces.slot(namespace.unwrap_or_default(), Map::new).slot(key, || {
+    drafts.slot(key, || {
         let listed = place.kind.clone().and_then(|kind| report.cluster.others.get(&object_ref(kind, namespace, &place.name)));
         Draft { place, listed, direct: Vec::new(), sets: Map::new(), scalers: Vec::new(), budgets: Vec::new() }
     })
@@ -114,8 +114,7 @@ fn between_slot<'a, 'b>(
     namespace: Option<&str>,
     key: (Kind, String),
 ) -> &'b mut Between<'a> {
-    let listed = || report.cluster.others.get(&object_ref(key.0.clone(), namespace, &key.1));
-    let listed = listed();
+    let listed = report.cluster.others.get(&object_ref(key.0.clone(), namespace, &key.1));
     draft.sets.slot(key, || Between { listed, pods: Vec::new() })
 }
 

@@ -8,7 +8,7 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::workload_of;
 
 /// An older restart does not count as a fault.
-const RECENT_SECS: i64 = 3_600;
+const MAX_RESTART_AGE_SECS: i64 = 3_600;
 
 impl Builder {
     pub(super) fn see(&mut self, mut what: Observation) {
@@ -40,5 +40,5 @@ impl Builder {
 }
 
 fn is_troubled(pod: &Pod) -> bool {
-    pod.is_well() == Some(false) || pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS)
+    pod.is_well() == Some(false) || pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs).is_some_and(|it| it < MAX_RESTART_AGE_SECS)
 }

@@ -1,5 +1,9 @@
 //! Rejoins log lines that a terminal or chat wrapped.
 
+use std::sync::LazyLock;
+
+use memchr::memmem::Finder;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::log::shapes::line;
 use crate::parse::outline::of_mount;
@@ -109,7 +113,8 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
 
 /// A line about a failed mount with the output of `mount`, which storage drivers log below it.
 pub fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
-    let mut whole = Some(look.text(0)).filter(|it| it.contains("ount failed: "))?.to_owned();
+    static FAILED: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("ount failed: "));
+    let mut whole = Some(look.text(0)).filter(|it| FAILED.find(it.as_bytes()).is_some())?.to_owned();
     let mut lines = 1;
     while lines < look.len() && of_mount(&whole, look.text(lines)) && line(look.text(lines)).is_none_or(|it| it.weight == 0) {
         whole.extend([" ", look.text(lines).trim()]);

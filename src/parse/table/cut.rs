@@ -75,6 +75,17 @@ impl Cutter {
         line.get(from..to)
     }
 
+    /// Whether a wrapped row's first line has enough cells: all recognisable ones, or every one.
+    pub(super) fn is_beginning(&self, text: &str, cells: &[Cell]) -> bool {
+        let cell = |at: usize| cells.get(at).and_then(|(from, to)| text.get(*from..*to)).unwrap_or_default();
+        let shows = |kind: &CellKind| matches!(kind, CellKind::Ready | CellKind::Age | CellKind::EventType | CellKind::Version);
+        let distinctive = || self.sorts.iter().enumerate().filter(|(_, kind)| shows(kind));
+        if distinctive().next().is_none() {
+            return (0..cells.len()).all(|at| !cell(at).is_empty());
+        }
+        distinctive().all(|(at, _)| !cell(at).is_empty())
+    }
+
     fn fits(&self, line: &str, cells: &[Cell]) -> bool {
         self.sorts.iter().zip(cells).all(|(kind, (from, to))| kind.accepts(line.get(*from..*to).unwrap_or_default()))
     }

@@ -56,6 +56,8 @@ pub struct TableReading {
     issues: Vec<Issue>,
     cells: Vec<Cell>,
     spare: Vec<Cell>,
+    /// The line whose cells are in `spare`, if it is a complete row. That is usually the next row, which then needs no second cut.
+    spare_row: String,
     span: Span,
 }
 
@@ -97,6 +99,7 @@ impl TableReading {
             issues: Vec::new(),
             cells: Vec::new(),
             spare: Vec::new(),
+            spare_row: String::new(),
             span,
         }
     }
@@ -152,13 +155,9 @@ impl TableReading {
 
     /// Whether a row starts on a line: it fits the columns on the header's first line.
     fn begins_row(&mut self, text: &str) -> bool {
-        let mut cells = std::mem::take(&mut self.spare);
-        let begins = match &self.first {
-            Some(first) => first.exactly(text, &mut cells) && is_beginning(first, text, &cells),
-            None => self.cutter.exactly(text, &mut cells) && self.names_something(text, &cells),
-        };
-        self.spare = cells;
-        begins
+        let Some(first) = &self.first else { return self.alone(text) };
+        let mut cells = Vec::new();
+        first.exactly(text, &mut cells) && first.is_beginning(text, &cells)
     }
 
     /// Whether the row may continue on the next line: cells are missing, its last cell is free text, or other rows
@@ -179,10 +178,15 @@ impl TableReading {
         let mut cells = std::mem::take(&mut self.spare);
         let fits = !text.trim().is_empty() && self.cutter.exactly(text, &mut cells) && self.names_something(text, &cells);
         self.spare = cells;
+        if fits { text } else { "" }.clone_into(&mut self.spare_row);
         fits
     }
 
     fn exactly(&mut self, text: &str) -> bool {
+        if !text.is_empty() && text == self.spare_row && !self.is_custom {
+            self.cells.clone_from(&self.spare);
+            return true;
+        }
         let mut cells = std::mem::take(&mut self.cells);
         let fits = self.cutter.exactly(text, &mut cells) && self.names_something(text, &cells);
         self.cells = cells;
@@ -381,17 +385,6 @@ impl Reading for TableReading {
             issues: self.issues,
         }
     }
-}
-
-/// Whether a wrapped row's first line has enough cells: all recognisable ones, or every one.
-fn is_beginning(first: &Cutter, text: &str, cells: &[Cell]) -> bool {
-    let cell = |at: usize| cells.get(at).and_then(|(from, to)| text.get(*from..*to)).unwrap_or_default();
-    let shows = |kind: &CellKind| matches!(kind, CellKind::Ready | CellKind::Age | CellKind::EventType | CellKind::Version);
-    let distinctive = || first.sorts.iter().enumerate().filter(|(_, kind)| shows(kind));
-    if distinctive().next().is_none() {
-        return (0..cells.len()).all(|at| !cell(at).is_empty());
-    }
-    distinctive().all(|(at, _)| !cell(at).is_empty())
 }
 
 fn headless() -> Phrase {

@@ -23,6 +23,10 @@ extern "C" {
     /// Replays a paste that happened before the listener was installed.
     #[wasm_bindgen(js_namespace = porthole)]
     fn listening();
+
+    /// Whether there is such a paste.
+    #[wasm_bindgen(js_namespace = porthole, js_name = hasEarlyPaste)]
+    pub(crate) fn has_early_paste() -> bool;
 }
 
 /// Handles pastes outside text fields.

@@ -27,6 +27,11 @@ extern "C" {
     fn embedded() -> String;
 }
 
+/// Whether the URL or the page itself has a payload.
+pub(crate) fn has_payload() -> bool {
+    current_route().payload.is_some() || !embedded().is_empty()
+}
+
 /// At startup, opens the payload in the URL or the one embedded in the page.
 #[hook]
 pub fn use_shared(app: &App) {

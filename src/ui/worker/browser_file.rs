@@ -8,8 +8,8 @@ use web_sys::{File, FileReaderSync};
 
 use crate::ingest::origin::Origin;
 
-/// Bytes per read. Each read has an overhead of about 0.3 ms.
-const CHUNK_LEN: usize = 1 << 20;
+/// Bytes per read. Each read waits for another process of the browser.
+const CHUNK_LEN: usize = 4 << 20;
 
 /// A file, with the offset and content of the chunk that was read last.
 pub struct BrowserFile {

@@ -2,7 +2,6 @@
 //! explanations, lessons and source lines on demand.
 
 use std::borrow::Cow;
-use std::cmp::Ordering::{Equal, Less};
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
@@ -15,7 +14,6 @@ use crate::diagnose::glance::incident_age;
 use crate::explain::overview::{Fact, overview, properties};
 use crate::model::cluster::Cluster;
 use crate::model::moment::all_moments;
-use crate::model::object_ref::ObjectRef;
 use crate::report::excerpt::is_excerpt;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
@@ -76,7 +74,7 @@ impl<'a> ReportSummary<'a> {
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
-            namespaces: namespaces(&report.cluster),
+            namespaces: report.cluster.namespaces().into_iter().map(str::to_owned).collect(),
             timeline_namespaces: timeline_namespaces(&report.cluster),
         }
     }
@@ -89,16 +87,6 @@ impl<'a> ReportSummary<'a> {
 
 fn export_name(cluster: &Cluster) -> String {
     cluster.name.clone().or_else(|| cluster.now.as_ref().map(|now| now.value.date())).unwrap_or_default()
-}
-
-fn namespaces(cluster: &Cluster) -> Vec<String> {
-    // Pods are sorted by namespace, so the first of each is enough.
-    let after = |id: &&ObjectRef| {
-        cluster.pods.part(&|it| if (&it.kind, &it.namespace) > (&id.kind, &id.namespace) { Equal } else { Less }).next().map(|(id, _)| id)
-    };
-    let first_pods = std::iter::successors(cluster.pods.keys().next(), after);
-    let all: BTreeSet<&String> = first_pods.chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
-    all.into_iter().cloned().collect()
 }
 
 fn timeline_namespaces(cluster: &Cluster) -> Vec<Option<String>> {

@@ -33,7 +33,7 @@ pub(super) fn readiness(report: &Ranked<'_>, draft: &Draft<'_>, pods: &[&Pod]) -
 }
 
 /// The card of a workload. It has the id of its object if that was pasted, else that of its worst pod.
-pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
+pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, count: Readiness) -> Option<Card> {
     let mut pods = pods_of(draft);
     let sets = draft.sets.values().filter_map(|it| it.listed);
     let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|it| it.id.clone()).collect();
@@ -50,7 +50,6 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
         card.health = if wanted == 0 { Health::Unknown } else { ready_health(ready, wanted) };
         card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
     }
-    let count = readiness(report, draft, &pods);
     for caption in card.captions.iter_mut().filter(|it| matches!(it, Caption::ReadyOf(..)) && count.all > 0) {
         *caption = count.caption();
     }

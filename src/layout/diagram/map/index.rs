@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
+use crate::base::order::equal_range;
 use crate::layout::card::Card;
 use crate::model::object_ref::ObjectRef;
 
@@ -33,8 +34,7 @@ impl Listings {
 
     pub fn of(&self, id: &ObjectRef) -> impl Iterator<Item = usize> {
         let wanted = digest(id);
-        let first = self.0.partition_point(|(it, _)| *it < wanted);
-        self.0.iter().skip(first).take_while(move |(it, _)| *it == wanted).map(|(_, card)| *card)
+        equal_range(&self.0, |(it, _)| it.cmp(&wanted)).iter().map(|(_, card)| *card)
     }
 }
 

@@ -19,7 +19,7 @@ use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::layout::traffic::behind::{Behind, Index};
 use crate::layout::traffic::ports::{exposure, ports};
 use crate::layout::traffic::routes::is_way_in;
-use crate::layout::workloads::gather::{Draft, gather, gather_in};
+use crate::layout::workloads::gather::{Draft, gather_each, gather_in};
 use crate::layout::workloads::owner;
 use crate::model::cluster::Other;
 use crate::model::component::{Placement, Role};
@@ -117,7 +117,7 @@ impl Inventory {
     /// The cards that do not depend on the focus. This visits every pod, so it is done once for a report.
     pub fn new(report: &Ranked<'_>) -> Self {
         let mut all = Self::default();
-        for (namespace, drafts) in gather(report) {
+        for (namespace, drafts) in gather_each(report) {
             for (position, draft) in drafts.values().enumerate() {
                 all.add_workload(report, namespace, draft, position);
             }
@@ -185,8 +185,9 @@ impl Inventory {
     }
 
     fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, position: usize) {
-        let Some(card) = workload(report, draft) else { return };
         let (cluster, pods) = (&report.cluster, pods_of(draft));
+        let count = readiness(report, draft, &pods);
+        let Some(card) = workload(report, draft, count) else { return };
         let id = object_ref(
             draft.place.kind.clone().unwrap_or(Kind::Deployment),
             Some(namespace).filter(|it| !it.is_empty()),
@@ -211,7 +212,6 @@ impl Inventory {
         let holder = card.objects.iter().take(3).find_map(|id| cluster.graph.workload_of(cluster, id)).map(|it| it.id.clone());
         let has_dots = pods.len() <= MAX_DOTS && pods.iter().any(|it| it.status.is_some());
         let dots = pods.iter().filter(|_| has_dots).map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
-        let count = readiness(report, draft, &pods);
         // A pod is found through its workload, unless the kind of that is unknown.
         let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.place.kind.is_none());
         for id in indexed.chain(&holder).chain([&id]) {

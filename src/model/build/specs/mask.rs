@@ -44,7 +44,7 @@ fn below(node: &mut Node, path: &str) {
         }
         Content::Map(entries) => {
             for entry in entries {
-                let key = name.clone().filter(|_| entry.key == "value").unwrap_or_else(|| format!("{path}.{}", entry.key));
+                let key = name.as_ref().filter(|_| entry.key == "value").cloned().unwrap_or_else(|| [path, ".", &entry.key].concat());
                 below(entry, &key);
             }
         }

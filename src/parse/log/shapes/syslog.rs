@@ -8,6 +8,8 @@ use crate::parse::record::Level;
 /// Tags without a process id: rsyslog omits it in `/var/log/messages` for entries from the journal.
 const BARE: &[&str] = &["kernel", "systemd", "audit", "kubelet", "containerd", "dockerd", "crio", "etcd", "k3s", "rke2"];
 
+const MAX_NAME_LEN: usize = 79;
+
 /// Parses such a line.
 pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let Some((time, rest)) = clock::syslog(text) else { return false };
@@ -20,14 +22,12 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
 /// Parses the text after the time: ` host program[123]: message`.
 pub fn tagged<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let Some(rest) = text.strip_prefix(' ') else { return false };
-    let Some((host, rest)) = rest.split_once(' ') else { return false };
-    let Some((tag, message)) = rest.split_once(':') else { return false };
-    let program = tag.split('[').next().unwrap_or_default();
-    let numbered = tag.len() > program.len() && tag.ends_with(']');
-    let word = |text: &str| {
-        !text.is_empty() && text.len() < 80 && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_./@".contains(&byte))
-    };
-    if !word(host) || !word(program) || !(numbered || BARE.contains(&program)) || !message.is_empty() && !message.starts_with(' ') {
+    let (host, rest) = first_word(rest);
+    let Some(rest) = rest.strip_prefix(' ') else { return false };
+    let (program, rest) = first_word(rest);
+    let Some((id, message)) = rest.split_once(':') else { return false };
+    let is_tag = id.starts_with('[') && id.ends_with(']') || (id.is_empty() || id.starts_with('[')) && BARE.contains(&program);
+    if host.is_empty() || program.is_empty() || !is_tag || !message.is_empty() && !message.starts_with(' ') {
         return false;
     }
     line.host = host;
@@ -36,6 +36,12 @@ pub fn tagged<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     note(line, 2, Level::Unknown, message);
     read_inner(message, line, depth);
     true
+}
+
+/// The name of a host or a program at the start of a text, and the rest.
+fn first_word(text: &str) -> (&str, &str) {
+    let is_in_name = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/' | b'@');
+    text.split_at_checked(text.bytes().take(MAX_NAME_LEN).take_while(is_in_name).count()).unwrap_or_default()
 }
 
 /// The program without its path: `/usr/bin/kubelet` is kubelet, and so are the names that `OpenShift` and `MicroK8s` use for it.

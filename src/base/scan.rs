@@ -1,0 +1,53 @@
+//! Checks that run over every byte of the input. The page is compiled for size, so its loops are not vectorised, and the standard
+//! library's own searches use no vector instructions there.
+
+/// A one in every byte.
+const ONES: u64 = u64::from_le_bytes([1; 8]);
+
+/// Whether every byte is printable ASCII or is `allowed`.
+pub(crate) fn is_printable(bytes: &[u8], allowed: u8) -> bool {
+    let one_by_one = |bytes: &[u8]| bytes.iter().all(|byte| matches!(byte, b' '..=b'~') || *byte == allowed);
+    // A high bit appears for a byte below the space, and for one above the tilde.
+    let at_once = |word: u64| (word.wrapping_sub(ONES * 0x20) | word.wrapping_add(ONES) | word) & (ONES << 7) == 0;
+    let (words, rest) = bytes.as_chunks();
+    words.iter().all(|word| at_once(u64::from_le_bytes(*word)) || one_by_one(word)) && one_by_one(rest)
+}
+
+/// [`str::is_ascii`] for a long text.
+pub(crate) fn is_ascii(text: &str) -> bool {
+    bytecount::num_chars(text.as_bytes()) == text.len()
+}
+
+/// [`str::lines`] for a long text.
+pub(crate) fn lines(mut text: &str) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        let Some(end) = memchr::memchr(b'\n', text.as_bytes()) else { return Some(std::mem::take(&mut text)).filter(|it| !it.is_empty()) };
+        let line = text.get(..end)?;
+        text = text.get(end + 1..)?;
+        Some(line.strip_suffix('\r').unwrap_or(line))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    #[test]
+    fn any_byte_is_judged_at_any_position() {
+        for (byte, at) in (0..=u8::MAX).flat_map(|byte| (0..19).map(move |at| (byte, at))) {
+            for mut bytes in [[b' '; 19], [b'~'; 19]] {
+                bytes[at] = byte;
+                assert_eq!(is_printable(&bytes, b'\t'), byte.is_ascii_graphic() || b" \t".contains(&byte), "{byte} at {at}");
+            }
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn agrees_with_the_standard_library(text in "[a \r\n]{0,40}例?[a\r\n]{0,4}") {
+            prop_assert!(lines(&text).eq(text.lines()));
+            prop_assert_eq!(is_ascii(&text), text.is_ascii());
+        }
+    }
+}
