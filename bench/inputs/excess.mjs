@@ -39,7 +39,10 @@ export const EXCESS = {
   'failing-rows': [450_000, (count) => `${POD_HEADER}\n${lines(count, (n) => podRow(n, '0/1     CrashLoopBackOff'))}`],
   'failing-nodes': [450_000, (count) => table('STATUS     ROLES    AGE   VERSION', count, 'NotReady   <none>   25d   v1.36.1')],
   deployments: [450_000, (count) => table('READY   UP-TO-DATE   AVAILABLE   AGE', count, '0/2     2            0           25d')],
-  services: [450_000, (count) => table('TYPE           CLUSTER-IP   EXTERNAL-IP   PORT(S)        AGE', count, 'LoadBalancer   10.96.0.9    <pending>     80:31000/TCP   25d')],
+  services: [
+    450_000,
+    (count) => table('TYPE           CLUSTER-IP   EXTERNAL-IP   PORT(S)        AGE', count, 'LoadBalancer   10.96.0.9    <pending>     80:31000/TCP   25d'),
+  ],
   endpoints: [450_000, (count) => table('ENDPOINTS   AGE', count, '<none>      25d')],
   manifests: [450_000, (count) => lines(count, (n) => `---\n${yaml(brokenDeployment(n))}`)],
   'small-pods': [450_000, (count) => jsonList(times(count, (n) => JSON.stringify(podObject(n, false))))],

@@ -143,6 +143,14 @@ function notFound(count, later) {
   return nodesAndPods(5, someCrash(later)) + times(count, (n) => ask(podName(n + 5))).join('');
 }
 
+/** Failed Jobs and Services without endpoints, each an incident of its own. @type {Kind['make']} */
+function separateFaults(count, later) {
+  const jobs = times(count, (n) => [`${word(n)}-29923320`, later && n % 2 ? 'Complete' : 'Failed', '0/1', '20m', '20m']);
+  const endpoints = times(count, (n) => [word(count + n), '<none>', '9d']);
+  const faults = table('get jobs -n batch', 'NAME,STATUS,COMPLETIONS,DURATION,AGE', jobs) + table('get endpoints -n web', 'NAME,ENDPOINTS,AGE', endpoints);
+  return nodesAndPods(5, someCrash(later)) + faults;
+}
+
 /** @param {number} count */
 const pods = (count) => `${count} pods`;
 
@@ -158,5 +166,6 @@ export const KINDS = [
   { name: 'manifests', usual: 450, make: manifests, expected: () => 'No broken references', isHealthy: true },
   { name: 'calls', usual: 200, make: calls, expected: () => 'port 81' },
   { name: 'shared-policies', usual: 200, make: sharedPolicies, expected: () => 'port 81' },
+  { name: 'separate-faults', usual: 200, make: separateFaults, expected: () => 'CrashLoopBackOff' },
   { name: 'not-found', usual: 400, make: notFound, expected: () => 'CrashLoopBackOff' },
 ];

@@ -14,10 +14,10 @@ const ROW_BYTES: u32 = 400;
 /// How many of the effects before it an effect is compared with.
 const MAX_COMPARED: usize = 8;
 
-/// Whether an effect only restates its cause or an effect before it.
+/// Whether one of the incident's effects only restates its cause or an effect before it.
 pub(crate) fn is_restatement(diagnosis: &Diagnosis, incident: &Incident, effect: &Effect) -> bool {
     let Some(finding) = diagnosis.findings.get(effect.finding) else { return true };
-    let before = incident.effects.split(|it| it.finding == effect.finding).next().unwrap_or_default();
+    let before = incident.effects.element_offset(effect).and_then(|at| incident.effects.get(..at)).unwrap_or_default();
     let effects = before.iter().rev().take(MAX_COMPARED).map(|it| it.finding);
     let mut earlier = std::iter::once(effect.cause).chain(effects).filter_map(|at| diagnosis.findings.get(at));
     earlier.any(|earlier| restates(finding, earlier))

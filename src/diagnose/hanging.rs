@@ -55,16 +55,20 @@ fn dated(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
 /// age and line.
 fn left_behind(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
     let ago = |it: &Pod| it.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs);
-    let beside: Vec<&Pod> = match &pod.node {
-        Some(node) => cluster.pods_on(&node.value).collect(),
-        None => cluster.pods.values().collect(),
+    if pod.is_ready() != Some(false) || ago(pod).is_some() {
+        return None;
+    }
+    let beside: Box<dyn Iterator<Item = &Pod>> = match &pod.node {
+        Some(node) => Box::new(cluster.pods_on(&node.value)),
+        None => Box::new(cluster.pods.values()),
     };
-    let running = || beside.iter().copied().filter(|it| pod_status(it) == "Running");
-    let last = running().filter_map(ago).min()?;
-    let all = running().count() >= MIN_REBOOTED_PODS && running().all(|it| ago(it).is_some_and(|secs| secs - last <= REBOOT_SECS));
+    // This ends at the first running pod that has not restarted.
+    let running: Vec<(&Pod, i64)> =
+        beside.filter(|it| pod_status(it) == "Running").map(|it| Some((it, ago(it)?))).collect::<Option<_>>()?;
+    let last = running.iter().map(|(_, secs)| *secs).min()?;
+    let all = running.len() >= MIN_REBOOTED_PODS && running.iter().all(|(_, secs)| secs - last <= REBOOT_SECS);
     let older = pod.age_secs.as_ref().is_some_and(|it| it.value > last + REBOOT_SECS);
-    let stopped = pod.is_ready() == Some(false) && ago(pod).is_none();
-    (all && older && stopped).then(|| Some((last, pod_line(running().next()?))))?
+    running.first().filter(|_| all && older).map(|(first, _)| (last, pod_line(first)))
 }
 
 /// Pods of several workloads that have been stuck since the same minute.

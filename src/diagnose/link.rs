@@ -5,6 +5,7 @@ mod callers;
 mod empty_services;
 mod implicit;
 pub(super) mod node_groups;
+mod pairs;
 mod related;
 
 use std::cmp::Reverse;

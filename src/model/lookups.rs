@@ -103,8 +103,7 @@ impl Cluster {
         if namespace.is_some() {
             return self.pods_starting(namespace, name).next().filter(|pod| pod.id.name == name);
         }
-        let key = |at: usize| self.pods.nth(at).map(|(id, _)| id.name.as_str());
-        self.pods_at(matching(&self.graph.lookups.pods_by_name, self.pods.len(), &key, &Some(name))).next()
+        self.pods_anywhere_starting(name).next().filter(|pod| pod.id.name == name)
     }
 
     /// The pods with an IP address, in order.
@@ -116,6 +115,24 @@ impl Cluster {
     /// The pods of a namespace whose name begins with `prefix`, in order.
     pub(crate) fn pods_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.pods.part(&|id| id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix))).map(|(_, pod)| pod)
+    }
+
+    /// The same for another kind.
+    pub(crate) fn others_starting<'a>(
+        &'a self,
+        kind: &Kind,
+        namespace: Option<&str>,
+        prefix: &str,
+    ) -> impl Iterator<Item = &'a Other> + use<'a> {
+        let place = |id: &ObjectRef| (&id.kind, id.namespace.as_deref()).cmp(&(kind, namespace)).then_with(|| by_prefix(&id.name, prefix));
+        self.others.part(&place).map(|(_, other)| other)
+    }
+
+    /// The pods of all namespaces whose name begins with `prefix`, by name.
+    pub(crate) fn pods_anywhere_starting<'a>(&'a self, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        let name = |at: usize| self.pods.nth(at).map_or("", |(id, _)| id.name.as_str());
+        let by_name = self.graph.lookups.pods_by_name.get_or_init(|| sorted((0..self.pods.len()).collect(), &name));
+        self.pods_at(equal_range(by_name, |at| by_prefix(name(*at), prefix)))
     }
 
     /// The pods of a namespace whose name or owner begins with `prefix`, in order. All pods of a workload with that name are among them.

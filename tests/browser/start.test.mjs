@@ -178,6 +178,13 @@ test('a paste into the field before the page has started is analysed', async (t)
   assert.match(await page.locator('.verdict').innerText(), /cart-0 is crash-looping/);
 });
 
+test('an empty paste before the page has started leads to the start screen', async (t) => {
+  const { page, start } = await openUnstarted(t);
+  await paste(page, '');
+  await start();
+  assert.ok(await page.locator('.input-field').isEditable());
+});
+
 test('a damaged file is named as such', async (t) => {
   const html = await readFile(pageFile, 'utf8');
   const body = html.replace(/(id="wasm"[^>]*>.{2000}).{40}/s, `$1${'A'.repeat(40)}`);

@@ -13,6 +13,7 @@ mod incidents;
 mod later_pastes;
 mod laws;
 mod live_faults;
+mod many_causes;
 mod many_policies;
 mod next_steps;
 mod rules;

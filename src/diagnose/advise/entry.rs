@@ -109,12 +109,9 @@ fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &
         return say!(shared_service, name = candidate.subject.name);
     }
     // Objects that a rule added are affected, but did not report the message.
-    let spoke =
-        candidate.messages.iter().filter_map(|at| input.message(*at)?.statement.object.as_ref()).filter(|id| candidate.also.contains(id));
-    let mut objects = vec![&candidate.subject];
-    for id in spoke.filter(|id| !id.is_stand_in()) {
-        objects.extend(Some(id).filter(|id| !objects.contains(id)));
-    }
+    let spoke: BTreeSet<&ObjectRef> = candidate.messages.iter().filter_map(|at| input.message(*at)?.statement.object.as_ref()).collect();
+    let others = candidate.also.iter().filter(|id| spoke.contains(id) && !id.is_stand_in() && **id != candidate.subject);
+    let objects: Vec<&ObjectRef> = std::iter::once(&candidate.subject).chain(others).collect();
     let workloads: BTreeSet<String> = objects.iter().map(|id| workload_key(input.cluster, id).1).collect();
     let names = match (objects.as_slice(), workloads.len()) {
         ([one], _) => one.name.clone(),

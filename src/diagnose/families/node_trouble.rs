@@ -36,7 +36,10 @@ pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
     let with = |first: i64| {
         nodes.iter().copied().filter(move |node| ready_changed(node).is_some_and(|it| (0..=TOGETHER_SECS).contains(&(it - first))))
     };
-    let largest = nodes.iter().filter_map(|node| ready_changed(node)).max_by_key(|first| with(*first).count());
+    let mut times: Vec<i64> = nodes.iter().filter_map(|node| ready_changed(node)).collect();
+    times.sort_unstable();
+    let count = |first: &i64| times.partition_point(|it| *it <= first + TOGETHER_SECS) - times.partition_point(|it| it < first);
+    let largest = nodes.iter().filter_map(|node| ready_changed(node)).max_by_key(count);
     let together: Vec<&Node> = largest.into_iter().flat_map(with).collect();
     if together.len() > 1 && together.len() * 2 > cluster.nodes.len() { together } else { Vec::new() }
 }

@@ -15,7 +15,9 @@ pub(crate) fn service_of(pod: &ObjectRef) -> Option<&str> {
 pub(crate) fn port_holder<'a>(cluster: &'a Cluster, service: &'a Other) -> Option<(&'a Other, &'a str)> {
     let is_k3s = cluster.distribution.as_ref().is_some_and(|it| it.value == "k3s");
     // Where another load balancer replaces ServiceLB, each Service has an address of its own.
-    let has_pod = cluster.pods.keys().any(|id| service_of(id) == Some(service.id.name.as_str()));
+    let has_pod = cluster
+        .pods_anywhere_starting(&format!("svclb-{}-", service.id.name))
+        .any(|pod| service_of(&pod.id) == Some(service.id.name.as_str()));
     if !has_pod && (!is_k3s || cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some()) {
         return None;
     }

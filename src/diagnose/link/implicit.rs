@@ -8,6 +8,7 @@ use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::service_log::last_word;
 use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::link::Edge;
+use crate::diagnose::link::pairs::Pairs;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::{Input, Record};
@@ -26,17 +27,19 @@ pub(super) fn edges(input: &Input<'_>, index: &Index, candidates: &[Candidate]) 
     };
     let open: Vec<usize> = candidates.iter().enumerate().filter(|(_, it)| reaches_out(it)).map(|(at, _)| at).collect();
     let mut edges = Vec::new();
-    let mut alike = BTreeMap::new();
+    let all: Vec<usize> = (0..candidates.len()).collect();
+    let (mut alike, mut pairs) = (BTreeMap::new(), BTreeMap::<&str, Pairs>::new());
     for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
         let on_line = cause.messages.iter().flat_map(|message| index.quoting(*message));
         let place = alike.entry((cause.id, &cause.subject, &cause.also)).and_modify(|it| *it += 1).or_insert(0);
         let is_among_first = *place < MAX_ALIKE_CAUSES;
-        let open = if is_among_first { open.as_slice() } else { &[] };
-        let on_workload = cause.objects().filter(|_| is_among_first).flat_map(|id| index.about(cluster, id));
+        let pairs = pairs.entry(cause.id).or_default();
+        let open = if is_among_first { pairs.admit(&open) } else { &[] };
+        let on_workload = cause.objects().filter(|_| is_among_first).flat_map(|id| pairs.admit(index.about(cluster, id)));
         let shares_workload: BTreeSet<usize> = on_workload.copied().collect();
         let mut near: BTreeSet<usize> = on_line.chain(open).chain(&shares_workload).copied().collect();
         if is_among_first && cause.chain().is_some() && (cause.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
-            near.extend(0..candidates.len());
+            near.extend(pairs.admit(&all));
         }
         for (effect_at, effect) in near.into_iter().filter(|at| *at != cause_at).filter_map(|at| Some((at, candidates.get(at)?))) {
             let because = because(input, cause, effect, shares_workload.contains(&effect_at));

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::storage_links::{ClaimUsers, uses_claim};
+use crate::diagnose::link::pairs::Pairs;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 
@@ -16,11 +17,13 @@ pub(super) struct Related<'a> {
     candidates: &'a [Candidate],
     claims: BTreeMap<&'static str, ClaimUsers<'a>>,
     places: BTreeMap<(&'static str, Tie), Places<'a>>,
+    /// By the ids of cause and effect.
+    pairs: BTreeMap<(&'static str, &'static str), Pairs>,
 }
 
 impl<'a> Related<'a> {
     pub(super) fn new(input: &'a Input<'a>, index: &'a Index, candidates: &'a [Candidate]) -> Self {
-        Self { input, index, candidates, claims: BTreeMap::new(), places: BTreeMap::new() }
+        Self { input, index, candidates, claims: BTreeMap::new(), places: BTreeMap::new(), pairs: BTreeMap::new() }
     }
 
     /// The candidates that follow from a cause by one link, ascending, each with the reason.
@@ -37,9 +40,13 @@ impl<'a> Related<'a> {
             return users.of(&cause.subject).into_iter().map(|at| (at, uses_claim())).collect();
         }
         let follows = |at: usize| -> Option<(usize, Wording)> { Some((at, (link.because)(input, cause, candidates.get(at)?)?)) };
-        let Some((tie, names)) = link.tie.and_then(|tie| Some((tie, places_of_cause(cause, tie)?))) else {
+        let pairs = self.pairs.entry((cause.id, link.effect)).or_default();
+        let tied = link.tie.and_then(|tie| Some((tie, places_of_cause(cause, tie)?)));
+        if tied.is_none() && !pairs.admit(all).is_empty() {
             return all.iter().copied().filter_map(follows).collect();
-        };
+        }
+        // Past the limit, a cause still reaches its own nodes and workloads.
+        let (tie, names) = tied.unwrap_or_else(|| (Tie::Node, places_of_cause(cause, Tie::Node).unwrap_or_default()));
         let places: &Places<'_> = self.places.entry((link.effect, tie)).or_insert_with(|| {
             let mut places: Places<'a> = BTreeMap::new();
             for (at, effect) in findings {
@@ -49,7 +56,11 @@ impl<'a> Related<'a> {
         });
         let mut near: BTreeSet<usize> = BTreeSet::new();
         for name in names.into_iter().map(Some).chain([None]) {
-            near.extend(places.get(&name).into_iter().flatten().copied());
+            near.extend(places.get(&name).into_iter().flat_map(|effects| pairs.admit(effects)));
+        }
+        if pairs.is_spent() {
+            let on_workload = cause.objects().flat_map(|id| pairs.admit(index.about(input, id)));
+            near.extend(on_workload.filter(|at| all.binary_search(at).is_ok()));
         }
         near.into_iter().filter_map(follows).collect()
     }

@@ -83,7 +83,7 @@ fn gave_up(input: &Input<'_>, pod: &Pod) -> bool {
     (pod_status(pod) == "Error" || never_restarts(pod))
         && recent
         && !is_job_finished(input, pod)
-        && !input.pods_in(pod.id.namespace.as_deref()).any(well)
+        && !input.pods_related(pod.id.namespace.as_deref(), &job_family(pod)).any(well)
 }
 
 /// The runtime could not start its program, so there is no log.

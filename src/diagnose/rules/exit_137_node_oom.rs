@@ -30,11 +30,9 @@ const STARVES: Because = |_, cause, effect| (cause.subject == effect.subject).th
 
 /// The event or log line of a node without memory. Source: the kubelet's `SystemOOM`, node-problem-detector's `OOMKilling`.
 fn out(input: &Input<'_>, node: &str) -> Option<Span> {
-    let of_node = |id: &ObjectRef| id.kind == Kind::Node && id.name == node;
-    let event = newest_event(
-        input.events().filter(|it| matches!(it.reason.as_str(), "SystemOOM" | "OOMKilling") && it.object.as_ref().is_some_and(of_node)),
-    );
-    let log = || input.logs().find(|it| it.signature == "oom-killed-node" && it.name.as_deref() == Some(node)).map(|it| it.last_span);
+    let event =
+        newest_event(input.events_about(&ObjectRef::node(node)).filter(|it| matches!(it.reason.as_str(), "SystemOOM" | "OOMKilling")));
+    let log = || input.logs_meaning("oom-killed-node").find(|it| it.name.as_deref() == Some(node)).map(|it| it.last_span);
     event.map(|it| it.span).or_else(log)
 }
 

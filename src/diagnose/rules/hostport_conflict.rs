@@ -7,7 +7,7 @@ use crate::diagnose::families::service_lb::service_of;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hostport_conflict as texts;
 use crate::model::query::pods::list_names;
-use crate::model::query::workload::workload_of;
+use crate::model::query::workload::{pods_of_workload, workload_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -41,13 +41,14 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     }
     let wanted = ports(stuck.pod);
     let workload = workload_of(stuck.pod);
-    let same = |pod: &Pod| pod.id.namespace == stuck.pod.id.namespace && workload_of(pod) == workload;
-    let placed = || cluster.pods.values().filter(|pod| pod.node.is_some());
+    let placed = || cluster.noteworthy_pods().filter(|pod| pod.node.is_some());
     let holds = |pod: &&Pod| ports(pod).iter().any(|it| wanted.contains(*it));
     let which = list_names(wanted.iter().copied());
-    let why = if placed().any(same) {
+    let why = if pods_of_workload(cluster, stuck.pod.id.namespace.as_deref(), &workload).any(|pod| pod.node.is_some()) {
         say!(why_only_one_pods, workload)
-    } else if let Some(holder) = placed().find(holds) {
+    } else if !wanted.is_empty()
+        && let Some(holder) = placed().find(holds)
+    {
         say!(why_only_one_uses, holder = holder.id.name)
     } else {
         // Source: kubernetes/kubernetes pkg/apis/core/v1/defaults.go, defaultHostNetworkPorts.

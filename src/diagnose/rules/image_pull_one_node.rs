@@ -1,6 +1,6 @@
 //! Images cannot be pulled on one node, while the same images run on others.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
@@ -20,6 +20,13 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// The pods that run on other nodes, by their images.
+type ByImage<'a> = BTreeMap<&'a str, Vec<&'a Pod>>;
+
+fn runs_elsewhere(pod: &Pod, on: &str) -> bool {
+    pod_status(pod) == "Running" && pod.is_ready() == Some(true) && node(pod).is_some_and(|name| name != on)
+}
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let waiting: Vec<&Pod> = input.noteworthy_pods().filter(|pod| matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull")).collect();
     let nodes: BTreeSet<_> = waiting.iter().filter_map(|pod| node(pod)).collect();
@@ -27,8 +34,14 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(on) = nodes.first().filter(|_| nodes.len() == 1 && waiting.iter().all(|pod| pod.node.is_some())) else {
         return Vec::new();
     };
+    let mut by_image = ByImage::new();
+    for pod in input.noteworthy_pods().filter(|pod| runs_elsewhere(pod, on)) {
+        for image in pod.containers.iter().filter_map(|it| it.image.as_ref()) {
+            by_image.entry(&image.value).or_default().push(pod);
+        }
+    }
     let elsewhere: Vec<(&Pod, &Pod)> =
-        waiting.iter().filter(|pod| of_node(input, pod)).filter_map(|pod| Some((*pod, twin(input, pod, on)?))).collect();
+        waiting.iter().filter(|pod| of_node(input, pod)).filter_map(|pod| Some((*pod, twin(input, &by_image, pod, on)?))).collect();
     finding(input, on, &elsewhere).into_iter().collect()
 }
 
@@ -44,20 +57,15 @@ fn of_node(input: &Input<'_>, pod: &Pod) -> bool {
 
 /// A pod with the same image that is ready on another node. It must not be much older: a node keeps images that the registry no longer
 /// has.
-fn twin<'a>(input: &'a Input<'_>, pod: &Pod, on: &str) -> Option<&'a Pod> {
-    let wanted = image_to_pull(input, pod);
+fn twin<'a>(input: &'a Input<'_>, by_image: &ByImage<'a>, pod: &Pod, on: &str) -> Option<&'a Pod> {
     let age = |pod: &Pod| pod.age_secs.as_ref().map(|it| it.value);
-    let same = |it: &Pod| {
-        let by_image = wanted.as_ref().is_some_and(|wanted| {
-            it.containers.iter().any(|container| container.image.as_ref().is_some_and(|image| image.value == *wanted))
-        });
-        // The pods of a ReplicaSet have one template.
-        by_image || it.id.namespace == pod.id.namespace && replica_set(it).is_some() && replica_set(it) == replica_set(pod)
-    };
-    let late = |it: &Pod| age(it).zip(age(pod)).is_none_or(|(its, own)| its <= own + 600);
-    input.pods.values().find(|it| {
-        pod_status(it) == "Running" && it.is_ready() == Some(true) && node(it).is_some_and(|name| name != on) && late(it) && same(it)
-    })
+    let late = |it: &&Pod| age(it).zip(age(pod)).is_none_or(|(its, own)| its <= own + 600);
+    let with_image = image_to_pull(input, pod).and_then(|image| by_image.get(image.as_str())?.iter().copied().find(late));
+    // The pods of a ReplicaSet have one template.
+    let sibling = replica_set(pod).and_then(|set| {
+        input.pods_related(pod.id.namespace.as_deref(), set).filter(|it| replica_set(it) == Some(set) && runs_elsewhere(it, on)).find(late)
+    });
+    with_image.into_iter().chain(sibling).min_by_key(|it| &it.id)
 }
 
 fn finding(input: &Input<'_>, on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Candidate> {

@@ -14,6 +14,11 @@ pub(super) const RULE: Rule =
 /// A Job that failed longer ago is a leftover.
 const OLD_DAYS: i64 = 30;
 
+/// The beginning that the names of all runs share.
+fn family(job: &ObjectRef) -> &str {
+    scheduled_run(&job.name).map_or(job.workload().1, |(cron, _)| cron)
+}
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
     let found: BTreeSet<_> = jobs.cloned().collect();
@@ -28,7 +33,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 
 /// Whether a younger Job is the same task again: with another generated suffix, or a run of its `CronJob` that was started by hand.
 fn is_rerun(cluster: &Cluster, failed: &ObjectRef, other: &Other) -> bool {
-    let family = scheduled_run(&failed.name).map_or(failed.workload().1, |(cron, _)| cron);
+    let family = family(failed);
     let is_manual = other.id.name.strip_prefix(family).is_some_and(|rest| rest.starts_with("-manual"));
     let ages = cluster.age_of(other).zip(cluster.others.get(failed).and_then(|it| cluster.age_of(it)));
     family != failed.name && (is_manual || other.id.workload().1 == family) && ages.is_some_and(|(new, old)| new < old)
@@ -38,9 +43,9 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Cand
     let name = job.name.as_str();
     let of = namespace_flag(job);
     // After a later successful run of the same CronJob, this is only a note.
-    let later = cluster.others.values().find(|it| {
+    let later = cluster.others_starting(&Kind::Job, job.namespace.as_deref(), family(job)).find(|it| {
         let newer = scheduled_run(&it.id.name).zip(scheduled_run(name)).is_some_and(|((cron, at), (own, then))| cron == own && at > then);
-        it.id.kind == Kind::Job && it.id.namespace == job.namespace && is_complete(it) && (newer || is_rerun(cluster, job, it))
+        is_complete(it) && (newer || is_rerun(cluster, job, it))
     });
     let mut evidence = Proof::new(span, say!(note_job_failed));
     let own = |pod: &&Pod| {

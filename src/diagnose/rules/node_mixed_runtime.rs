@@ -1,5 +1,7 @@
 //! Nodes of one cluster run different container runtimes.
 
+use std::collections::BTreeMap;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_mixed_runtime as texts;
 use crate::model::node::Node;
@@ -22,7 +24,11 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
     let first = cluster.nodes.values().find(|node| runtime(node).is_some())?;
     let other = cluster.nodes.values().find(|node| runtime(node).is_some_and(|it| Some(it) != runtime(first)))?;
     let (one, two) = (first.runtime.as_ref()?, other.runtime.as_ref()?);
-    let count = |like: &Node| cluster.nodes.values().filter(|node| runtime(node) == runtime(like)).count();
+    let mut counts = BTreeMap::new();
+    for node in cluster.nodes.values() {
+        *counts.entry(runtime(node)).or_insert(0_usize) += 1;
+    }
+    let count = |like: &Node| counts.get(&runtime(like)).copied().unwrap_or_default();
     Some(
         Candidate::info(say!(title, a = runtime(first)?, n = count(first), b = runtime(other)?, m = count(other)))
             .also(cluster.nodes.values().filter(|node| runtime(node) == runtime(other)).map(|node| node.id.clone()).collect())

@@ -1,5 +1,7 @@
 //! A node's kubelet has stopped reporting: the condition Ready is Unknown.
 
+use std::collections::BTreeSet;
+
 use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
@@ -27,8 +29,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // If most stopped reporting at once, another rule reports the shared cause.
-    let together = lost_together(input);
-    let alone = |node: &&Node| together.iter().all(|it| it.id != node.id);
+    let together: BTreeSet<&ObjectRef> = lost_together(input).into_iter().map(|it| &it.id).collect();
+    let alone = |node: &&Node| !together.contains(&node.id);
     let silent = input.nodes.values().filter(alone).filter_map(|node| match node_trouble(input, node) {
         Some((Trouble::Silent, span)) => finding(input, node, span),
         _ => None,

@@ -1,5 +1,7 @@
 //! A pod is being deleted, but does not disappear.
 
+use std::collections::BTreeSet;
+
 use crate::base::span::Span;
 use crate::diagnose::duration::duration;
 use crate::diagnose::families::hanging_links::holds;
@@ -19,8 +21,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Another rule reports pods that got stuck together.
-    let together = together(input).map_or_else(Vec::new, |it| it.pods);
-    let alone = |pod: &&Pod| together.iter().all(|it| it.id != pod.id);
+    let together: BTreeSet<&ObjectRef> = together(input).into_iter().flat_map(|it| it.pods).map(|it| &it.id).collect();
+    let alone = |pod: &&Pod| !together.contains(&pod.id);
     let stuck = leaving(input).filter(alone).filter(|pod| since(input, pod).is_some()).collect();
     groups_by(stuck, any_status)
         .iter()

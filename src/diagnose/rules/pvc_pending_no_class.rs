@@ -10,12 +10,19 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pvc …, kubectl get pvc,pv",
     depth: Depth::Cause,
     site: &[Site::Storage],
-    check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
+    check,
     explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let volumes = || input.others_of(&Kind::PersistentVolume);
+    let has_free = volumes().any(|it| volume_status(it) == "Available");
+    let classless: Vec<&Other> = volumes().filter(|it| storage_class(it).is_none()).collect();
+    pending_claims(input).iter().filter_map(|claim| finding(input, claim, has_free, &classless)).collect()
+}
+
+fn finding(cluster: &Cluster, claim: &Other, has_free: bool, classless: &[&Other]) -> Option<Candidate> {
     let name = claim.id.name.as_str();
     let last_event = pending_event(cluster, claim);
     let proof = match last_event {
@@ -28,8 +35,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
             let list = cluster.scope.covering(&Kind::PersistentVolume, None)?;
             let columns =
                 claim.column("status.phase").is_some() && storage_class(claim).is_none() && claim.known_at("spec.volumeName").is_none();
-            let free = cluster.others_of(&Kind::PersistentVolume).any(|it| volume_status(it) == "Available");
-            if !columns || free {
+            if !columns || has_free {
                 return None;
             }
             Proof::new(state_line(claim), say!(note_claim_pending_shows)).and(list.span, say!(note_no_volume))
@@ -41,7 +47,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
         Some(class) => say!(why_claim_no_manually, class = class.id.name),
         None => say!(why_claim_no_provisioned),
     };
-    let why = match taken_volume(cluster, claim) {
+    let why = match taken_volume(classless, claim) {
         Some(taken) => why.then(&taken),
         None => why,
     };
@@ -58,9 +64,8 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
 }
 
 /// Names the claim that holds the only volume without a class.
-fn taken_volume(cluster: &Cluster, claim: &Other) -> Option<Wording> {
-    let mut volumes = cluster.others_of(&Kind::PersistentVolume).filter(|it| storage_class(it).is_none());
-    let volume = volumes.next().filter(|it| volumes.next().is_none() && matches!(volume_status(it), "Bound" | "Released"))?;
+fn taken_volume(classless: &[&Other], claim: &Other) -> Option<Wording> {
+    let volume = classless.first().filter(|it| classless.len() == 1 && matches!(volume_status(it), "Bound" | "Released"))?;
     let holder = volume.known_at("spec.claimRef.name")?.value.as_str();
     let is_other = holder.rsplit('/').next() != Some(claim.id.name.as_str()) && volume_status(volume) == "Bound";
     Some(if is_other {

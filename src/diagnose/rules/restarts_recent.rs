@@ -11,7 +11,7 @@ use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_restarts_recent as texts;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
+use crate::model::query::workload::{Group, any_status, groups_by, workload_name};
 
 pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, check, ..Rule::DEFAULT };
 
@@ -55,13 +55,15 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let recent = |pod: &Pod| restarts(input, pod).filter(|(_, ago)| !is_old(*ago));
-    let restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
+    let mut restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
+    restarted.sort_by_key(|(ago, _)| *ago);
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {
-        let near = |at: i64| (-MOMENT_SECS..=AFTER_SECS).contains(&(at - ago));
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b);
-        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len()
-            < MIN_WORKLOADS
+        let from = restarted.partition_point(|(at, _)| *at < ago - MOMENT_SECS);
+        let mut together = restarted.iter().skip(from).take_while(|(at, _)| *at <= ago + AFTER_SECS).filter(|(_, pod)| there(pod));
+        let mut workloads = BTreeSet::new();
+        !together.any(|(_, pod)| workloads.insert(workload_name(pod)) && workloads.len() >= MIN_WORKLOADS)
     };
     let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
     let by_rate = groups_by(input.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);

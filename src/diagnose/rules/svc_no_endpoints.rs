@@ -1,6 +1,6 @@
 //! A Service has no endpoints, and no broken pod explains it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::Map;
 use crate::base::span::Span;
@@ -68,10 +68,11 @@ fn from_ingress_logs(input: &Input<'_>) -> Vec<Candidate> {
 /// Empty endpoints whose Service the text does not show. If no such Service exists, they are a leftover or an old lock.
 fn without_service(cluster: &Cluster) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = Vec::new();
+    let mut checked = BTreeSet::new();
     for it in cluster.others_of(&Kind::Endpoints).chain(cluster.others_of(&Kind::EndpointSlice)) {
         let id = it.service_behind();
         let listed = cluster.scope.covering(&Kind::Service, id.namespace.as_deref()).is_some();
-        if listed || is_lock(&it.id) || cluster.others.contains_key(&id) || found.iter().any(|have| have.subject == id) {
+        if listed || is_lock(&it.id) || cluster.others.contains_key(&id) || !checked.insert(id.clone()) {
             continue;
         }
         let service = Other { id, fields: Map::default(), sightings: Vec::new() };

@@ -1,5 +1,6 @@
 //! The workload that a Service selects is scaled to zero.
 
+use crate::base::order::equal_range;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
 use crate::model::query::replicas::selects;
@@ -21,8 +22,10 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let kinds = [Kind::Deployment, Kind::ReplicationController, Kind::StatefulSet];
-    let stopped: Vec<&Other> = kinds.iter().flat_map(|kind| input.others_of(kind)).filter(|it| is_zero(it)).collect();
-    input.others_of(&Kind::Service).filter_map(|service| finding(input, service, &stopped)).collect()
+    let mut stopped: Vec<&Other> = kinds.iter().flat_map(|kind| input.others_of(kind)).filter(|it| is_zero(it)).collect();
+    stopped.sort_by_key(|it| &it.id.namespace);
+    let beside = |service: &Other| equal_range(&stopped, |it| it.id.namespace.cmp(&service.id.namespace));
+    input.others_of(&Kind::Service).filter_map(|service| finding(input, service, beside(service))).collect()
 }
 
 fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Candidate> {
@@ -31,8 +34,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
     let is_selected = |it: &Other| selects_pods_of(cluster, &service.id, it);
-    let zero =
-        stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && is_selected(it).unwrap_or_else(|| named(it)))?;
+    let zero = stopped.iter().copied().find(|it| is_selected(it).unwrap_or_else(|| named(it)))?;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);

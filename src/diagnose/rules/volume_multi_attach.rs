@@ -27,11 +27,14 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Candidate {
     // `Volume is already used by pod(s) web-1`; else the terminating pod of the same workload.
     let named_holder = event.message.split_once("used by pod(s) ").and_then(|(_, rest)| rest.split([',', ' ']).next());
     let leaving = |pod: &&Pod| {
-        pod.id.namespace == trouble.id.namespace
-            && pod.id != trouble.id
+        pod.id != trouble.id
             && (Some(pod.id.name.as_str()) == named_holder || pod_status(pod) == "Terminating" && workload_of(pod) == workload)
     };
-    let holder = cluster.pods.values().find(leaving);
+    let holder = named_holder
+        .into_iter()
+        .chain([workload.as_str()])
+        .filter_map(|name| cluster.pods_related(trouble.id.namespace.as_deref(), name).find(leaving))
+        .min_by_key(|pod| &pod.id);
     let node = holder.and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
     let lost = node.and_then(|node| cluster.nodes.get(node)).is_some_and(|node| node.is_ready() == Some(false));
     let mut evidence = Proof::new(event.span, say!(note_why_attachment));

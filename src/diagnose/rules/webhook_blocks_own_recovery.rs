@@ -1,5 +1,7 @@
 //! A webhook blocks the creation of its own pods.
 
+use std::collections::BTreeMap;
+
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
@@ -17,6 +19,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut by_webhook: BTreeMap<&str, Vec<&Event>> = BTreeMap::new();
+    for (call, event) in input.events().filter_map(|event| Some((FailedCall::read(&event.message)?, event))) {
+        by_webhook.entry(call.webhook).or_default().push(event);
+    }
     let mut res = Vec::new();
     for it in webhook::failing_webhooks(input, Failure::Backend).into_iter().filter(|it| !it.ignored) {
         let Some(service) = &it.service else { continue };
@@ -24,13 +30,9 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         // The refused object belongs to the Service, by namespace and the first part of the name.
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
-            FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
-                && event
-                    .object
-                    .as_ref()
-                    .is_some_and(|of| of.namespace.as_deref() == Some(namespace) && first(&of.name) == first(&service.name))
+            event.object.as_ref().is_some_and(|of| of.namespace.as_deref() == Some(namespace) && first(&of.name) == first(&service.name))
         };
-        let Some(event) = input.events().find(own) else { continue };
+        let Some(event) = by_webhook.get(it.name).into_iter().flatten().copied().find(own) else { continue };
         let mut next = vec![
             command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
                 .suggest(say!(shows_configuration_contains)),

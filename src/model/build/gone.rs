@@ -69,7 +69,7 @@ fn replaced(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
         let is_rerun = |new: &&List<'_>| {
             parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less)
         };
-        let Some(new) = lists.iter().filter(is_rerun).max_by_key(|it| it.part) else { continue };
+        let Some(new) = lists.iter().rfind(is_rerun) else { continue };
         for id in old.pods.keys().filter(|id| !new.pods.contains_key(**id) && new.healthy.get(&id.workload()) == Some(&true)) {
             gone.insert((*id).clone());
         }
