@@ -2,7 +2,7 @@
 //! library's own searches use no vector instructions there.
 
 /// A one in every byte.
-const ONES: u64 = u64::from_le_bytes([1; 8]);
+pub(super) const ONES: u64 = u64::from_le_bytes([1; 8]);
 
 /// Whether every byte is printable ASCII or is `allowed`.
 pub(crate) fn is_printable(bytes: &[u8], allowed: u8) -> bool {

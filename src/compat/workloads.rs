@@ -22,7 +22,7 @@ use crate::layout::scene::{Caption, Drawn, Health, Scene};
 use crate::layout::spaces::{self, Space};
 use crate::layout::squares::Filled;
 use crate::layout::workloads::draw::Widths;
-use crate::layout::workloads::gather::{self, Draft, Drafts, rank};
+use crate::layout::workloads::gather::{Draft, Drafts, gather_each, rank};
 use crate::layout::workloads::tree::Tree;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
@@ -36,7 +36,7 @@ const MAX_BRANCHES: usize = 8;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let ranked = Ranked::new(report);
-    let mut drafts = gather::gather(&ranked);
+    let mut drafts = gather(&ranked);
     let mut lone: BTreeMap<String, Vec<Tree<'_>>> = BTreeMap::new();
     for (guard, target) in attach_guards(&ranked, &mut drafts) {
         let tree = alone(&ranked, guard, target);
@@ -150,6 +150,12 @@ fn more(left: Vec<Filled<'_>>, id: PartId) -> Filled<'_> {
         cells.extend(it.cells);
     }
     Filled { card: Card { health, objects, ..Card::new(id, vec![caption]) }, cells }
+}
+
+/// All namespaces; the name is empty if it is unknown.
+#[deprecated(note = "use `layout::diagram::draw`")]
+pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
+    gather_each(report).collect()
 }
 
 /// Assigns each autoscaler and budget to its workload; returns those without one, with their target.

@@ -125,7 +125,7 @@ impl Cluster {
         self.others.part(&|id| id.kind.cmp(kind)).map(|(_, other)| other)
     }
 
-    pub(super) fn pods_at<'a>(&'a self, places: &'a [usize]) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub(crate) fn pods_at<'a>(&'a self, places: &'a [usize]) -> impl Iterator<Item = &'a Pod> + use<'a> {
         places.iter().filter_map(|at| self.pods.nth(*at)).map(|(_, pod)| pod)
     }
 

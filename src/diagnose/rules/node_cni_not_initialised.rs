@@ -30,8 +30,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let has_ready_node = input.nodes.values().any(|it| it.is_ready() == Some(true));
-    let finding = |node, span, is_reported| finding(input, node, span, is_reported, has_ready_node);
+    let ready_node = input.nodes.values().find(|it| it.is_ready() == Some(true));
+    let finding = |node, span, is_reported| finding(input, node, span, is_reported, ready_node);
     let logs = nodes_from_logs(input, "node-cni-not-initialised");
     let network = input.nodes.values().filter_map(|node| match node_trouble(input, node) {
         Some((Trouble::Network, span)) => Some(finding(node, span, true)),
@@ -67,7 +67,7 @@ fn no_place(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Word
     (nowhere && pending).then(|| say!(no_node_ready))
 }
 
-fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool, has_ready_node: bool) -> Candidate {
+fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool, ready_node: Option<&Node>) -> Candidate {
     let name = node.id.name.as_str();
     let agent = failing_agent(cluster, node);
     let mut evidence = Proof::new(span, if is_reported { say!(note_kubelet_reports) } else { say!(note_node_network) });
@@ -81,7 +81,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool, has_re
     if let Some(fact) = plugin {
         evidence = evidence.and(fact.span, say!(note_plugin_binary));
     }
-    let (why, fix) = words(cluster, node, agent, plugin.is_some(), has_ready_node);
+    let (why, fix) = words(cluster, node, agent, plugin.is_some(), ready_node);
     let mut next = Vec::new();
     if let Some(pod) = agent {
         // Without --ignore-errors it stops at the first container that has not restarted.
@@ -123,7 +123,7 @@ fn agent_reports(node: &Node) -> bool {
     condition.is_some_and(|it| it.status == "False" && it.reason.as_deref().is_some_and(|reason| reason.ends_with("IsUp")))
 }
 
-fn words(cluster: &Cluster, node: &Node, agent: Option<&Pod>, plugin: bool, has_ready_node: bool) -> (Wording, Wording) {
+fn words(cluster: &Cluster, node: &Node, agent: Option<&Pod>, plugin: bool, ready_node: Option<&Node>) -> (Wording, Wording) {
     if plugin {
         return (
             say!(why_cni_configuration),
@@ -139,7 +139,7 @@ fn words(cluster: &Cluster, node: &Node, agent: Option<&Pod>, plugin: bool, has_
     }
     let any = cluster.has_role(|role| matches!(role, Role::Cni | Role::CniController));
     // A plugin that is installed on the nodes themselves has no pods.
-    if !any && has_ready_node {
+    if !any && ready_node.is_some() {
         return (say!(why_other_nodes), say!(fix_compare_etc));
     }
     if !any && cluster.cni.is_none() && cluster.scope.covers_all(&Kind::Pod) {

@@ -19,12 +19,16 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let failing = webhook::failing_webhooks(input, Failure::Backend);
+    if failing.is_empty() {
+        return Vec::new();
+    }
     let mut by_webhook: BTreeMap<&str, Vec<&Event>> = BTreeMap::new();
     for (call, event) in input.events().filter_map(|event| Some((FailedCall::read(&event.message)?, event))) {
         by_webhook.entry(call.webhook).or_default().push(event);
     }
     let mut res = Vec::new();
-    for it in webhook::failing_webhooks(input, Failure::Backend).into_iter().filter(|it| !it.ignored) {
+    for it in failing.into_iter().filter(|it| !it.ignored) {
         let Some(service) = &it.service else { continue };
         let Some(namespace) = service.namespace.as_deref() else { continue };
         // The refused object belongs to the Service, by namespace and the first part of the name.

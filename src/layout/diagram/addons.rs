@@ -49,7 +49,7 @@ pub(super) struct AddOns {
 impl AddOns {
     pub fn new(report: &Ranked<'_>, positions: &[usize], focus: &Focus<'_>, map: &Map) -> Self {
         let mut products: BTreeMap<(bool, Role, &str), Vec<&Pod>> = BTreeMap::new();
-        for (_, pod) in positions.iter().filter_map(|at| report.cluster.pods.nth(*at)) {
+        for pod in report.cluster.pods_at(positions) {
             if let Some(it) = pod.component.as_ref().filter(|it| !is_in_control_plane(&report.cluster, pod, it.role)) {
                 products.entry((it.placement == Placement::PerNode, it.role, &it.product)).or_default().push(pod);
             }

@@ -16,7 +16,7 @@ use crate::model::pod::Pod;
 pub use crate::compat::f09e732::layout_workloads_gather::*;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
-pub use crate::compat::workloads::attach_guards;
+pub use crate::compat::workloads::{attach_guards, gather};
 
 /// A workload before layout.
 #[derive(Debug)]
@@ -47,18 +47,13 @@ pub struct Between<'a> {
 /// The workloads of a namespace, sorted by kind, then by name.
 pub type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
 
-/// All namespaces; the name is empty if it is unknown.
-pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
-    gather_each(report).collect()
-}
-
 /// One namespace at a time, so that its pods are still in the processor's cache when the caller reads them.
 pub(crate) fn gather_each<'a>(report: &'a Ranked<'a>) -> impl Iterator<Item = (&'a str, Drafts<'a>)> {
     let names: BTreeSet<&str> = report.cluster.namespaces().into_iter().chain([""]).collect();
     names.into_iter().map(|name| (name, gather_in(report, name))).filter(|(_, drafts)| !drafts.is_empty())
 }
 
-/// The workloads of one namespace.
+/// The workloads of one namespace; its name is empty if it is unknown.
 pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'a> {
     let cluster = &report.cluster;
     let by_namespace = |id: &ObjectRef| id.namespace.as_deref().unwrap_or_default().cmp(namespace);

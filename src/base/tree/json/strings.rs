@@ -2,6 +2,7 @@
 
 use memchr::memchr2;
 
+use crate::base::scan::ONES;
 use crate::base::tree::json::{Fault, first, word};
 
 /// The offset of the closing quote, and whether the string contains a backslash. `from` is the byte after the opening quote.
@@ -32,9 +33,6 @@ fn mark(bytes: &[u8], mut at: usize) -> Option<usize> {
     }
     memchr2(b'"', b'\\', bytes.get(at..)?).map(|found| at + found)
 }
-
-/// A one in every byte.
-const ONES: u64 = u64::from_le_bytes([1; 8]);
 
 /// Sets the high bit of each zero byte. Only exact up to the first zero byte, which is all that callers need.
 #[inline(always)]
