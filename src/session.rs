@@ -125,9 +125,10 @@ impl Session {
 
     /// Diagnoses the clusters of a report again, after the dismissals have changed.
     pub fn judge(&self, report: &mut Report) {
-        report.diagnosis = self.diagnose(&report.cluster, &report.sources);
+        let diagnose = self.diagnoser(&report.sources);
+        report.diagnosis = diagnose(&report.cluster);
         for (cluster, diagnosis) in &mut report.others {
-            *diagnosis = self.diagnose(cluster, &report.sources);
+            *diagnosis = diagnose(cluster);
         }
     }
 
@@ -163,10 +164,11 @@ impl Session {
         let digests: Vec<u64> = (0..self.first).map(|_| 0).chain(self.sources.iter().map(|it| it.digest)).collect();
         let unread_lines = unread_lines(&sources);
         let unrendered = unrendered(&sources, self.first);
+        let diagnose = self.diagnoser(&sources);
         let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
             cluster.provenance.unread_lines = unread_lines;
             cluster.provenance.unrendered.clone_from(&unrendered);
-            let diagnosis = self.diagnose(&cluster, &sources);
+            let diagnosis = diagnose(&cluster);
             (cluster, diagnosis)
         });
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
@@ -216,20 +218,23 @@ impl Session {
         (reading.builder, reading.reports)
     }
 
-    /// A cluster that was read only in part is never called healthy.
-    fn diagnose(&self, cluster: &Cluster, sources: &[SourceReport]) -> Diagnosis {
-        let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
-        if stop_notices(sources).next().is_some() && diagnosis.limit != Some(Limit::NotCollected) {
-            diagnosis.limit = Some(Limit::Stopped);
-        }
-        // The excerpt for one incident lacks the objects that work.
-        if Totals::carried_by(sources).is_some() {
-            for incident in &mut diagnosis.incidents {
-                incident.still_works.clear();
-                incident.at_risk.clear();
+    /// Returns the function that diagnoses each cluster of these sources. One that was read only in part is never called healthy.
+    fn diagnoser(&self, sources: &[SourceReport]) -> impl Fn(&Cluster) -> Diagnosis + use<'_> {
+        let (is_stopped, is_excerpt) = (stop_notices(sources).next().is_some(), Totals::carried_by(sources).is_some());
+        move |cluster| {
+            let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
+            if is_stopped && diagnosis.limit != Some(Limit::NotCollected) {
+                diagnosis.limit = Some(Limit::Stopped);
             }
+            // The excerpt for one incident lacks the objects that work.
+            if is_excerpt {
+                for incident in &mut diagnosis.incidents {
+                    incident.still_works.clear();
+                    incident.at_risk.clear();
+                }
+            }
+            diagnosis
         }
-        diagnosis
     }
 
     /// The lines `from..to` (1-based) of a text, with every secret masked.

@@ -52,6 +52,7 @@ export const EXCESS = {
   'long-values': [12_000, (count) => jsonList(times(count, (n) => JSON.stringify(configMap(n, 10, 'some text '.repeat(380)))))],
   events: [300_000, (count) => `${EVENT_HEADER}\n${lines(count, eventRow)}`],
   outputs: [300_000, (count) => lines(count, (n) => `$ kubectl get pods -n ${word(n)}\n${POD_HEADER}\n${podRow(n)}`)],
+  clusters: [100_000, (count) => lines(count, (n) => `$ kubectl --context ${word(n)} get pods\n${POD_HEADER}\n${podRow(n)}`)],
   errors: [300_000, (count) => lines(count, (n) => `$ kubectl get pod ${podName(n)}\nError from server (NotFound): pods "${podName(n)}" not found`)],
   unrecognised: [60_000, (count) => lines(count, (n) => `$ kubectl get pods\n${POD_HEADER}\n${podRow(n)}\n${lines(10, (k) => `?? ${word(n + k)} !! ${k}`)}`)],
   description: [

@@ -3,7 +3,7 @@
 use crate::base::span::Span;
 use crate::model::cluster::Other;
 use crate::model::pod::Pod;
-use crate::model::query::services::matches_template;
+use crate::model::query::services::Template;
 use crate::model::spec::{Content, Node, Selector};
 
 /// Whether a pod has all the labels.
@@ -15,7 +15,7 @@ pub fn matches(pod: &Pod, selector: &[(&str, &str)]) -> bool {
 /// Whether a selector matches the pods of a workload; `None` if too few of their labels are known.
 #[deprecated(note = "compare with the labels in `Other::fields`")]
 pub fn selects_workload(selector: &[(&str, &str)], workload: &Other) -> Option<bool> {
-    matches_template(&Selector::new(&node(selector)), workload)
+    Template::of(workload).matches(&Selector::new(&node(selector)))
 }
 
 fn node(pairs: &[(&str, &str)]) -> Node {

@@ -75,6 +75,12 @@ impl Candidate {
         std::iter::once(&self.subject).chain(&self.also)
     }
 
+    /// Whether this is one of its objects.
+    pub(crate) fn is_about(&self, object: &ObjectRef) -> bool {
+        // Long lists usually keep the order of the cluster, in which a search is enough.
+        self.subject == *object || self.also.binary_search(object).is_ok() || self.also.contains(object)
+    }
+
     pub(crate) fn is_alarm(&self) -> bool {
         self.severity >= Severity::Warning
     }

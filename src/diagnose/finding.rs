@@ -65,6 +65,9 @@ pub(crate) fn node_in_words(node: &str) -> Phrase {
     if node == NODE { crate::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
 }
 
+/// A proof can have a line for each pod, so comparing a new line with all others would take quadratic time.
+const MAX_COMPARED_LINES: usize = 1_000;
+
 /// Evidence that cannot be empty, so that no finding lacks it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof<Note = Phrase> {
@@ -82,16 +85,15 @@ impl<Note> Proof<Note> {
         Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new(), is_conclusive: false }
     }
 
-    /// Adds a line, unless the proof already has it.
+    /// Adds a line, unless it is among the first thousand of the proof.
     #[must_use]
     pub fn and(mut self, span: Span, note: Note) -> Self {
         self.add(span, note);
         self
     }
 
-    /// Adds a line, unless it is already there.
     pub(crate) fn add(&mut self, span: Span, note: Note) {
-        if self.iter().all(|have| have.span != span) {
+        if self.iter().take(MAX_COMPARED_LINES).all(|have| have.span != span) {
             self.rest.push(Evidence { span, note });
         }
     }

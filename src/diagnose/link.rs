@@ -11,6 +11,7 @@ mod related;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::order::equal_range;
 use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::link::related::Related;
 use crate::diagnose::merge::index::Index;
@@ -18,6 +19,9 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::texts::link as texts;
 use crate::model::health::Health;
+
+/// How many other causes of one effect are considered, the strongest first. Each is compared with all objects of the effect.
+const MAX_RIVALS: usize = 128;
 
 /// A cause and its effect, by their indices among the candidates.
 pub(super) struct Edge {
@@ -31,8 +35,8 @@ pub(super) struct Edge {
 pub(super) struct Causes {
     /// The chosen edge of each effect.
     pub of: BTreeMap<usize, Edge>,
-    /// Edges from other incidents that would also explain an effect.
-    pub rivals: Vec<Edge>,
+    /// Edges from other incidents that would also explain an effect, sorted by effect.
+    rivals: Vec<Edge>,
     /// Nodes with the same fault.
     pub node_groups: Vec<NodeGroup>,
 }
@@ -78,11 +82,17 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     for edge in peers {
         causes.choose(edge);
     }
+    let mut compared: BTreeMap<usize, usize> = BTreeMap::new();
     rivals.retain(|rival| {
         let finding = |at: usize| candidates.get(at);
         let chosen = causes.of.get(&rival.effect).and_then(|edge| finding(edge.cause));
         let (Some(effect), Some(chosen), Some(other)) = (finding(rival.effect), chosen, candidates.get(rival.cause)) else { return false };
-        other.is_alarm() && causes.root(rival.effect) != causes.root(rival.cause) && !add_up(cluster, effect, chosen, other)
+        if !other.is_alarm() || causes.root(rival.effect) == causes.root(rival.cause) {
+            return false;
+        }
+        let count = compared.entry(rival.effect).or_default();
+        *count += 1;
+        *count <= MAX_RIVALS && !add_up(cluster, effect, chosen, other)
     });
     Causes { rivals, ..causes }
 }
@@ -104,6 +114,12 @@ impl Causes {
             at = edge.cause;
         }
         at
+    }
+
+    /// The edges from other incidents to the effects of a cascade.
+    pub(super) fn rivals_of(&self, cascade: &Cascade) -> impl Iterator<Item = &Edge> {
+        let effects: BTreeSet<usize> = cascade.effects.iter().copied().collect();
+        effects.into_iter().flat_map(|effect| equal_range(&self.rivals, move |it| it.effect.cmp(&effect)))
     }
 
     /// The cascades that contain an alarm.

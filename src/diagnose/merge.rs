@@ -22,6 +22,8 @@ use crate::diagnose::trace::{Decision, Trace};
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
 const MAX_PASSING_COUNT: u64 = 20;
+/// How many findings of one rule are searched for a name that a message mentions.
+const MAX_SEARCHED_CHECKS: usize = 256;
 
 /// The candidates that remain, the most severe first.
 pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
@@ -166,7 +168,10 @@ fn better_check(
     let is_named = |it: &Candidate| it.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
     let node = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id)?.node.as_ref());
     let is_about_node = |it: &Candidate| it.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
-    let mut declared = ids.iter().flat_map(|id| rules(index.with_id(id)));
+    let on_node = node.map_or(&[][..], |node| index.about(input.cluster, &ObjectRef::node(node.value.as_str())));
+    let first = ids.iter().flat_map(|id| index.with_id(id).iter().take(MAX_SEARCHED_CHECKS));
+    let near = first.chain(on_line).chain(on_workload).chain(on_node).filter_map(|at| Some((*at, checks.get(*at)?)));
+    let mut declared = near.filter(|(_, it)| ids.contains(&it.id));
     let applies = |(at, it): &(usize, &Candidate)| {
         on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it) || is_about_node(it)
     };

@@ -105,8 +105,8 @@ impl<'a> Input<'a> {
         let before = self.messages.iter().enumerate().take(end).rev();
         let near = before.take_while(|(_, it)| span(it).source == line.source && span(it).end.saturating_add(ROW_BYTES) >= line.start);
         let is_quoted = |it: &Message<'_>| {
-            let is_own = it.statement.object.as_ref().is_none_or(|object| candidate.objects().any(|id| id == object));
-            span(it).start < line.end && line.start < span(it).end || span(it).line == line.line && is_own
+            let is_own = || it.statement.object.as_ref().is_none_or(|object| candidate.is_about(object));
+            span(it).start < line.end && line.start < span(it).end || span(it).line == line.line && is_own()
         };
         near.filter(|(_, it)| is_quoted(it)).map(|(at, _)| at).collect()
     }

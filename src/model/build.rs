@@ -43,7 +43,6 @@ mod scope;
 mod specs;
 mod topology;
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
@@ -84,8 +83,7 @@ pub struct Builder {
     /// Whether reading stopped early, so that a dump may lack namespaces.
     pub(crate) is_partial: bool,
     budget: Rc<Budget>,
-    /// The workloads that the budget has counted as faults, with their namespaces.
-    failing: BTreeSet<(Option<String>, String)>,
+    counted: admit::Counted,
 }
 
 impl Builder {
@@ -262,7 +260,7 @@ fn id(resource: &str, namespace: Option<&str>, name: &str) -> ObjectRef {
 
 impl Sink for Builder {
     fn begin(&mut self, at: Span, context: &Context) {
-        if !self.budget.take(Resource::Parts, 1) || !self.budget.take(Resource::Memory, footprint::PART) {
+        if !self.admit_part(context) {
             return;
         }
         self.parts.push(Part::new(at, context));
@@ -328,6 +326,7 @@ impl Sink for Builder {
                 let Some(part) = self.parts.last_mut() else { return };
                 let listing = scope::listing_of(listed, &part.context);
                 part.lists_nodes |= listing.kind == Kind::Node && listing.complete && listing.objects > 0;
+                self.charge_node_list();
                 self.see(Observation::Listing(Box::new(listing)));
             }
             Record::Event(line) => {

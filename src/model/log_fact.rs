@@ -106,8 +106,7 @@ impl LogFact {
                 cluster.provenance.origin(self.span).filter(|it| self.is_of_node_service() && LOCAL_READERS.contains(&&*it.program));
             return only.or_else(|| origin?.host.as_ref()).map_or_else(ObjectRef::cluster, |node| ObjectRef::node(node.as_str()));
         };
-        let known = cluster.nodes.keys().find(|node| *node == name || node.split('.').next() == name.split('.').next());
-        ObjectRef::node(known.unwrap_or(name).as_str())
+        ObjectRef::node(cluster.node_of_hostname(name).unwrap_or(name))
     }
 
     /// The meaning of its last line, if the catalogue has it.

@@ -32,6 +32,7 @@ pub(crate) struct Lookups {
     /// Sorted by their names read backwards.
     claims_by_ending: OnceLock<Vec<usize>>,
     slices_by_service: OnceLock<Vec<(ObjectRef, usize)>>,
+    has_no_ready_node: OnceLock<bool>,
 }
 
 /// A copy may be changed, so it builds its own indices.
@@ -152,6 +153,20 @@ impl Cluster {
             pods.sort_by(|a, b| a.id.cmp(&b.id));
         }
         pods.into_iter()
+    }
+
+    /// The name of the first node whose name equals a host's up to the first dot.
+    pub(crate) fn node_of_hostname(&self, host: &str) -> Option<&str> {
+        let short = host.split('.').next()?;
+        let prefix = format!("{short}.");
+        let node = self.nodes.get(short).or_else(|| Some(self.nodes.part(&|name| by_prefix(name, &prefix)).next()?.1))?;
+        Some(&node.id.name)
+    }
+
+    /// Whether there are nodes, and each is known not to be Ready.
+    pub(crate) fn has_no_ready_node(&self) -> bool {
+        let scan = || !self.nodes.is_empty() && self.nodes.values().all(|node| node.is_ready() == Some(false));
+        *self.graph.lookups.has_no_ready_node.get_or_init(scan)
     }
 
     /// The namespaces of all objects.

@@ -12,6 +12,7 @@ const MAX_REASON_CHARS: usize = 80;
 const ONE_NAMESPACE: &str = "kubectl get pods -n <namespace> -o wide";
 const OVERVIEW: &str = "kubectl get pods -A -o wide";
 const WARNINGS: &str = "kubectl get events -n <namespace> --field-selector type=Warning";
+const APPLICATIONS: &str = "kubectl get deploy,svc -n <namespace> -o yaml";
 const END_OF_LOG: &str = "kubectl logs <pod> --tail=10000";
 const SMALL_DUMP: &str = "kubectl cluster-info dump --namespaces <namespace> --output-directory dump";
 
@@ -92,6 +93,10 @@ fn over_budget(resource: Resource) -> (Phrase, &'static str) {
             ),
             ONE_NAMESPACE,
         ),
+        Resource::Manifests => (phrase!("the input has more than {n} manifests", "输入中的清单超过 {n} 份", n = n), APPLICATIONS),
+        Resource::Clusters => {
+            (phrase!("the input has more than {n} contexts and lists of nodes", "输入中的上下文和节点列表合计超过 {n} 个", n = n), OVERVIEW)
+        }
         Resource::Memory => {
             let n = thousands((resource.limit() >> 20) as u64);
             (phrase!("the input needs more than {n} MiB of memory", "输入所需的内存超过 {n} MiB", n = n), OVERVIEW)

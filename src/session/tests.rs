@@ -129,6 +129,30 @@ fn a_cancelled_read_keeps_what_was_read_and_is_not_healthy() {
 }
 
 #[test]
+fn manifests_have_a_limit_of_their_own() {
+    let manifest = |at: usize| format!("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings-{at}\ndata:\n  mode: fast\n---\n");
+    let mut session = Session::default();
+    session.add("all.yaml", (0..80).map(manifest).collect::<String>().into_bytes());
+    let (clusters, sources, _) = result(session, 1, Amounts::default().divided_by(1_000));
+    assert!(first_notice(&sources).contains("more than 50,000 manifests"), "{}", first_notice(&sources));
+    assert_eq!(clusters[0].others.len(), 50);
+}
+
+#[test]
+fn many_clusters_stop_reading_but_repeated_outputs_of_one_do_not() {
+    let nodes: fn(usize) -> String =
+        |at| format!("$ kubectl get nodes\nNAME   STATUS   ROLES    AGE   VERSION\nn{at:03}   Ready    <none>   9d    v1.31.0\n");
+    let pods: fn(usize) -> String = |at| table("web", 1).replace("kubectl", &format!("kubectl --context c{at}"));
+    for (output, distinct, stops) in [(nodes, 30, true), (nodes, 2, false), (pods, 30, true), (pods, 2, false)] {
+        let mut session = Session::default();
+        session.add("all.txt", (0..30).map(|at| output(at % distinct)).collect::<String>().into_bytes());
+        let (clusters, sources, _) = result(session, 1, Amounts::default().divided_by(100));
+        assert_eq!(first_notice(&sources).contains("contexts and lists of nodes"), stops, "{}", output(0));
+        assert_eq!(clusters.len(), distinct.min(11));
+    }
+}
+
+#[test]
 fn short_lines_stop_reading() {
     let mut session = Session::default();
     session.add("pods.txt", table("web", 3).into_bytes());
@@ -170,6 +194,8 @@ fn the_documented_limits_are_the_real_ones() {
         format!("| {} events", count(Resource::Events)),
         format!("| {} separate outputs", count(Resource::Blocks)),
         format!("| {} faults", count(Resource::Faults)),
+        format!("| {} manifests", count(Resource::Manifests)),
+        format!("| {} contexts", count(Resource::Clusters)),
         format!("| {} MiB of memory", crate::base::i18n::thousands((Resource::Memory.limit() >> 20) as u64)),
         format!("| {} notices", count(Resource::Issues)),
         format!("| {} very short lines (under {} bytes", count(Resource::ShortLines), text::SHORT_LINE),

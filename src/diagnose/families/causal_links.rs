@@ -169,9 +169,8 @@ pub fn own_lease(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option
 
 /// The pods wait for a node, and no node is ready.
 pub fn no_ready_node(input: &Input<'_>, cause: &Candidate, _: &Candidate) -> Option<Wording> {
-    let none = !input.nodes.is_empty() && input.nodes.values().all(|node| node.is_ready() == Some(false));
-    let here = input.nodes.keys().any(|name| about_node(cause, name));
-    (none && here).then(|| say!(no_node_ready))
+    let is_node = |id: &ObjectRef| id.kind == Kind::Node && input.nodes.contains_key(&id.name);
+    (input.has_no_ready_node() && cause.objects().any(is_node)).then(|| say!(no_node_ready))
 }
 
 /// The scheduler's last reason for the pods of a finding.
@@ -181,7 +180,8 @@ fn refused_by_nodes<'a>(cluster: &'a Cluster, effect: &'a Candidate) -> Option<R
 
 /// The cordoned nodes could take the waiting pods.
 pub fn cordoned(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let blocks = pods(input, effect).flat_map(|pod| blocking_cordons(input, pod)).any(|node| about_node(cause, &node.id.name));
+    let nodes = || cause.objects().filter(|id| id.kind == Kind::Node).filter_map(|id| input.nodes.get(&id.name));
+    let blocks = pods(input, effect).filter_map(|pod| blocking_cordons(input, pod)).any(|is_blocking| nodes().any(is_blocking));
     blocks.then(|| say!(cordoned_node_accepts))
 }
 

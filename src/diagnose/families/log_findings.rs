@@ -42,11 +42,6 @@ pub fn log_object(cluster: &Cluster, fact: &LogFact) -> ObjectRef {
     known.map_or_else(|| ObjectRef::pod(fact.namespace.as_deref(), name), |pod| pod.id.clone())
 }
 
-/// Whether a finding is about this object, first or among others.
-pub fn is_about(finding: &Candidate, object: &ObjectRef) -> bool {
-    finding.subject == *object || finding.also.contains(object)
-}
-
 /// Whether a finding from logs is about a pod. `crictl logs <id>` does not name it: then the pod must be the only failing one of its role.
 pub fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bool {
     let role = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map(|it| it.role);
@@ -54,7 +49,7 @@ pub fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bo
         let failing = cluster.pods.values().filter(|it| it.is_ready() == Some(false) && role(&it.id) == role(pod));
         role(pod).is_some() && failing.count() == 1
     };
-    is_about(cause, pod) || cause.subject.kind == Kind::Cluster && cause.also.is_empty() && alone()
+    cause.is_about(pod) || cause.subject.kind == Kind::Cluster && cause.also.is_empty() && alone()
 }
 
 /// Whether the lines are from that pod. Pods in two namespaces can have the same name.

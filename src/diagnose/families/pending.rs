@@ -175,16 +175,17 @@ fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bo
     refusal.of_kind(RefusalReason::Taint).all(is_of_role)
 }
 
-/// The cordoned nodes that could take a waiting pod. A control-plane node is often kept cordoned, and counts only if it is the last choice.
-pub fn blocking_cordons<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a Node> {
-    let Some(refusal) = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon)) else { return Vec::new() };
-    let fitting = cluster.nodes.values().filter(|node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false));
-    let (control_plane, workers): (Vec<&Node>, Vec<&Node>) = fitting.partition(|node| node.is_control_plane());
-    match verdict(cluster, pod, &refusal) {
-        Verdict::Unschedulable if workers.is_empty() => control_plane,
-        Verdict::Unschedulable | Verdict::Insufficient | Verdict::Apart => workers,
-        _ => Vec::new(),
-    }
+/// Returns a test for the cordoned nodes that could take a waiting pod. A control-plane node is often kept cordoned, and counts only if it
+/// is the last choice.
+pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
+    let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
+    let fits = |node: &Node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false);
+    let needs_control_plane = match verdict(cluster, pod, &refusal) {
+        Verdict::Unschedulable => !cluster.nodes.values().any(|node| fits(node) && !node.is_control_plane()),
+        Verdict::Insufficient | Verdict::Apart => false,
+        _ => return None,
+    };
+    Some(move |node: &Node| fits(node) && node.is_control_plane() == needs_control_plane)
 }
 
 fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {

@@ -16,7 +16,7 @@ const GRACE_SECS: i64 = 120;
 
 /// A finding for each pod of `role` that is not ready. `impact` gets the number of others that are ready.
 pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wording) -> Vec<Candidate> {
-    let others_ready = |pod: &Pod| pods_of(input, role).filter(|it| it.id != pod.id && it.is_ready() == Some(true)).count();
+    let others = pods_of(input, role).filter(|it| it.is_ready() == Some(true)).count();
     let mut res: Vec<Candidate> = Vec::new();
     let mut nodes = Vec::new();
     // Events alone do not show READY.
@@ -32,7 +32,6 @@ pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wordin
         if fresh || unknown || pod_status(pod) == "Completed" {
             continue;
         }
-        let others = others_ready(pod);
         let alone = others == 0 || matches!(role, Role::ApiServer | Role::Etcd);
         let severity = if alone { Severity::Critical } else { Severity::Warning };
         let mut found = finding(input, pod, severity, &node, &impact(others));
@@ -50,7 +49,7 @@ pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wordin
                 let which = name_list(nodes.iter().map(String::as_str));
                 first.title = say!(title_not_ready_which, name, which);
                 for line in found.evidence.iter() {
-                    first.evidence = first.evidence.clone().and(line.span, line.note.clone());
+                    first.evidence.add(line.span, line.note.clone());
                 }
                 first.also.push(found.subject);
             }

@@ -3,7 +3,6 @@
 use crate::base::i18n::Text;
 use crate::base::strings::truncate;
 use crate::diagnose::entry_fix::fix;
-use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_termination as texts;
 use crate::model::log_fact::LogFact;
@@ -58,7 +57,8 @@ pub fn fix_for_log(cluster: &Cluster, log: &LogFact) -> Wording {
 
 /// Whether two findings share an object.
 pub fn share_object(cause: &Candidate, effect: &Candidate) -> bool {
-    is_about(effect, &cause.subject) || cause.also.iter().any(|id| is_about(effect, id))
+    let (few, many) = if cause.also.len() < effect.also.len() { (cause, effect) } else { (effect, cause) };
+    few.objects().any(|id| many.is_about(id))
 }
 
 /// A text cut to fit into a sentence.

@@ -1,6 +1,7 @@
 //! What the rules about declared objects share: wording, commands, and the symptoms that a fault in a spec explains.
 
 use crate::diagnose::candidate::workload_key;
+use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_wiring as texts;
 use crate::model::spec::Node;
@@ -21,7 +22,7 @@ pub(crate) const STOPS_PODS: &[Link] = &[
 /// The effect is about a workload of the cause.
 pub(crate) const SAME_WORKLOAD: Because = |cluster, cause, effect| {
     let is_same = |id: &ObjectRef| cause.objects().any(|own| workload_key(cluster, own) == workload_key(cluster, id));
-    effect.objects().any(is_same).then(|| say!(spec_contains_error))
+    (share_object(cause, effect) || effect.objects().any(is_same)).then(|| say!(spec_contains_error))
 };
 
 /// `Deployment web`.

@@ -1,5 +1,7 @@
 //! A cascade of findings → an incident with its impact and its other possible causes.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Finding};
@@ -29,9 +31,10 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     if story.at_risk.is_empty() {
         story.at_risk = cascade.members().filter_map(story_of).map(|it| it.at_risk).find(|it| !it.is_empty()).unwrap_or_default();
     }
-    for rival in reasoned.causes.rivals.iter().filter(|rival| cascade.effects.contains(&rival.effect)) {
+    let mut known: BTreeSet<Phrase> = story.alternatives.iter().cloned().collect();
+    for rival in reasoned.causes.rivals_of(cascade) {
         let sentence = findings.get(rival.effect).zip(findings.get(rival.cause)).map(|(effect, rival)| other_cause(effect, rival));
-        story.alternatives.extend(sentence.filter(|it| !story.alternatives.contains(it)));
+        story.alternatives.extend(sentence.filter(|it| known.insert(it.clone())));
     }
     let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
     // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.

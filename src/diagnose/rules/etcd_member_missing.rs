@@ -29,12 +29,16 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Each missing member has a finding, and each finding quotes the existing ones.
+const MAX_QUOTED_MEMBERS: usize = 9;
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     if input.topology.etcd != EtcdLayout::Stacked {
         return Vec::new();
     }
+    let siblings: Vec<_> = input.topology.control_plane.iter().filter_map(|it| input.pods.get(it.etcd.pod()?)).collect();
     let of_member = |member: &ControlPlaneNode| {
-        let open = finding(input, member)?;
+        let open = finding(input, member, &siblings)?;
         Some(match missing_manifest(input, &member.node) {
             Some(listing) => without_manifest(input, &member.node, listing, open),
             None => open,
@@ -107,18 +111,19 @@ fn node_of<'a>(pod: &'a str, prefix: &str) -> Option<&'a str> {
     pod.strip_prefix(prefix)
 }
 
-fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
+fn finding(cluster: &Cluster, member: &ControlPlaneNode, siblings: &[&Pod]) -> Option<Candidate> {
     let Presence::Absent { expected, list } = &member.etcd else { return None };
     let node = member.node.as_str();
     let total = cluster.topology.control_plane.len();
-    let siblings: Vec<_> = cluster.topology.control_plane.iter().filter_map(|it| cluster.pods.get(it.etcd.pod()?)).collect();
     let api_server = member.api_server.pod().and_then(|id| cluster.pods.get(id));
     let failing = api_server.filter(|pod| pod.is_ready() == Some(false));
     let is_listed = cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some_and(|it| it.command_seen);
     let (sibling, others) = siblings.split_first()?;
     let note = say!(note_existing_member_none, node);
-    let mut evidence =
-        others.iter().fold(Proof::new(pod_line(sibling), note), |proof, pod| proof.and(pod_line(pod), say!(note_existing_member)));
+    let mut evidence = others
+        .iter()
+        .take(MAX_QUOTED_MEMBERS - 1)
+        .fold(Proof::new(pod_line(sibling), note), |proof, pod| proof.and(pod_line(pod), say!(note_existing_member)));
     evidence = evidence.and(*list, say!(note_full_kube, n = siblings.len(), total));
     if let Some(seen) = cluster.nodes.get(node).and_then(|it| it.roles_seen) {
         evidence = evidence.and(seen, say!(note_control_plane, node));

@@ -87,7 +87,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 
 /// The pod's log says that it lost the lease; or it has no log here, but uses the same API server.
 fn lost_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let has_logged = log_findings::is_about(cause, &effect.subject);
+    let has_logged = cause.is_about(&effect.subject);
     let silent = !lost(input).is_empty() && log_findings::worst_line(input, &effect.subject).is_none();
     match (has_logged, silent) {
         (true, _) => Some(say!(log_shows_reason)),

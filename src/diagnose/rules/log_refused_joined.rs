@@ -1,6 +1,6 @@
 //! A program's log says "connection refused", and the Service that it calls has no ready pod.
 
-use crate::diagnose::families::log_findings::{is_about, log_note, log_object};
+use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_log_refused_joined as texts;
@@ -25,7 +25,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-const CALLER: Because = |_, cause, effect| is_about(effect, &cause.subject).then(|| say!(log_shows_service));
+const CALLER: Because = |_, cause, effect| effect.is_about(&cause.subject).then(|| say!(log_shows_service));
 
 /// A program calls a pod directly, and that pod is not ready.
 fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate> {

@@ -1,7 +1,5 @@
 //! Nodes that were marked as unschedulable.
 
-use std::collections::BTreeSet;
-
 use crate::diagnose::families::causal_links::cordoned;
 use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::prelude::*;
@@ -30,15 +28,13 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     if nodes.is_empty() {
         return Vec::new();
     }
-    let (mut waiting, mut names) = (Vec::new(), BTreeSet::new());
+    let (mut waiting, mut blocking, mut others) = (Vec::new(), Vec::new(), nodes);
     for pod in input.noteworthy_pods() {
-        let blocking = blocking_cordons(input, pod);
-        waiting.extend(Some(pod).filter(|_| !blocking.is_empty()));
-        for node in blocking {
-            names.insert(node.id.name.as_str());
-        }
+        let Some(is_blocking) = blocking_cordons(input, pod) else { continue };
+        blocking.extend(others.extract_if(.., |node| is_blocking(node)));
+        waiting.extend(Some(pod).filter(|_| blocking.iter().copied().any(is_blocking)));
     }
-    let (blocking, others): (Vec<&Node>, Vec<&Node>) = nodes.into_iter().partition(|node| names.contains(node.id.name.as_str()));
+    blocking.sort_by_key(|node| &node.id);
     finding(&blocking, &waiting).into_iter().chain(finding(&others, &[])).collect()
 }
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::catalogue::said::Said;
-use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
@@ -17,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Kubelet],
     check,
-    explains: &[Link::new("node-disk-pressure", |_, cause, effect| is_about(effect, &cause.subject).then(|| say!(because)))],
+    explains: &[Link::new("node-disk-pressure", |_, cause, effect| effect.is_about(&cause.subject).then(|| say!(because)))],
     ..Rule::DEFAULT
 };
 

@@ -51,9 +51,7 @@ fn finding(input: &Input<'_>, node: &str) -> Option<Candidate> {
     // If the restarts are the newest times in the text, it does not show how long ago they were.
     let when = if latest < WINDOW_SECS && first.printed_age_secs().is_none() { Wording::default() } else { say!(ago, time = age(latest)) };
     // The kubelet reports it when the boot id of its host has changed.
-    let rebooted = input
-        .events()
-        .find(|it| it.reason == "Rebooted" && it.object.as_ref().is_some_and(|object| object.kind == Kind::Node && object.name == node));
+    let rebooted = input.events_about(&ObjectRef::node(node)).find(|it| it.reason == "Rebooted");
     let near = rebooted.filter(|it| it.age_secs.is_none_or(|age| (age - latest).abs() <= REBOOT_SECS));
     let first_line = Proof::new(pod_line(first), say!(note_restarted_time));
     let mut evidence = rest.iter().fold(first_line, |proof, pod| proof.and(pod_line(pod), Wording::Empty));

@@ -8,7 +8,7 @@ use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;
 use crate::model::query::pods::{on_lost_node, pod_line};
-use crate::model::query::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
+use crate::model::query::services::{Template, is_external_name, may_select_any, pods_beside, selector, stopped_beside};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -37,7 +37,7 @@ struct Neighbours<'a> {
     /// How many pods should run.
     pods: usize,
     has_broken_pod: bool,
-    scaled_to_zero: Vec<&'a Other>,
+    scaled_to_zero: Vec<Template<'a>>,
 }
 
 impl<'a> Neighbours<'a> {
@@ -45,7 +45,7 @@ impl<'a> Neighbours<'a> {
         Self {
             pods: pods_beside(cluster, service).count(),
             has_broken_pod: pods_beside(cluster, service).any(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod)),
-            scaled_to_zero: workloads_beside(cluster, service).filter(|it| is_zero(it)).collect(),
+            scaled_to_zero: stopped_beside(cluster, service),
         }
     }
 }
@@ -114,7 +114,7 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
     }
     let listed = namespace.is_some() && cluster.scope.covering(&Kind::Pod, namespace).is_some();
     // A pod that is not ready, or on a lost node, is the cause, and has a finding of its own.
-    if neighbours.has_broken_pod || may_select_any(cluster, service, neighbours.scaled_to_zero.iter().copied()) {
+    if neighbours.has_broken_pod || may_select_any(cluster, service, &neighbours.scaled_to_zero) {
         return None;
     }
     let name = service.id.name.as_str();

@@ -1,10 +1,9 @@
 //! The workload that a Service selects is scaled to zero.
 
-use crate::base::order::equal_range;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
-use crate::model::query::replicas::selects;
-use crate::model::query::services::{is_external_name, is_zero, pods_beside, selector, selects_pods_of, workloads_beside};
+use crate::model::query::replicas::{matches_pod, shown_selector};
+use crate::model::query::services::{Template, is_external_name, is_zero, pods_beside, selector, workloads_beside};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
@@ -21,25 +20,31 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let kinds = [Kind::Deployment, Kind::ReplicationController, Kind::StatefulSet];
-    let mut stopped: Vec<&Other> = kinds.iter().flat_map(|kind| input.others_of(kind)).filter(|it| is_zero(it)).collect();
-    stopped.sort_by_key(|it| &it.id.namespace);
-    let beside = |service: &Other| equal_range(&stopped, |it| it.id.namespace.cmp(&service.id.namespace));
-    input.others_of(&Kind::Service).filter_map(|service| finding(input, service, beside(service))).collect()
+    let services: Vec<&Other> = input.others_of(&Kind::Service).collect();
+    let mut found = Vec::new();
+    for services in services.chunk_by(|a, b| a.id.namespace == b.id.namespace) {
+        let workloads = services.first().into_iter().flat_map(|it| workloads_beside(input, it));
+        let (stopped, running): (Vec<_>, Vec<_>) = workloads.map(Template::of).partition(|it| is_zero(it.workload));
+        found.extend(services.iter().filter_map(|service| finding(input, service, &stopped, &running)));
+    }
+    found
 }
 
-fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Candidate> {
+fn finding(cluster: &Cluster, service: &Other, stopped: &[Template<'_>], running: &[Template<'_>]) -> Option<Candidate> {
     let (pairs, span) = selector(service).filter(|(pairs, _)| !pairs.is_empty())?;
     let name = service.id.name.as_str();
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
-    let is_selected = |it: &Other| selects_pods_of(cluster, &service.id, it);
-    let zero = stopped.iter().copied().find(|it| is_selected(it).unwrap_or_else(|| named(it)))?;
+    let selector = shown_selector(cluster, &service.id);
+    let is_selected = |it: &Template<'_>| it.matches(selector.as_ref()?);
+    let template = stopped.iter().find(|it| is_selected(it).unwrap_or_else(|| named(it.workload)))?;
+    let zero = template.workload;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);
-    let other = workloads_beside(cluster, service).any(|it| !is_zero(it) && is_selected(it).unwrap_or_else(|| alike(&it.id.name)));
-    let pod = pods_beside(cluster, service).any(|pod| selects(cluster, &service.id, pod).unwrap_or_else(|| alike(&workload_of(pod))));
+    let other = running.iter().any(|it| is_selected(it).unwrap_or_else(|| alike(&it.workload.id.name)));
+    let selects = |pod: &Pod| matches_pod(selector.as_ref()?, pod);
+    let pod = pods_beside(cluster, service).any(|pod| selects(pod).unwrap_or_else(|| alike(&workload_of(pod))));
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() });
     let shown = endpoints.and_then(|it| it.column("summary.endpoints")).or_else(|| service.label("summary.endpoints"));
     let served = shown.is_some_and(|it| !matches!(it.value.as_str(), "" | "<none>"));
@@ -59,7 +64,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Can
     };
     Some(
         draft
-            .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
+            .confidence(if is_selected(template) == Some(true) { Confidence::Likely } else { Confidence::Possible })
             .about(&service.id)
             .also(vec![zero.id.clone()])
             // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.

@@ -20,13 +20,28 @@ pub(crate) enum Resource {
     ShortLines,
     /// What the diagnosis has to explain one by one: failing objects, warning events and errors of kubectl.
     Faults,
+    /// Objects as people write them. Only the diagnosis shows which of them are faults.
+    Manifests,
+    /// What may start another cluster: a list of other nodes, or a further context in the same file.
+    Clusters,
     /// Bytes, as `footprint.rs` estimates them.
     Memory,
 }
 
 impl Resource {
-    const ALL: [Self; 9] =
-        [Self::Objects, Self::Fields, Self::Events, Self::Blocks, Self::Parts, Self::Issues, Self::ShortLines, Self::Faults, Self::Memory];
+    const ALL: [Self; 11] = [
+        Self::Objects,
+        Self::Fields,
+        Self::Events,
+        Self::Blocks,
+        Self::Parts,
+        Self::Issues,
+        Self::ShortLines,
+        Self::Faults,
+        Self::Manifests,
+        Self::Clusters,
+        Self::Memory,
+    ];
 
     /// The limit for all inputs together. The largest cluster that Kubernetes supports has 5,000 nodes and 150,000 pods.
     pub(crate) const fn limit(self) -> usize {
@@ -36,7 +51,8 @@ impl Resource {
             Self::Events | Self::Blocks | Self::Parts => 250_000,
             Self::Issues => 500_000,
             Self::ShortLines => 1_000_000,
-            Self::Faults => 50_000,
+            Self::Faults | Self::Manifests => 50_000,
+            Self::Clusters => 1_000,
             Self::Memory => 1_300 << 20,
         }
     }

@@ -34,7 +34,7 @@ struct ContextChange {
 
 impl Builder {
     pub(crate) fn detach(self) -> Detached {
-        let Self { parts, seen, logs, specs, units, program, first_program, successive: _, is_partial: _, budget: _, failing: _ } = self;
+        let Self { parts, seen, logs, specs, units, program, first_program, successive: _, is_partial: _, budget: _, counted: _ } = self;
         let mut previous = Context::default();
         let mut change = |context: Context| {
             let change = ContextChange {

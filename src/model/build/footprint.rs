@@ -6,7 +6,7 @@ use crate::model::build::observed::Observation;
 use crate::model::details::Fields;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, Pod};
-use crate::model::spec::{Form, Node, Spec};
+use crate::model::spec::{Node, Spec};
 
 /// An output with its command, its origin and its entry in the report.
 pub(super) const PART: usize = 2_000;
@@ -17,8 +17,6 @@ pub(super) const FAULT: usize = 10_000;
 const OBJECT: usize = 1_100;
 /// A spec with a pod template, which also gets links and a card, and often a finding.
 const WORKLOAD: usize = 8_000;
-/// Only the diagnosis shows whether a manifest has mistakes, so room for this many is set aside.
-const MANIFEST_FAULTS: usize = 2;
 /// An entry of a map or a list, without the bytes of its key and value.
 const ENTRY: usize = 130;
 
@@ -43,8 +41,7 @@ pub(super) fn of_observation(what: &Observation) -> usize {
 }
 
 pub(super) fn of_spec(spec: &Spec) -> usize {
-    let faults = if spec.form == Form::Manifest { MANIFEST_FAULTS * FAULT } else { 0 };
-    of_node(&spec.root) + faults + if spec.pod_spec().is_some() { WORKLOAD } else { OBJECT }
+    of_node(&spec.root) + if spec.pod_spec().is_some() { WORKLOAD } else { OBJECT }
 }
 
 fn of_node(node: &Node) -> usize {

@@ -30,6 +30,8 @@ pub(super) struct Specs {
     pub incomplete: Option<Span>,
     /// The size of the last spec, until it is charged to the budget together with its object.
     pub uncharged_bytes: usize,
+    /// The same for the number of manifests.
+    pub uncharged_manifests: usize,
 }
 
 impl Specs {
@@ -79,6 +81,7 @@ impl Specs {
     fn add(&mut self, mut spec: Spec) {
         mask::mask(&mut spec);
         self.uncharged_bytes += footprint::of_spec(&spec);
+        self.uncharged_manifests += usize::from(spec.form == Form::Manifest);
         self.by_sighting.insert(spec.span, spec);
     }
 

@@ -17,8 +17,12 @@ pub(crate) fn shown_selector<'a>(cluster: &'a Cluster, holder: &ObjectRef) -> Op
 
 /// Whether the selector of a Service or budget matches the labels of a pod, even a finished one; `None` unless both are shown.
 pub(crate) fn selects(cluster: &Cluster, holder: &ObjectRef, pod: &Pod) -> Option<bool> {
-    let selector = shown_selector(cluster, holder).filter(|_| !pod.labels.is_empty())?;
-    Some(selector.matches(&|key| pod.labels.get(key).map(String::as_str)))
+    matches_pod(&shown_selector(cluster, holder)?, pod)
+}
+
+/// Whether a selector matches a pod; `None` if the pod's labels are unknown.
+pub(crate) fn matches_pod(selector: &Selector<'_>, pod: &Pod) -> Option<bool> {
+    (!pod.labels.is_empty()).then(|| selector.matches(&|key| pod.labels.get(key).map(String::as_str)))
 }
 
 /// The unfinished pods that a Service selects, without those that only may be in its namespace.

@@ -42,27 +42,47 @@ pub fn is_zero(workload: &Other) -> bool {
 
 /// Whether a Service selects the pods of a workload; `None` if its selector or too many of their labels are unknown.
 pub(crate) fn selects_pods_of(cluster: &Cluster, service: &ObjectRef, workload: &Other) -> Option<bool> {
-    matches_template(&shown_selector(cluster, service)?, workload)
+    Template::of(workload).matches(&shown_selector(cluster, service)?)
 }
 
-/// Whether a selector matches the pod template of a workload; `None` if too few of its labels are known.
-pub(crate) fn matches_template(selector: &Selector<'_>, workload: &Other) -> Option<bool> {
-    let template = workload.labels_at("spec.template.metadata.labels");
-    let is_complete = template.is_some();
-    // The workload's own selector has some of the labels.
-    let (labels, _) = template.or_else(|| workload.labels_at("spec.selector"))?;
-    let label = |key: &str| labels.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
-    if is_complete { Some(selector.matches(&label)) } else { selector.matches_partial(&label) }
+/// The labels of a workload's pods, read once for any number of selectors.
+pub(crate) struct Template<'a> {
+    pub workload: &'a Other,
+    labels: Option<Vec<(&'a str, &'a str)>>,
+    is_complete: bool,
+}
+
+impl<'a> Template<'a> {
+    pub(crate) fn of(workload: &'a Other) -> Self {
+        let template = workload.labels_at("spec.template.metadata.labels");
+        let is_complete = template.is_some();
+        // The workload's own selector has some of the labels.
+        let labels = template.or_else(|| workload.labels_at("spec.selector")).map(|(labels, _)| labels);
+        Self { workload, labels, is_complete }
+    }
+
+    /// Whether a selector matches it; `None` if too few of its labels are known.
+    pub(crate) fn matches(&self, selector: &Selector<'_>) -> Option<bool> {
+        let labels = self.labels.as_ref()?;
+        let label = |key: &str| labels.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
+        if self.is_complete { Some(selector.matches(&label)) } else { selector.matches_partial(&label) }
+    }
+}
+
+/// The workloads in its namespace that are scaled to 0.
+pub(crate) fn stopped_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> Vec<Template<'a>> {
+    workloads_beside(cluster, service).filter(|it| is_zero(it)).map(Template::of).collect()
 }
 
 /// Whether a workload that the Service may select is scaled to 0.
 pub fn scaled_to_zero(cluster: &Cluster, service: &Other) -> bool {
-    may_select_any(cluster, service, workloads_beside(cluster, service).filter(|it| is_zero(it)))
+    may_select_any(cluster, service, &stopped_beside(cluster, service))
 }
 
 /// Whether a Service may select one of these workloads.
-pub(crate) fn may_select_any<'a>(cluster: &Cluster, service: &Other, mut workloads: impl Iterator<Item = &'a Other>) -> bool {
-    workloads.any(|it| selects_pods_of(cluster, &service.id, it) != Some(false))
+pub(crate) fn may_select_any(cluster: &Cluster, service: &Other, templates: &[Template<'_>]) -> bool {
+    let selector = shown_selector(cluster, &service.id);
+    templates.iter().any(|it| selector.as_ref().and_then(|selector| it.matches(selector)) != Some(false))
 }
 
 /// Whether a cloud may provide load balancers.
