@@ -180,8 +180,9 @@ fn refused_by_nodes<'a>(cluster: &'a Cluster, effect: &'a Candidate) -> Option<R
 
 /// The cordoned nodes could take the waiting pods.
 pub fn cordoned(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let nodes = || cause.objects().filter(|id| id.kind == Kind::Node).filter_map(|id| input.nodes.get(&id.name));
-    let blocks = pods(input, effect).filter_map(|pod| blocking_cordons(input, pod)).any(|is_blocking| nodes().any(is_blocking));
+    // One finding has all nodes that keep a pod waiting, so the first of them decides.
+    let first_node = |pod| blocking_cordons(input, pod).and_then(|is_blocking| input.nodes.values().find(|node| is_blocking(node)));
+    let blocks = pods(input, effect).filter_map(first_node).any(|node| cause.is_about(&node.id));
     blocks.then(|| say!(cordoned_node_accepts))
 }
 

@@ -181,11 +181,11 @@ pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&
     let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
     let fits = |node: &Node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false);
     let needs_control_plane = match verdict(cluster, pod, &refusal) {
-        Verdict::Unschedulable => !cluster.nodes.values().any(|node| fits(node) && !node.is_control_plane()),
+        Verdict::Unschedulable => !cluster.nodes.values().any(|node| !node.is_control_plane() && fits(node)),
         Verdict::Insufficient | Verdict::Apart => false,
         _ => return None,
     };
-    Some(move |node: &Node| fits(node) && node.is_control_plane() == needs_control_plane)
+    Some(move |node: &Node| node.is_control_plane() == needs_control_plane && fits(node))
 }
 
 fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {
