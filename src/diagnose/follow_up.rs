@@ -1,5 +1,7 @@
 //! How new output changes earlier findings.
 
+mod index;
+
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
@@ -9,6 +11,7 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity};
+use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
@@ -66,9 +69,10 @@ pub struct Round {
 /// neither prove nor contradict are left out.
 pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first_new: u32) -> Vec<Answer> {
     let new = |span: &Span| span.source.0 >= first_new;
-    let alarms = before.findings.iter().filter(|it| it.severity >= Severity::Warning);
-    let answers: Vec<Answer> = alarms.filter_map(|was| answer(was, before, cluster, after, &new)).collect();
-    if answers.is_empty() { found(before, after, &new).into_iter().collect() } else { answers }
+    let alarms = before.findings.iter().enumerate().filter(|(_, it)| it.severity >= Severity::Warning);
+    let (earlier, later) = (Index::new(before), Index::new(after));
+    let answers: Vec<Answer> = alarms.filter_map(|(at, _)| answer(at, &earlier, cluster, &later, &new)).collect();
+    if answers.is_empty() { found(&earlier, after, &new).into_iter().collect() } else { answers }
 }
 
 /// Turns the user's yes or no about a suggested command into an answer. A no proposes the alternative cause at index `number`.
@@ -93,35 +97,29 @@ pub fn answered_by_hand(
 }
 
 /// The most severe fault that only the new texts show.
-fn found(before: &Diagnosis, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
+fn found(before: &Index<'_>, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
     let roots = after.incidents.iter().filter_map(|it| after.findings.get(it.root));
-    let mut fresh = roots.filter(|it| !is_known(before, it));
+    let mut fresh = roots.filter(|it| !before.contains(it));
     let (it, line) = fresh.find_map(|it| Some((it, it.evidence.iter().next().filter(|line| new(&line.span))?)))?;
     Some(Answer { outcome: Outcome::Found, was: it.title.clone(), now: None, before: line.clone(), after: line.clone() })
 }
 
-fn is_known(before: &Diagnosis, it: &Finding) -> bool {
-    before.findings.iter().any(|old| old.rule == it.rule && old.subject == it.subject)
-}
-
-fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
+fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_>, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
+    let was = before.diagnosis.findings.get(was_at)?;
     let first = was.evidence.iter().next()?.clone();
     let make_answer = |outcome, now: Option<Phrase>, decides: Evidence| {
         Some(Answer { outcome, was: was.title.clone(), now, before: first.clone(), after: decides })
     };
     let fresh = |finding: &Finding| finding.evidence.iter().find(|it| new(&it.span)).cloned();
     let same = |it: &Finding| it.rule == was.rule && (it.subject == was.subject || it.also.contains(&was.subject));
-    let known = |it: &Finding| is_known(before, it);
-    if let Some(at) = after.findings.iter().position(same) {
-        let now = after.findings.get(at)?;
+    if let Some((at, now)) = after.about(&was.subject).find(|(_, it)| it.rule == was.rule) {
         if was.confidence < now.confidence && now.confidence > Confidence::Possible {
             return make_answer(Outcome::Confirmed, (now.title != was.title).then(|| now.title.clone()), fresh(now)?);
         }
         // A new cause, or one that was a separate incident.
-        let was_at = before.findings.iter().position(|it| it == was)?;
         let is_same_cause =
-            |root: &Finding| cause_of(before, was_at).is_some_and(|old| old.rule == root.rule && old.subject == root.subject);
-        if let Some(root) = cause_of(after, at).filter(|root| !is_same_cause(root)) {
+            |root: &Finding| before.cause_of(was_at).is_some_and(|old| old.rule == root.rule && old.subject == root.subject);
+        if let Some(root) = after.cause_of(at).filter(|root| !is_same_cause(root)) {
             return make_answer(Outcome::Explained, Some(root.title.clone()), fresh(root).or_else(|| fresh(now))?);
         }
         // The same finding is more specific if it has a new kind of evidence or a different fix. Changed numbers alone do not count.
@@ -131,19 +129,19 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
         return (has_same_objects && is_more_exact).then(|| make_answer(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
     }
     let health: Vec<Health> = was.objects().map(|id| health_now(cluster, id)).collect();
-    let alarms = || after.findings.iter().enumerate().filter(|(_, it)| it.severity >= Severity::Warning);
-    let about = |id: &ObjectRef| alarms().find(|(_, it)| id.kind != Kind::Cluster && !known(it) && it.objects().any(|own| own == id));
-    let about_cluster = || alarms().find(|(_, it)| it.subject == was.subject && !known(it));
+    let alarms = |id: &ObjectRef| after.about(id).filter(|(_, it)| it.severity >= Severity::Warning);
+    let about = |id: &ObjectRef| alarms(id).take_while(|_| id.kind != Kind::Cluster).find(|(_, it)| !before.contains(it));
+    let about_cluster = || alarms(&was.subject).find(|(_, it)| it.subject == was.subject && !before.contains(it));
     // Another rule now reports the same objects. If they are healthy again, it is only a remark about the past.
     if let Some((at, now)) = was.objects().take(MAX_COMPARED_OBJECTS).find_map(about).or_else(about_cluster) {
-        let root = cause_of(after, at).unwrap_or(now);
+        let root = after.cause_of(at).unwrap_or(now);
         if let Some(decides) = fresh(root).or_else(|| fresh(now)) {
             let is_healthy = health.iter().all(|it| *it == Health::Healthy);
             let is_over = was.confidence == Confidence::Certain && is_healthy && root.severity < Severity::Critical;
             return make_answer(if is_over { Outcome::Over } else { Outcome::Explained }, Some(root.title.clone()), decides);
         }
     }
-    if after.dismissed.iter().any(|it| same(&it.finding)) {
+    if after.diagnosis.dismissed.iter().any(|it| same(&it.finding)) {
         return None;
     }
     // The new list of nodes disproves the suspected shared node, whatever the state of the pods.
@@ -157,7 +155,7 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     }
     // A finding that disappears while its objects are still harmed has not recovered.
     let is_still_critical = |it: &Finding| it.severity == Severity::Critical && it.subject == was.subject;
-    if health.contains(&Health::Harmed) || alarms().any(|(_, it)| is_still_critical(it)) {
+    if health.contains(&Health::Harmed) || alarms(&was.subject).any(|(_, it)| is_still_critical(it)) {
         return None;
     }
     if let Some(line) = replaced(cluster, was, new) {
@@ -177,7 +175,8 @@ fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Op
         return None;
     }
     let of: BTreeSet<_> = pods.into_iter().map(ObjectRef::workload).collect();
-    let next: Vec<&Pod> = cluster.pods.values().filter(|it| of.contains(&it.id.workload())).collect();
+    let alike = of.iter().flat_map(|(namespace, workload)| cluster.pods_starting(*namespace, workload));
+    let next: Vec<&Pod> = alike.filter(|it| of.contains(&it.id.workload())).collect();
     if next.iter().any(|it| it.is_ready() != Some(true)) {
         return None;
     }
@@ -185,12 +184,6 @@ fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Op
     let list = || cluster.scope.listings.iter().filter(|it| it.kind == Kind::Pod).map(|it| &it.span).find(|span| new(span));
     let span = row.or_else(list)?;
     Some(Evidence { span: *span, note: phrase!("the old pods are gone from the newer list", "新列表中已经没有这些旧 Pod") })
-}
-
-/// The root of the incident in which a finding is an effect.
-fn cause_of(diagnosis: &Diagnosis, at: usize) -> Option<&Finding> {
-    let incident = diagnosis.incidents.iter().find(|it| it.effects.iter().any(|effect| effect.finding == at))?;
-    diagnosis.findings.get(incident.root)
 }
 
 /// The health of an object. A pod on a lost node keeps its last reported status, which proves nothing.

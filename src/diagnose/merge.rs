@@ -189,9 +189,9 @@ fn yield_to_meanings(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut 
         };
         let declared = chain.outer.entry.rule.split_whitespace().flat_map(|id| index.with_id(id)).filter_map(|at| candidates.get(*at));
         // An entry without a pattern only says that something is wrong.
-        let known = index.about(cluster, &candidate.subject).iter().filter_map(|at| candidates.get(*at));
-        let known =
-            known.filter(|it| candidate.subject.kind != Kind::Cluster && !has_pattern(candidate) && has_pattern(it) && it.is_alarm());
+        let object = Some(&candidate.subject).filter(|id| id.kind != Kind::Cluster && !has_pattern(candidate));
+        let known = object.into_iter().flat_map(|id| index.about(cluster, id)).filter_map(|at| candidates.get(*at));
+        let known = known.filter(|it| has_pattern(it) && it.is_alarm());
         declared.filter(is_same).chain(known).next().map(|it| it.id)
     };
     let verdicts: Vec<Option<&str>> = candidates.iter().map(better).collect();

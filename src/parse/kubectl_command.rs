@@ -6,7 +6,7 @@ use crate::parse::cell::is_name;
 
 /// A parsed kubectl command.
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct KubectlCommand {
     /// The program, as typed: `kubectl`, `oc`, `helm`; empty if no command is visible.
     pub program: String,

@@ -153,6 +153,19 @@ fn many_clusters_stop_reading_but_repeated_outputs_of_one_do_not() {
 }
 
 #[test]
+fn only_the_last_of_many_lists_keeps_its_pods() {
+    for old_lists in [1, 100] {
+        let other = table("db", 1).replace("shop", "data");
+        let mut session = Session::default();
+        session.follow();
+        session.add("loop.txt", [other, table("web", 2).repeat(old_lists), table("web", 1).repeat(101 - old_lists)].concat().into_bytes());
+        let report = session.analyze();
+        let names: Vec<&str> = report.cluster.pods.keys().map(|it| it.name.as_str()).collect();
+        assert_eq!(names, ["db-0", "web-0"], "{old_lists} lists with the deleted pod");
+    }
+}
+
+#[test]
 fn short_lines_stop_reading() {
     let mut session = Session::default();
     session.add("pods.txt", table("web", 3).into_bytes());

@@ -15,6 +15,9 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::group_name;
 
+/// A card that is placed by counting lists the pods of all nodes, so with more nodes their product is drawn once.
+const MAX_COUNTED_NODES: usize = 200;
+
 /// Pods grouped by role (unrecognised ones last), product or namespace, and workload.
 type PodsByWorkload<'a> = BTreeMap<Key<'a>, Vec<&'a Pod>>;
 type Key<'a> = (bool, Option<Role>, String, &'a str);
@@ -41,8 +44,8 @@ pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
         return Some(node.to_owned());
     }
     let is_static = pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
-    let fits = |name: &&String| pod.id.name.strip_suffix(name.as_str()).is_some_and(|rest| rest.ends_with('-'));
-    names.iter().filter(|_| is_static).filter(fits).max_by_key(|name| name.len()).cloned()
+    let mut endings = pod.id.name.match_indices('-').filter_map(|(at, _)| pod.id.name.get(at + 1..));
+    endings.find(|name| is_static && names.contains(*name)).map(str::to_owned)
 }
 
 /// Assigns every pod that is not in `drawn` yet. Nodes in `small` have no room for cards.
@@ -132,7 +135,11 @@ fn countable(report: &Ranked<'_>, pods: &[&Pod], nodes: usize) -> bool {
     let listed = pods.iter().all(|pod| scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some());
     let mut ranks = pods.iter().map(|pod| pod_health(report, pod));
     let first = ranks.next();
-    nodes > 0 && pods.len() == nodes && listed && scope.covers_all(&Kind::Node) && ranks.all(|rank| Some(rank) == first)
+    (1..=MAX_COUNTED_NODES).contains(&nodes)
+        && pods.len() == nodes
+        && listed
+        && scope.covers_all(&Kind::Node)
+        && ranks.all(|rank| Some(rank) == first)
 }
 
 fn counted(report: &Ranked<'_>, pods: &[&Pod], product: &str, node: &str) -> Card {

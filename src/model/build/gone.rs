@@ -11,6 +11,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::{Listing, Reach};
 
+/// A loop can print thousands of lists, so each is compared only with the next few and the last.
+const MAX_NEXT_LISTS: usize = 32;
+
 /// A complete list of pods, and their ages. kubectl prints pods in order, so sorted vectors are the cheapest maps to build.
 struct List<'a> {
     part: u32,
@@ -27,9 +30,8 @@ pub(super) fn forget(seen: &mut Vec<Observed>, parts: &Parts, successive: bool) 
     if gone.is_empty() {
         return;
     }
-    let logged = |namespace: Option<&str>, name: &str| {
-        gone.iter().any(|it| it.name == name && (namespace.is_none() || it.namespace.as_deref() == namespace))
-    };
+    let names: BTreeSet<_> = gone.iter().flat_map(|it| [(None, it.name.as_str()), (it.namespace.as_deref(), &it.name)]).collect();
+    let logged = |namespace: Option<&str>, name: &str| names.contains(&(namespace, name));
     seen.retain(|it| match &it.what {
         Observation::Log(log) => !log.name.as_deref().is_some_and(|name| logged(log.namespace.as_deref(), name)),
         what => !what.object().is_some_and(|id| gone.contains(id)),
@@ -39,16 +41,19 @@ pub(super) fn forget(seen: &mut Vec<Observed>, parts: &Parts, successive: bool) 
 fn gone(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
     let lists = lists(seen);
     let mut gone = BTreeSet::new();
+    let mut by_reach: BTreeMap<&Reach, Vec<&List<'_>>> = BTreeMap::new();
+    for list in &lists {
+        by_reach.entry(&list.listing.reach).or_default().push(list);
+    }
     for old in &lists {
-        for new in lists.iter().filter(|it| it.part != old.part) {
-            let order = parts.repeated(old.part, new.part);
-            if order.unwrap_or_else(|| old.part.cmp(&new.part)) != Ordering::Less {
-                continue;
-            }
+        let namespaces: BTreeSet<_> = old.pods.keys().map(|id| &id.namespace).collect();
+        let reaches = namespaces.into_iter().map(|it| it.clone().map_or(Reach::Unknown, Reach::Namespace)).chain([Reach::All]);
+        for new in reaches.filter_map(|it| by_reach.get(&it)).flat_map(|all| later_lists(old, all)) {
             // A list of another namespace or another cluster is not a rerun of the same list.
-            let same_place = old.pods.keys().any(|it| new.pods.contains_key(*it));
-            let again = order.is_some() && (same_place || new.listing.reach != Reach::Unknown);
-            let missing = old.pods.iter().filter(|(id, _)| covers(new.listing, id) && !new.pods.contains_key(*id));
+            let (few, many) = if old.pods.len() < new.pods.len() { (old, new) } else { (new, old) };
+            let same_place = few.pods.keys().any(|it| many.pods.contains_key(*it));
+            let again = parts.repeated(old.part, new.part).is_some() && (same_place || new.listing.reach != Reach::Unknown);
+            let missing = old.pods.part(&|id| compare_with_reach(id, new.listing)).filter(|(id, _)| !new.pods.contains_key(*id));
             let missing: Vec<(&&ObjectRef, &Option<i64>)> = missing.collect();
             let fresh = if missing.is_empty() || again || !same_place { BTreeMap::new() } else { fresh(old, new) };
             // A younger pod of the same workload has taken its place.
@@ -61,15 +66,25 @@ fn gone(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
     gone
 }
 
+/// The next lists after `old`, and the last one. `all` is in the order of reading.
+fn later_lists<'l, 'a>(old: &List<'_>, all: &'l [&'l List<'a>]) -> impl Iterator<Item = &'l List<'a>> + use<'l, 'a> {
+    let mut later = all.iter().skip(all.partition_point(|it| it.part <= old.part));
+    let last = later.next_back();
+    later.take(MAX_NEXT_LISTS).chain(last).copied()
+}
+
 /// The pods that the same command, run again in the same terminal, no longer lists, and whose workload is healthy there.
 fn replaced(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
     let lists = lists(seen);
     let mut gone = BTreeSet::new();
+    let run = |list: &List<'_>| {
+        let part = parts.get(list.part).filter(|it| it.context.command_seen)?;
+        Some((part.first.source, &part.context.asked))
+    };
+    let mut last_runs = BTreeMap::new();
+    last_runs.extend(lists.iter().filter_map(|list| Some((run(list)?, list))));
     for old in lists.iter().filter(|it| it.healthy.values().any(|healthy| !healthy)) {
-        let is_rerun = |new: &&List<'_>| {
-            parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less)
-        };
-        let Some(new) = lists.iter().rfind(is_rerun) else { continue };
+        let Some(new) = run(old).and_then(|it| last_runs.get(&it)) else { continue };
         for id in old.pods.keys().filter(|id| !new.pods.contains_key(**id) && new.healthy.get(&id.workload()) == Some(&true)) {
             gone.insert((*id).clone());
         }
@@ -104,11 +119,12 @@ fn lists(seen: &[Observed]) -> Vec<List<'_>> {
     lists
 }
 
-fn covers(listing: &Listing, pod: &ObjectRef) -> bool {
+/// `Equal` for the pods that a list covers.
+fn compare_with_reach(pod: &ObjectRef, listing: &Listing) -> Ordering {
     match &listing.reach {
-        Reach::All => true,
-        Reach::Namespace(it) => pod.namespace.as_ref() == Some(it),
-        Reach::Unknown => pod.namespace.is_none(),
+        Reach::All => Ordering::Equal,
+        Reach::Namespace(it) => pod.namespace.as_ref().cmp(&Some(it)),
+        Reach::Unknown => pod.namespace.cmp(&None),
     }
 }
 
