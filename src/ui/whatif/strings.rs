@@ -9,6 +9,11 @@ pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");
 pub const WEAK: Text = text!("Single points of failure", "单点故障");
 pub const NONE: Text =
     text!("Based on this text, no single failure takes down a workload.", "就文本所示，没有任何单点故障会使工作负载不可用。");
+#[cfg(feature = "web")]
+pub(super) const UNRANKED: Text = text!(
+    "Not checked: this text is an excerpt, or has too many nodes. Run `porthole whatif` on the full output to find single points of failure.",
+    "未检查：这份文本只是节选，或节点过多。请对完整输出执行 `porthole whatif` 来查找单点故障。"
+);
 pub const CHOOSE: Text = text!("Choose what fails", "选择故障对象");
 pub const NODE_ACTION: Text = text!("What happens to the node", "对节点的操作");
 pub const OR_STOP: Text = text!("Or stop a component", "或停止一个组件");

@@ -211,7 +211,7 @@ fn weak(app: &App, limit: usize) -> Html {
     let points = &analysis.brief.weak;
     html! {
         <>
-            if points.is_empty() { <p>{ app.t(strings::NONE) }</p> }
+            if points.is_empty() { <p>{ prose(app.t(if analysis.brief.is_unranked { strings::UNRANKED } else { strings::NONE })) }</p> }
             <ul class="whatif-weak">
                 { for points.iter().take(limit).map(|it| html! {
                     <li>

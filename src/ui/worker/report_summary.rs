@@ -44,6 +44,8 @@ pub struct ReportSummary<'a> {
     pub shown: usize,
     /// Single failures that would take something down, the worst first.
     pub weak: Vec<Point>,
+    /// Whether no failure was simulated, so that an empty `weak` proves nothing.
+    pub is_unranked: bool,
     /// Whether the cluster has no nodes and no pods.
     pub empty: bool,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
@@ -59,6 +61,7 @@ pub struct ReportSummary<'a> {
 impl<'a> ReportSummary<'a> {
     pub fn new(report: &'a Report) -> Self {
         let is_excerpt = is_excerpt(&report.sources);
+        let is_unranked = is_excerpt || report.cluster.nodes.len() > MOST;
         let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
         Self {
             sources: Cow::Borrowed(&report.sources),
@@ -70,7 +73,8 @@ impl<'a> ReportSummary<'a> {
             handles: report.clusters().into_iter().filter_map(|(cluster, _)| cluster.handle().map(str::to_owned)).collect(),
             called: export_name(&report.cluster),
             shown: report.shown,
-            weak: if is_excerpt || report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
+            is_unranked,
+            weak: if is_unranked { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
@@ -92,4 +96,20 @@ fn export_name(cluster: &Cluster) -> String {
 fn timeline_namespaces(cluster: &Cluster) -> Vec<Option<String>> {
     let all: BTreeSet<Option<String>> = all_moments(cluster).into_iter().map(|(id, _)| id.namespace).collect();
     all.into_iter().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{MOST, ReportSummary};
+    use crate::session::Session;
+
+    #[test]
+    fn a_cluster_that_is_too_large_to_rank_is_marked() {
+        for (nodes, is_unranked) in [(3, false), (MOST + 1, true)] {
+            let rows: Vec<String> = (0..nodes).map(|at| format!("n{at:03}   Ready    <none>   9d    v1.31.0\n")).collect();
+            let mut session = Session::default();
+            session.add("nodes.txt", format!("NAME   STATUS   ROLES    AGE   VERSION\n{}", rows.concat()).into_bytes());
+            assert_eq!(ReportSummary::new(&session.analyze()).is_unranked, is_unranked, "{nodes} nodes");
+        }
+    }
 }
