@@ -25,6 +25,8 @@ mod calls;
 mod library_647526c7;
 #[path = "released/d0b3e55/library.rs"]
 mod library_d0b3e55;
+#[path = "released/de44c01f/library.rs"]
+mod library_de44c01f;
 #[path = "released/f09e732/library.rs"]
 mod library_f09e732;
 #[path = "released/f09e732/removed.rs"]

@@ -22,6 +22,7 @@ fn answer(case: &Value, link: &str) -> Value {
     let output = child.wait_with_output().expect("the program ends");
     let mut fields = BTreeMap::new();
     if let Ok(report @ Value::Object(_)) = serde_json::from_slice(&output.stdout) {
+        assert_ne!(report["result"]["isError"], true, "an MCP tool refuses {}", case["stdin"]);
         note(&report, "", &mut fields);
     }
     json!({ "exit": output.status.code(), "prints": !output.stdout.is_empty(), "fields": fields })
