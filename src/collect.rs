@@ -4,6 +4,7 @@
 //! `last-applied-configuration`, which holds the values of a Secret that was created with `kubectl apply`.
 
 pub mod follow_up;
+pub(crate) mod kuberc;
 pub(crate) mod logs;
 pub mod query;
 pub mod resources;

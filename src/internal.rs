@@ -3,6 +3,7 @@
 //!
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
 
+pub use crate::collect::kuberc::kuberc_overrides;
 pub use crate::collect::logs::{MAX_SAMPLED_WORKLOADS, is_absent, unread_logs};
 pub use crate::collect::table::table_of;
 pub use crate::export::compose::assistant::{ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
@@ -12,6 +13,8 @@ pub use crate::export::json::handbook::{explanation_json, rules_json};
 pub use crate::export::json_text::json_text;
 pub use crate::export::short_comparison::short_comparison;
 pub use crate::layout::scene::face::{Face, Symbol};
+pub use crate::link::message::{FoundLink, find_link};
+pub use crate::link::page_url::page_url;
 pub use crate::link::scope::{Scope, shareable_session};
 pub use crate::model::calls::{calls, references};
 pub use crate::ui::diagram::poster::Poster;
@@ -29,4 +32,14 @@ pub const REPORT_SCHEMA: &str = include_str!("export/json/report.schema.json");
 /// Whether a report is about the link for one incident.
 pub fn is_incident_excerpt(report: &crate::report::Report) -> bool {
     crate::report::excerpt::Totals::carried_by(&report.sources).is_some()
+}
+
+/// Sets how many bytes of memory what is read may take, by its estimate.
+pub fn limit_memory(session: &mut crate::session::Session, bytes: usize) {
+    session.max_memory = Some(bytes);
+}
+
+/// Whether a report judged nothing, because all its manifests need a renderer.
+pub fn has_only_unrendered(report: &crate::report::Report) -> bool {
+    crate::session::has_only_unrendered(&report.sources)
 }

@@ -8,10 +8,14 @@ pub mod contents;
 pub mod excerpt;
 mod free_text;
 mod incidents;
+#[cfg(feature = "internal")]
+pub(crate) mod message;
 pub mod names;
 pub mod notes;
 #[cfg(feature = "internal")]
 mod one_incident;
+#[cfg(feature = "internal")]
+pub(crate) mod page_url;
 pub mod qr;
 mod reduce;
 pub mod review;

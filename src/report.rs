@@ -67,7 +67,7 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockReport {
     /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`,
-    /// `top`, `answer`, `unrendered` or `unknown`.
+    /// `top`, `answer`, `unrendered`, `kustomization` or `unknown`.
     pub format: String,
     /// Plural kind, where the block is about one.
     pub resource: Option<String>,

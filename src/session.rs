@@ -1,6 +1,8 @@
 //! A session holds the user's inputs and analyses them together.
 
+mod kustomize;
 mod masked;
+pub(crate) mod preview;
 mod progress;
 mod quote;
 mod reading;
@@ -26,7 +28,7 @@ use crate::ingest::sources::{STEP, Source, lines_of};
 use crate::ingest::unpack::{Limits, unpack_with};
 use crate::ingest::window::Window;
 use crate::model::build::Builder;
-use crate::model::build::budget::Amounts;
+use crate::model::build::budget::{Amounts, Resource};
 use crate::model::cluster::Cluster;
 use crate::model::provenance::Unrendered;
 use crate::parse::correction::Correction;
@@ -60,6 +62,8 @@ pub struct Session {
     stopped_at: Option<usize>,
     /// Why reading stopped in the session that this one is a copy of.
     inherited_notices: Vec<Phrase>,
+    /// Replaces the default limit for memory, in bytes.
+    pub(crate) max_memory: Option<usize>,
 }
 
 /// A file or a paste.
@@ -81,9 +85,9 @@ impl Session {
         self.successive = true;
     }
 
-    /// An empty session with the same decoder.
+    /// An empty session with the same decoder and limits.
     pub fn another(&self) -> Self {
-        Self { gb18030: self.gb18030, ..Self::default() }
+        Self { gb18030: self.gb18030, max_memory: self.max_memory, ..Self::default() }
     }
 
     /// Numbers the sources from `first`, so that their spans do not collide with those of another session.
@@ -165,12 +169,24 @@ impl Session {
         let unread_lines = unread_lines(&sources);
         let unrendered = unrendered(&sources, self.first);
         let diagnose = self.diagnoser(&sources);
-        let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
+        let mut clusters = builder.clusters(&digests);
+        let has_roots = clusters.iter().any(|cluster| cluster.provenance.is_kustomization);
+        if has_roots && unrendered.is_empty() {
+            clusters.retain(|cluster| !cluster.provenance.origins.is_empty());
+        }
+        let mut judged = Vec::new();
+        for mut cluster in clusters {
             cluster.provenance.unread_lines = unread_lines;
-            cluster.provenance.unrendered.clone_from(&unrendered);
+            if !cluster.provenance.is_kustomization {
+                cluster.provenance.unrendered.clone_from(&unrendered);
+            }
             let diagnosis = diagnose(&cluster);
-            (cluster, diagnosis)
-        });
+            judged.push((cluster, diagnosis));
+        }
+        if has_roots {
+            judged.sort_by_key(|(_, diagnosis)| diagnosis.incidents.is_empty());
+        }
+        let mut clusters = judged.into_iter();
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
         let others = clusters.collect();
         Report { sources, cluster, diagnosis, others, shown: 0 }
@@ -183,12 +199,16 @@ impl Session {
         #[cfg(target_arch = "wasm32")]
         let threads = 1;
         let buffered = self.inputs.iter().filter(|it| it.origin.is_buffered()).map(|it| it.origin.size()).sum();
-        self.read_with(threads, Amounts::default().beside(buffered))
+        self.read_with(threads, Amounts::with_memory(self.max_memory()).beside(buffered))
+    }
+
+    fn max_memory(&self) -> usize {
+        self.max_memory.unwrap_or(Resource::Memory.limit())
     }
 
     fn read_with(&mut self, threads: usize, limits: Amounts) -> (Builder, Vec<SourceReport>) {
         self.sources.clear();
-        let settings = Settings { corrections: &self.corrections, gb18030: self.gb18030 };
+        let settings = Settings { corrections: &self.corrections, gb18030: self.gb18030, max_memory: self.max_memory() };
         let progress = Progress::new(self.on_progress.as_mut(), self.inputs.iter().map(|it| it.origin.size()).sum());
         let read = |selection: Selection| {
             let mut reading = Reading::new(settings, Builder::new(self.successive), self.first, limits, selection);
@@ -213,6 +233,7 @@ impl Session {
         let of_gaps = stop::gap_notice(reading.builder.collection_gaps()).filter(|it| !self.inherited_notices.contains(it));
         reading.notices.extend(of_gaps.map(|notice| (last, notice)));
         reading.builder.is_partial = !reading.notices.is_empty();
+        reading.notices.extend(stop::fold_notice(reading.folded_events).map(|notice| (last, notice)));
         reading.add_notices();
         (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);
         (reading.builder, reading.reports)
@@ -320,6 +341,14 @@ fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered> {
         Some(Unrendered { renderer: renderer(&source.name)?, folder: source.name.rsplit_once('/')?.0.to_owned(), span })
     };
     markers.filter_map(of_marker).collect()
+}
+
+/// Whether charts or overlays were skipped, and nothing else was understood.
+#[cfg(feature = "internal")]
+pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
+    let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
+    formats.clone().any(|format| format == UNRENDERED)
+        && formats.all(|format| matches!(format, UNRENDERED | text::KUSTOMIZATION | "unknown"))
 }
 
 fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {

@@ -267,7 +267,26 @@
   };
 
   // Deletes everything that the page has stored. Afterwards, this page only stores sessions that the user saves explicitly.
+  // The address of the team's hosted page. Where localStorage is denied, it lasts until a reload.
+  let pageUrl = '';
+  porthole.pageUrl = function () {
+    try {
+      return pageUrl || localStorage.getItem(PREFIX + 'page url') || '';
+    } catch (_) {
+      return '';
+    }
+  };
+  porthole.setPageUrl = function (url) {
+    try {
+      if (url) localStorage.setItem(PREFIX + 'page url', url);
+      else localStorage.removeItem(PREFIX + 'page url');
+    } catch (_) {
+      pageUrl = url;
+    }
+  };
+
   porthole.wipe = function () {
+    porthole.setPageUrl('');
     wiped = true;
     write('memo', '');
     for (const id of held()) write(id, '');

@@ -9,15 +9,18 @@ pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj sv
     hpa pdb quota limits rc leases ingressclasses volumeattachments csidrivers roles rolebindings clusterroles clusterrolebindings \
     apiservices validatingwebhookconfigurations mutatingwebhookconfigurations csr priorityclasses runtimeclasses";
 
-/// The custom resources that are listed if the cluster has them, in any API group or in one that starts as given. Others are left out,
+/// The custom resources that are listed if the cluster has them, in any API group. Others are left out,
 /// because they can be huge or hold credentials. An OpenShift Route, for example, can contain a private key.
 pub(super) const CUSTOM: &str = "gatewayclasses gateways httproutes grpcroutes tcproutes tlsroutes udproutes referencegrants \
     virtualservices destinationrules authorizationpolicies peerauthentications ingressroutes ipaddresspools l2advertisements \
-    bgpadvertisements networkpolicies.crd globalnetworkpolicies.crd ciliumnetworkpolicies ciliumclusterwidenetworkpolicies \
+    bgpadvertisements listenersets xlistenersets nodepools deviceclasses resourceclaims resourceclaimtemplates resourceslices \
     certificates issuers clusterissuers externalsecrets scaledobjects \
     servicemonitors podmonitors volumesnapshots applications rollouts kustomizations helmreleases gitrepositories nodeclaims clusteroperators";
 
-/// A resource that may be listed or described. It can only be built from the two lists above, so it is never `secrets`.
+/// Every resource whose name ends like this is listed too, because any of them can block a connection.
+pub(super) const POLICIES: &str = "networkpolicies";
+
+/// A resource that may be listed or described. It can only be built from the lists above, so it is never `secrets`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Resource {
     name: String,
@@ -35,7 +38,10 @@ impl Resource {
         let served: Vec<(Kind, &str)> = api_resources.lines().map(str::trim).map(|name| (Kind::parse(name), name)).collect();
         let is_served = |kind: &Kind| served.iter().any(|(it, _)| it == kind);
         let built_in = BUILT_IN.split(' ').map(Kind::parse).filter(|kind| is_served(kind) || !is_served(&Kind::Pod));
-        let is_custom = |name: &str| CUSTOM.split(' ').any(|it| name.strip_prefix(it).is_some_and(|rest| rest.starts_with('.')));
+        let is_custom = |name: &str| {
+            let Some((plural, group)) = name.split_once('.') else { return false };
+            CUSTOM.split(' ').any(|custom| custom == plural) || plural.ends_with(POLICIES) && group != "networking.k8s.io"
+        };
         let custom = served.iter().filter(|(_, name)| is_custom(name) && is_name(name));
         built_in.map(Self::of_kind).chain(custom.map(|(_, name)| Self { name: (*name).to_owned(), kind: without_group(name) })).collect()
     }

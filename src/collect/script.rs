@@ -4,9 +4,10 @@
 //! logs of pods that are not ready, and the recent log of one ready pod of each workload. They leave no function or variable behind, and
 //! avoid names such as `k`, which are common aliases.
 
+use crate::collect::kuberc::{NO_LABELS, ONE_NAMESPACE, RAW};
 use crate::collect::logs::MAX_SAMPLED_WORKLOADS;
 use crate::collect::query::{LOG_LINES, READYZ, RECENT};
-use crate::collect::resources::{BUILT_IN, CUSTOM};
+use crate::collect::resources::{BUILT_IN, CUSTOM, POLICIES};
 use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 
 /// The file that the scripts write.
@@ -38,7 +39,7 @@ impl Shell {
 
     /// The line that writes [`FILE`].
     pub fn script(self) -> String {
-        let custom = format!("^({})[.]", CUSTOM.replace(' ', "|"));
+        let custom = format!("^([a-z]*{POLICIES}|{})[.]", CUSTOM.replace(' ', "|"));
         let logs = format!("--all-containers --prefix --ignore-errors {COLLECTOR_LOG_OPTIONS}");
         let (whole, recent) = (format!("--tail={LOG_LINES}"), RECENT.join(" "));
         let statements: &[&str] = match self {
@@ -46,14 +47,15 @@ impl Shell {
                 // A sign-in prompt must reach the terminal, not the file.
                 "(kubectl version >&2",
                 r#"ph() { echo "kubectl $*" >&2; echo "\$ kubectl $*"; kubectl "$@" 2>&1; }"#,
-                "ph_list() { ph get $1 -A -o json || ph get $1 -o json; }",
-                &format!("ph_pods() {{ kubectl get pods $1 {PODS} 2>/dev/null; }}"),
+                &format!("ph_list() {{ ph get $1 -A -o json {NO_LABELS} || ph get $1 -o json {NO_LABELS} {ONE_NAMESPACE}; }}"),
+                &format!("ph_pods() {{ kubectl get pods $1 {PODS} {NO_LABELS} 2>/dev/null; }}"),
                 &format!("ph_logs() {{ ph logs -n $n $p {logs} \"$@\"; }}"),
-                &format!("ph version || exit; ph get '{READYZ}'; ph cluster-info"),
+                "kubectl config current-context >/dev/null 2>&1 && ph config current-context",
+                &format!("ph version || exit; ph get '{READYZ}' {RAW}; ph cluster-info"),
                 &format!("for r in {BUILT_IN}; do ph_list $r; done; c='{custom}'"),
                 "for r in $(kubectl api-resources --verbs=list -o name); do [[ $r =~ $c ]] && ph_list $r; done; i=0; j=0; l=",
                 &format!(
-                    "{{ ph_pods -A || ph_pods; }} | while read -r n p r c g; do if [[ $r = *false* ]]; then ((i++ < {MAX_PODS})) || continue"
+                    "{{ ph_pods -A || ph_pods {ONE_NAMESPACE}; }} | while read -r n p r c g; do if [[ $r = *false* ]]; then ((i++ < {MAX_PODS})) || continue"
                 ),
                 &format!("ph_logs {whole}; [[ $c = *[1-9]* ]] && ph_logs {whole} --previous"),
                 &format!(
@@ -67,13 +69,16 @@ impl Shell {
                 r#"function ph { Write-Host "kubectl $args"; "`$ kubectl $args""#,
                 // PowerShell can deliver an error in the middle of the output, which would break the JSON.
                 r#"$out, $err = @(kubectl @args 2>&1).Where({ $_ -is [string] }, 'Split'); $out; $err | ForEach-Object { "$_" } }"#,
-                "function ph_list($r) { ph get $r -A -o json; if ($LASTEXITCODE) { ph get $r -o json } }",
-                &format!("function ph_pods {{ kubectl get pods @args {PODS} 2>$null }}"),
+                &format!(
+                    "function ph_list($r) {{ ph get $r -A -o json {NO_LABELS}; if ($LASTEXITCODE) {{ ph get $r -o json {NO_LABELS} {ONE_NAMESPACE} }} }}"
+                ),
+                &format!("function ph_pods {{ kubectl get pods @args {PODS} {NO_LABELS} 2>$null }}"),
                 &format!("function ph_logs {{ ph logs -n $n $p {logs} @args }}"),
-                &format!("ph version; if ($LASTEXITCODE) {{ return }}; ph get '{READYZ}'; ph cluster-info"),
+                "if (kubectl config current-context 2>$null) { ph config current-context }",
+                &format!("ph version; if ($LASTEXITCODE) {{ return }}; ph get '{READYZ}' {RAW}; ph cluster-info"),
                 &format!("foreach ($r in -split '{BUILT_IN}') {{ ph_list $r }}"),
                 &format!("foreach ($r in @(kubectl api-resources --verbs=list -o name) -match '{custom}') {{ ph_list $r }}"),
-                "$pods = @(ph_pods -A); if ($LASTEXITCODE) { $pods = @(ph_pods) }",
+                &format!("$pods = @(ph_pods -A); if ($LASTEXITCODE) {{ $pods = @(ph_pods {ONE_NAMESPACE}) }}"),
                 &format!(
                     "$pods -match '[ ,]false[ ,]' | Select-Object -First {MAX_PODS} | ForEach-Object {{ $n, $p, $r, $c, $g = -split $_"
                 ),

@@ -2,7 +2,10 @@
 
 mod entry;
 mod fix_commands;
+mod kubeadm;
 mod mentioned;
+mod owner;
+mod reverted;
 mod rollback;
 mod safety;
 mod steps;
@@ -34,7 +37,9 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
         }
     }
     defer_to_causes(candidates, causes);
-    for (_, root) in candidates.iter_mut().enumerate().filter(|(at, it)| it.is_alarm() && !causes.of.contains_key(at)) {
+    for (_, root) in
+        candidates.iter_mut().enumerate().filter(|(at, it)| (it.is_alarm() || it.fix_commands.is_some()) && !causes.of.contains_key(at))
+    {
         fix_commands::add(input, root);
     }
 }
@@ -50,6 +55,7 @@ pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
         candidate.title = candidate.title.clone().with_reason(Wording::Value(reason));
     }
     ask_for_whole_line(input, candidate);
+    kubeadm::guard(input, candidate);
     safety::settle(input, candidate);
     replace_unnamed(candidate);
     if lacks_metrics(input) {

@@ -139,6 +139,10 @@ impl<Note> Proof<Note> {
         std::iter::once(&mut self.first).chain(&mut self.rest)
     }
 
+    pub(crate) fn clear_edits(&mut self) {
+        self.edits.clear();
+    }
+
     pub(crate) fn edits(&self) -> &[Edit] {
         &self.edits
     }

@@ -71,10 +71,17 @@ impl Composer<'_> {
     fn clusters(&mut self, report: &Report, mut write_cluster: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
         let all = report.clusters();
         let several = all.len() > 1;
-        if several {
+        let roots = all.iter().filter(|(cluster, _)| cluster.provenance.is_kustomization).count();
+        if several && roots == 0 {
             self.paragraph(&words::clusters(all.len()));
+        } else if several {
+            self.paragraph(&words::kustomizations(roots));
         }
-        for (cluster, diagnosis) in all {
+        for (at, (cluster, diagnosis)) in all.into_iter().enumerate() {
+            // A repository can have hundreds of them.
+            if at > 0 && cluster.provenance.is_kustomization && diagnosis.incidents.is_empty() {
+                continue;
+            }
             self.title(cluster, several);
             write_cluster(self, cluster, diagnosis);
         }

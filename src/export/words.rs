@@ -110,6 +110,15 @@ pub fn clusters(count: usize) -> Phrase {
     phrase!("The input contains {count} clusters, each diagnosed separately.", "这些文本来自 {count} 个集群，已分别诊断。", count = count)
 }
 
+/// Before the results for the roots of Kustomizations.
+pub(super) fn kustomizations(count: usize) -> Phrase {
+    phrase!(
+        "{count} ‹Kustomization was|Kustomizations were› checked separately. Any that is not shown has no fault.",
+        "已分别检查 {count} 个 Kustomization，未列出的没有故障。",
+        count = count
+    )
+}
+
 /// How many rules ran, and on what; empty if there was nothing to check.
 pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
     if *what == Phrase::default() {

@@ -105,7 +105,9 @@ pub fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
 
 /// `found` is the highest severity among the findings about the pod.
 fn state_of(pod: &Pod, found: Option<Severity>, cut_off: bool) -> PodState {
-    let well = pod.is_well();
+    // Events can show that a pod runs, but not that it is ready.
+    let is_inferred = pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span));
+    let well = pod.is_well().filter(|is_well| !(*is_well && is_inferred));
     let health = match (found, well) {
         (Some(Severity::Critical), Some(true)) | (Some(Severity::Warning), _) => Health::Look,
         (Some(Severity::Critical), _) => Health::Broken,
@@ -152,6 +154,8 @@ pub(crate) struct Readiness {
     pub ready: u32,
     /// Pods that were last reported as ready, on a node that is lost.
     pub unreachable: u32,
+    /// Pods whose readiness the text does not show.
+    pub unknown: u32,
     pub all: u32,
     /// Whether pods may have been left out. The caption is then a plain count, which `layout::counts` can remove.
     pub is_of_excerpt: bool,
@@ -162,6 +166,7 @@ impl Readiness {
         let mut count = Self { is_of_excerpt: report.is_excerpt, ..Self::default() };
         for state in pods.map(|pod| report.state(pod)).filter(|it| !it.finished) {
             count.all += 1;
+            count.unknown += u32::from(state.serving.is_none());
             count.ready += u32::from(state.serving == Some(true));
             count.unreachable += u32::from(state.unreachable);
         }
@@ -170,11 +175,14 @@ impl Readiness {
 
     /// The count that a controller reports. It lags behind a lost node, so the pods correct it.
     pub(crate) fn against(self, ready: u32, wanted: u32) -> Self {
-        Self { ready: if self.unreachable > 0 { ready.min(self.ready) } else { ready }, all: wanted, ..self }
+        Self { ready: if self.unreachable > 0 { ready.min(self.ready) } else { ready }, all: wanted, unknown: 0, ..self }
     }
 
     pub(crate) fn caption(self) -> Caption {
-        let Self { ready, unreachable, all, is_of_excerpt } = self;
+        let Self { ready, unreachable, unknown, all, is_of_excerpt } = self;
+        if unknown > 0 && unknown == all {
+            return Caption::Words(phrase!("readiness not shown", "未显示就绪状态"));
+        }
         if unreachable == 0 || is_of_excerpt {
             return Caption::ReadyOf(ready, all);
         }

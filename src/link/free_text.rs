@@ -1,4 +1,4 @@
-//! Leaves out free text that nothing shown depends on: annotations, scripts, log lines and the fields of custom resources.
+//! Leaves out free text that nothing shown depends on: annotations, arguments, scripts, log lines and the fields of custom resources.
 //!
 //! Such text can hold a secret under any name or none, so masking cannot be relied on there.
 
@@ -8,6 +8,7 @@ use crate::base::kind::is_foreign;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::glance::next_steps;
+use crate::explain::flags;
 use crate::ingest::link_format::Payload;
 use crate::link::opened;
 use crate::link::reduce::Reducer;
@@ -27,13 +28,14 @@ pub(super) fn without_free_text(payload: Payload) -> Payload {
     let report = opened(&payload);
     let outline = Outline::new(&payload, &report);
     let fields = free_text(&outline);
-    if fields.is_empty() {
+    if fields.is_empty() && outline.commands_with_arguments().is_empty() {
         return payload;
     }
     let before = shown(&report);
     let accepts = |it: &Report| unread_lines(it) <= unread_lines(&report) && shown(it) == before;
     let mut reducer = Reducer::new(&outline, cited_lines(&report, &outline), &accepts);
     reducer.drop_fields(fields);
+    reducer.shorten_commands();
     reducer.payload()
 }
 
@@ -75,10 +77,10 @@ fn collect(field: &Field, text: &[&str], is_custom: bool, found: &mut Vec<Field>
     } else if FREE_MAPS.contains(&key.as_str()) {
         found.extend(inner.into_iter().filter(|it| it.lines.len() > 1 || !is_number_or_switch(it.value(text))));
     } else if matches!(key.as_str(), "command" | "args") {
-        let is_script = |word: &str| word.trim().contains(' ') && !word.trim_start_matches([' ', '[', '"', '\'']).starts_with('-');
-        // A list in flow style has no fields inside.
-        found.extend((inner.is_empty() && value.split(',').any(is_script)).then(|| field.clone()));
-        found.extend(inner.iter().filter(|it| it.lines.len() > 1 || is_script(it.value(text))).flat_map(with_each_line));
+        // A list in flow style has no fields inside. The first word of a command is the program.
+        found.extend(inner.is_empty().then(|| field.clone()));
+        let has_program = key == "command" && inner.first().is_some_and(|word| word.lines.len() == 1 && !word.value(text).contains(' '));
+        found.extend(inner.iter().skip(usize::from(has_program)).flat_map(with_each_line));
     } else if is_script && key != "message" {
         found.extend(with_each_line(field));
     } else if is_custom && key != "status" && !STANDARD.contains(&key.as_str()) {
@@ -110,6 +112,11 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
     for (cluster, diagnosis) in report.clusters() {
         spans.extend(diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding)).flat_map(proof_spans));
         spans.extend(diagnosis.unexplained.iter().map(|it| it.evidence.span).chain(diagnosis.history.iter().map(|it| it.evidence.span)));
+        // The inspector and the lesson explain the flags of Kubernetes' own components.
+        let components =
+            cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|component| flags::knows(&component.product)));
+        let arguments = components.flat_map(|pod| &pod.containers).flat_map(|container| &container.command);
+        spans.extend(arguments.filter(|word| word.value.starts_with("--")).map(|flag| flag.span));
         spans.extend(cluster.graph.links().iter().map(|it| it.field.span).chain(cluster.endpoints.iter().map(|it| it.span)));
     }
     spans.into_iter().filter_map(|it| outline.line_of(it)).collect()

@@ -69,10 +69,11 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload) -> Op
         reducer.drop_most(&unrelated);
     }
     reducer.drop_fields(free_text(&outline));
+    reducer.shorten_commands();
     let is_enough = |payload: &Payload, it: &Report| sender.place_in(it) == Some(0) && fits_chat(payload);
     reducer.is_enough = &is_enough;
     if !is_marked {
-        reducer.mark_most(&all_outputs);
+        reducer.mark_most(|marks| &mut marks.outputs, &all_outputs);
     }
     reducer.try_without(&[]);
     let items = |is_drawn: bool| {

@@ -103,18 +103,24 @@ impl<'a> Reducer<'a> {
         }
     }
 
-    /// Marks as filtered each of these outputs that can be, so that it is not taken for a complete list.
-    pub(super) fn mark_most(&mut self, outputs: &[usize]) {
-        let before = self.marks.outputs.clone();
-        self.marks.outputs.extend(outputs);
-        if outputs.is_empty() || self.try_without(&[]) {
+    /// Leaves out the arguments of as many typed commands as possible.
+    pub(super) fn shorten_commands(&mut self) {
+        let lines: Vec<usize> = self.outline.commands_with_arguments().into_iter().filter(|at| self.is_kept(&(*at..at + 1))).collect();
+        self.mark_most(|marks| &mut marks.shortened, &lines);
+    }
+
+    /// Adds as many items as possible to one set of the marks.
+    pub(super) fn mark_most(&mut self, set: fn(&mut Marks) -> &mut BTreeSet<usize>, items: &[usize]) {
+        let before = set(&mut self.marks).clone();
+        set(&mut self.marks).extend(items);
+        if items.is_empty() || self.try_without(&[]) {
             return;
         }
-        self.marks.outputs = before;
-        if outputs.len() > 1 {
-            let (first, second) = outputs.split_at(outputs.len() / 2);
-            self.mark_most(first);
-            self.mark_most(second);
+        *set(&mut self.marks) = before;
+        if items.len() > 1 && self.budget > 0 {
+            let (first, second) = items.split_at(items.len() / 2);
+            self.mark_most(set, first);
+            self.mark_most(set, second);
         }
     }
 }

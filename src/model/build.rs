@@ -39,12 +39,15 @@ mod pod_described;
 mod pod_object;
 mod pod_printed;
 mod pod_row;
+mod roots;
 mod scope;
 mod specs;
 mod topology;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
+pub(crate) use self::roots::{Builders, Placement};
 use crate::base::i18n::Phrase;
 use crate::base::kind::{Kind, is_foreign};
 use crate::base::order::Map;
@@ -84,6 +87,8 @@ pub struct Builder {
     pub(crate) is_partial: bool,
     budget: Rc<Budget>,
     counted: admit::Counted,
+    /// What each root of a Kustomization includes, by its folder.
+    roots: BTreeMap<String, Self>,
 }
 
 impl Builder {
@@ -93,13 +98,13 @@ impl Builder {
     }
 
     /// A builder that ignores everything once the budget is closed.
-    pub(crate) fn with_budget(budget: Rc<Budget>) -> Self {
+    fn with_budget(budget: Rc<Budget>) -> Self {
         Self { budget, ..Self::default() }
     }
 
     /// The clusters in the texts, the one with most objects first. `digests` are the hashes of the sources.
     pub fn clusters(self, digests: &[u64]) -> Vec<Cluster> {
-        finish::finish(self, digests)
+        roots::clusters(self, digests)
     }
 
     /// The lines that record an output as not collected.
@@ -224,7 +229,7 @@ impl Builder {
         let group = it.value.get("apiVersion").and_then(|it| it.str()?.split_once('/')).map_or("", |(group, _)| group);
         let own = is_foreign(group) && !matches!(Kind::parse(it.kind), Kind::Other(_));
         let whole = own.then(|| [it.kind, ".", group].concat());
-        let id = id(whole.as_deref().unwrap_or(it.kind), it.namespace, it.name);
+        let id = id(whole.as_deref().unwrap_or(it.kind), self.specs.namespace.as_deref().or(it.namespace), it.name);
         let what = match id.kind {
             Kind::Node => {
                 part.node(it.name);

@@ -22,7 +22,7 @@ pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
 pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
-pub(crate) use self::similar::{closest, edit_distance, is_similar};
+pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
 use crate::base::kind::Kind;
 use crate::base::order::equal_range;
 use crate::model::cluster::Cluster;

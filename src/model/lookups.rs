@@ -155,12 +155,11 @@ impl Cluster {
         pods.into_iter()
     }
 
-    /// The name of the first node whose name equals a host's up to the first dot.
+    /// The name of the node that is this host. One of the two may lack the domain.
     pub(crate) fn node_of_hostname(&self, host: &str) -> Option<&str> {
-        let short = host.split('.').next()?;
-        let prefix = format!("{short}.");
-        let node = self.nodes.get(short).or_else(|| Some(self.nodes.part(&|name| by_prefix(name, &prefix)).next()?.1))?;
-        Some(&node.id.name)
+        let (short, prefix) = (host.split('.').next()?, format!("{host}."));
+        let with_domain = || Some(self.nodes.part(&|name| by_prefix(name, &prefix)).next()?.1);
+        Some(&self.nodes.get(host).or_else(|| self.nodes.get(short)).or_else(with_domain)?.id.name)
     }
 
     /// Whether there are nodes, and each is known not to be Ready.

@@ -19,6 +19,8 @@ pub struct Provenance {
     pub(crate) unread_lines: usize,
     /// The charts and overlays in the input, which were not read.
     pub(crate) unrendered: Vec<Unrendered>,
+    /// Whether the cluster is what one root of a Kustomization declares.
+    pub(crate) is_kustomization: bool,
 }
 
 /// A folder whose files become objects only when a program renders them.
@@ -51,6 +53,10 @@ pub(crate) struct Origin {
     pub command_line: u32,
     /// The host in the prompt.
     pub host: Option<String>,
+    /// The host after `ssh`, if the command ran there.
+    pub ssh_host: Option<String>,
+    /// Whether the command is visible, but not which cluster it used.
+    pub lacks_context: bool,
     /// Whether it is the log of a container's previous run.
     pub previous_run: bool,
     /// Whether a collector gathered it, so that nobody chose its lines.

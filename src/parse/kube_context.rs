@@ -10,10 +10,14 @@ use crate::ingest::command::{Command, program};
 use crate::parse::cell::is_name;
 use crate::parse::kubectl_command::KubectlCommand;
 
+/// What kubectl, kubectx, `aws eks update-kubeconfig` and `az aks get-credentials` print before the name of the new context.
+const SWITCH_MESSAGES: [&str; 4] = ["Switched to context ", "Updated context ", "Added new context ", "Merged \""];
+
 /// The current context and namespace, if known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KubeContext {
     context: Option<String>,
+    kubeconfig: Option<String>,
     namespace: Option<String>,
 }
 
@@ -21,30 +25,61 @@ impl KubeContext {
     /// Reads the context and the namespace from a prompt.
     pub fn read_prompt(&mut self, line: &str) {
         if let Some((context, namespace)) = after_wheel(line) {
-            *self = Self { context: Some(context.to_owned()), namespace: Some(namespace.to_owned()).filter(|it| is_name(it)) };
+            (self.context, self.namespace) = (Some(context.to_owned()), Some(namespace.to_owned()).filter(|it| is_name(it)));
         } else if let Some(namespace) = in_brackets(line) {
             self.namespace = Some(namespace.to_owned());
         }
+    }
+
+    /// Reads the context from the first line that a command printed.
+    pub(crate) fn read_answer(&mut self, typed: &str, answer: &str) {
+        let named = SWITCH_MESSAGES.iter().find_map(|words| answer.trim_start_matches(['✔', ' ']).strip_prefix(words)?.split(' ').next());
+        if let Some(name) = named {
+            self.switch_to(Some(name.trim_end_matches('.').trim_matches('"')));
+        } else if typed.ends_with(" config current-context") && is_literal(answer.trim()) {
+            self.context = Some(answer.trim().to_owned());
+        }
+    }
+
+    /// `None` is a context whose name the text does not show.
+    fn switch_to(&mut self, context: Option<&str>) {
+        (self.context, self.namespace) = (context.filter(|name| is_literal(name)).map(str::to_owned), None);
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.
     pub fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
         let words: Vec<&str> = command.words.iter().map(String::as_str).skip_while(|word| *word == "sudo").collect();
         let tool = words.first().map(|it| program(it)).unwrap_or_default();
+        if let Some(file) = exported_kubeconfig(&words) {
+            // `--kubeconfig` takes no list of files, so a colon can only follow a drive letter.
+            let file = Some(file.replace("$HOME/", "~/").replace('\\', "/")).filter(|file| is_literal(file) && file.rfind(':') <= Some(1));
+            *self = Self { kubeconfig: file, ..Self::default() };
+            return None;
+        }
         match (tool, words.get(1..).unwrap_or_default()) {
-            ("kubectx", [context]) | (_, ["config", "use-context", context]) => {
-                *self = Self { context: Some((*context).to_owned()), namespace: None };
-            }
+            ("kubectx", ["-c" | "--current"]) => {}
+            ("kubectx", [context]) | (_, ["config", "use-context" | "use", context] | ["ctx", context]) => self.switch_to(Some(context)),
+            ("oc", ["login", ..]) => self.switch_to(None),
+            _ if words.contains(&"get-credentials") || words.contains(&"update-kubeconfig") => self.switch_to(None),
+            // The other machine has its own kubeconfig.
+            ("ssh", _) if !kubectl.verb.is_empty() => {}
+            ("ssh", [_]) | ("exit" | "logout", []) => *self = Self::default(),
             ("kubens", [name]) | ("oc", ["project" | "new-project", name, ..]) => self.namespace = Some((*name).to_owned()),
             (_, ["config", "set-context", ..]) => self.namespace = kubectl.namespace.take().or_else(|| self.namespace.take()),
             _ if kubectl.foreign.is_none() && kubectl.context.is_none() && !kubectl.verb.is_empty() => {
                 let of_cluster = kubectl.resources.iter().any(|it| Kind::parse(it).namespaced() == Some(false));
                 let open = kubectl.namespace.is_none() && !kubectl.all_namespaces && !of_cluster;
                 let namespace = self.namespace.as_ref().filter(|_| open);
-                let flags = [("--context", self.context.as_ref()), ("-n", namespace)];
-                let flags: String = flags.iter().filter_map(|(flag, value)| Some(format!(" {flag} {}", value.as_ref()?))).collect();
+                let selection = [("--context", self.context.as_ref()), ("--kubeconfig", self.kubeconfig.as_ref())];
+                let access: Vec<_> = selection.iter().filter_map(|(flag, value)| Some(((*flag).to_owned(), value.cloned()?))).collect();
+                let flags: String = selection
+                    .into_iter()
+                    .chain([("-n", namespace)])
+                    .filter_map(|(flag, value)| Some(format!(" {flag} {}", value?)))
+                    .collect();
                 kubectl.namespace = kubectl.namespace.take().or_else(|| namespace.cloned());
-                kubectl.context.clone_from(&self.context);
+                kubectl.context = access.iter().map(|(_, value)| value.clone()).reduce(|context, file| format!("{context}, {file}"));
+                kubectl.access.extend(access);
                 let at = command.text.find(&format!(" {}", kubectl.verb)).filter(|_| !flags.is_empty())?;
                 let (tool, rest) = command.text.split_at(at);
                 return Some(format!("{tool}{flags}{rest}"));
@@ -52,6 +87,21 @@ impl KubeContext {
             _ => {}
         }
         None
+    }
+}
+
+/// Whether a word means the same in another command, unlike `-` or `$NAME`.
+fn is_literal(word: &str) -> bool {
+    !word.is_empty() && !word.starts_with('-') && word.chars().all(|c| c.is_alphanumeric() || "-_.:/@~<>".contains(c))
+}
+
+/// The new value of `KUBECONFIG`, if a command sets it for later commands; empty if it unsets it.
+fn exported_kubeconfig<'a>(words: &[&'a str]) -> Option<&'a str> {
+    match *words {
+        ["unset", "KUBECONFIG"] => Some(""),
+        ["$env:KUBECONFIG", "=", file] => Some(file),
+        ["export" | "set", setting] | [setting] => setting.trim_start_matches("$env:").strip_prefix("KUBECONFIG="),
+        _ => None,
     }
 }
 
@@ -115,7 +165,7 @@ mod tests {
             if let Some(whole) = selection.add_selection(&mut kubectl, &command) {
                 // The expanded command must parse to the same selection without the earlier lines.
                 let whole = KubectlCommand::parse(&Command::parse(&whole, Span::default()));
-                assert_eq!(KubectlCommand { access: Vec::new(), ..whole }, kubectl);
+                assert_eq!(whole, kubectl);
             }
             format!("{}/{}", kubectl.context.unwrap_or_default(), kubectl.namespace.unwrap_or_default())
         };
@@ -137,6 +187,12 @@ mod tests {
             ("⎈ test/web ❯", "kubectl get pods", "test/web"),
             ("[ops@box ~ (test:mail)]$", "kubectl get pods", "test/mail"),
             ("ops@box (git:main) $", "kubectl get pods", "test/mail"),
+            ("", "kubectx -", "/"),
+            ("", "kubectl get pods", "/"),
+            ("", "export KUBECONFIG=$HOME/quay.yaml", "/"),
+            ("", "kubectx dev", "/"),
+            ("", "kubectl get pods", "dev, ~/quay.yaml/"),
+            ("", "ssh cp-1 kubectl get pods", "/"),
         ] {
             assert_eq!(place(line, typed), expected, "{line} {typed}");
         }

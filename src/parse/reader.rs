@@ -274,6 +274,7 @@ impl Reader<'_> {
         self.just_typed = !typed.is_empty();
         let span = look.span(0).to(look.span(used - 1));
         self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
+        self.kube_context.read_answer(&typed, look.text(used));
         // Too long for a typed command: a web page removed the line breaks of the output. The kernel may also write after a prompt.
         if (typed.len() > MAX_COMMAND_LEN || typed.starts_with('[')) && sentence::sentence_meaning(&typed).is_some() {
             self.sink.begin(span, &self.context);

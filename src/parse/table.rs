@@ -8,6 +8,7 @@ pub mod cut;
 pub mod header;
 pub mod headless;
 pub mod kinds;
+mod marks;
 pub mod reading;
 pub mod resource;
 mod signature;

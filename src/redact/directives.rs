@@ -97,7 +97,11 @@ fn config_line(text: &str, finds: &mut Finds<'_>) {
 fn chinese(text: &str, label: &str, finds: &mut Finds<'_>) {
     for (at, _) in text.match_indices(label) {
         let after = text.get(at + label.len()..).unwrap_or_default().trim_start_matches([' ', '"']);
-        let Some(rest) = after.strip_prefix(['：', ':', '=', '为', '是']) else { continue };
+        // Without a separator, the next word is often the name of a key or a user.
+        let word = after.split(|c: char| !c.is_ascii_graphic()).next().unwrap_or_default();
+        let is_value =
+            matches!(label, "密码" | "口令") && word.contains(|c: char| c.is_ascii_digit()) && word.contains(char::is_alphabetic);
+        let Some(rest) = after.strip_prefix(['：', ':', '=', '为', '是']).or(is_value.then_some(after)) else { continue };
         let rest = rest.trim_start_matches(['：', ':', ' ', '"', '\'', '“', '「']);
         let from = text.len() - rest.len();
         let length = rest.bytes().take_while(|it| it.is_ascii_graphic() && !b"\"'".contains(it)).count();

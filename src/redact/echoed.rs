@@ -7,10 +7,15 @@ use crate::redact::words::{extent, position};
 /// Words that are taken for the port of a malformed URL without a password. The variables of a Service begin with `tcp:`.
 const NO_PORTS: [&str; 5] = ["tcp:", "udp:", "http", "https", "port"];
 
+/// What precedes the name of a host that cannot be resolved.
+const BEFORE_HOST: [&str; 8] =
+    ["host name ", "resolve host ", "server host ", "server on ", "tcp: lookup ", "enotfound ", "eai_again ", "hostexception: "];
+
 /// Records the values that an error repeats.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     invalid_port(text, finds);
     redis_arguments(text, finds);
+    password_in_host(text, finds);
     // Go's net/http, and Python's http.client and requests. A line break at the end is the cause, and stays.
     for words in ["header field value ", "header value b", "header value: "] {
         let quoted = after(text, words).map(|at| (at, extent(text, at))).filter(|(at, (from, _))| from > at);
@@ -59,6 +64,22 @@ fn invalid_port(text: &str, finds: &mut Finds<'_>) {
     if let Some(from) = before.find(&[":", port].concat()).map(|at| at + 1) {
         let login = before.get(from..).and_then(|it| it.split('"').next()).unwrap_or_default();
         push(text, from, from + login.rfind('@').unwrap_or(login.len()), finds);
+    }
+}
+
+/// A driver splits its URL at the first `@`, and takes the rest of a password for a part of the host: `lookup REST@db`.
+fn password_in_host(text: &str, finds: &mut Finds<'_>) {
+    if !text.contains('@') {
+        return;
+    }
+    for at in BEFORE_HOST.iter().filter_map(|words| after(text, words)) {
+        let (from, to) = extent(text, at);
+        if let Some((rest, _)) = text.get(from..to).and_then(|host| host.rsplit_once('@'))
+            && !rest.contains([' ', '<'])
+            && !rest.contains("://")
+        {
+            finds.push(from, from + rest.len(), Secret::Password);
+        }
     }
 }
 

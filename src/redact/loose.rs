@@ -56,6 +56,7 @@ fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
     echoed::find(text, finds);
     let label = labels::find(text, finds);
     elements(text, finds);
+    tuples(text, finds);
     let flag = flags(text, finds);
     for word in ["bearer ", "basic ", "authorization: token "] {
         credentials(text, word, finds);
@@ -80,7 +81,7 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
         return None;
     }
     let right = text.get(at + 1..).unwrap_or_default();
-    let begins = text.len() - right.trim_start_matches([' ', '=', '>', '\t']).len();
+    let begins = text.len() - unwrapped(right.trim_start_matches([' ', '=', '>', '\t'])).len();
     let rest = text.get(begins..).unwrap_or_default();
     if is_harmless_value(rest) || key == "secret" && is_secret_volume(rest) {
         return None;
@@ -95,6 +96,29 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };
     finds.push(from, to, kind);
     Some(to)
+}
+
+/// A value from its opening quote on, if a language prints it inside a type: `Some("x")`, `Secret(String("x"))`, `<<"x">>`.
+fn unwrapped(value: &str) -> &str {
+    let inner = value.trim_start_matches(|c: char| c.is_ascii_alphabetic() || matches!(c, '(' | '<'));
+    let is_wrapped = value.get(..value.len() - inner.len()).is_some_and(|wrapper| wrapper.ends_with(['(', '<']));
+    if is_wrapped && inner.trim_start_matches('\\').starts_with(['"', '\'']) { inner } else { value }
+}
+
+/// Erlang's `{default_pass,<<"x">>}`.
+fn tuples(text: &str, finds: &mut Finds<'_>) {
+    for (at, _) in text.match_indices('{') {
+        let tuple = text.get(at + 1..).unwrap_or_default();
+        let rest = tuple.trim_start_matches(|c: char| c.is_ascii_lowercase() || c == '_');
+        let Some((key, value)) = tuple.get(..tuple.len() - rest.len()).zip(rest.strip_prefix(',')) else { continue };
+        let value = unwrapped(value.trim_start());
+        if secret_of_key(key).is_some() && value.starts_with(['"', '\\']) {
+            let (from, to) = extent(text, text.len() - value.len());
+            if let Some(kind) = secret(key, text.get(from..to).unwrap_or_default()) {
+                finds.push(from, to, kind);
+            }
+        }
+    }
 }
 
 /// Whether a value is the source of a volume in flow style, which only names a Secret: `{secretName: tls}`.

@@ -23,7 +23,7 @@ pub(super) enum Argument {
 }
 
 /// `login` is the subcommand of docker, podman, helm, oc and az.
-const ALL: [Program; 15] = [
+const ALL: [Program; 16] = [
     Program { name: "curl", flags: &["-u", "--user", "-U", "--proxy-user"] },
     Program { name: "mysql", flags: &["-p"] },
     Program { name: "mariadb", flags: &["-p"] },
@@ -31,6 +31,7 @@ const ALL: [Program; 15] = [
     Program { name: "valkey-cli", flags: &["-a"] },
     Program { name: "sshpass", flags: &["-p"] },
     Program { name: "mongo", flags: &["-p"] },
+    Program { name: "cqlsh", flags: &["-p"] },
     Program { name: "login", flags: &["-p"] },
     Program { name: "sqlcmd", flags: &["-P"] },
     Program { name: "ldap", flags: &["-w"] },
@@ -49,6 +50,7 @@ const NAMES: Needles = Needles::new(&[
     "valkey-cli",
     "sshpass",
     "mongo",
+    "cqlsh",
     "login",
     "sqlcmd",
     "ldap",

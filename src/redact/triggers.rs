@@ -23,7 +23,7 @@ const WORDS: &[&str] = &[
     // URLs, and the rules of a Redis user.
     "tp://", "ps://", "ws://", "ss://", "setuser", " on >", " on ~",
     // Programs that take a password in a short flag.
-    "curl", "mysql", "mariadb", "is-cli", "mongo", "login", "sqlcmd", "ldap", "etcdctl", "openssl", "put-param",
+    "curl", "mysql", "mariadb", "is-cli", "mongo", "cqlsh", "login", "sqlcmd", "ldap", "etcdctl", "openssl", "put-param",
     "rabbitmqctl", "mc alias", "base64", "-stdin", "kinit", "256sum", "sha1sum", "md5sum", "sudo -s", "ey-cli",
     // Escapes: `\\u0070assword`, `postgres%3A%2F%2F`.
     "\\u00", "\\x40", "%3a%2f%2f", "&#64", "&#x40", "&commat",

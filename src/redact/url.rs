@@ -30,6 +30,7 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     }
     // The start of the word before the `@`, and how far the text has been searched for it.
     let (mut begins, mut searched) = (0, 0);
+    let is_about_oracle = text.contains('@') && ["jdbc:oracle", "sqlplus", "ORA-"].iter().any(|sign| text.contains(sign));
     for at in memchr_iter(b'@', text.as_bytes()) {
         let (before, after) = (text.get(..at).unwrap_or_default(), text.get(at + 1..).unwrap_or_default());
         let delimiter = before.get(searched..).and_then(|it| it.rfind([' ', '\t', '"', '\'', '`', '(', '<', ',', '|']));
@@ -37,6 +38,8 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
         searched = at;
         if let Some((from, kind)) = login(before.get(begins..).unwrap_or_default(), after) {
             finds.push(begins + from, at, kind);
+        } else if let Some(from) = oracle_login(before.get(begins..).unwrap_or_default(), after, is_about_oracle) {
+            finds.push(begins + from, at, Secret::Password);
         } else if let Some((from, to)) = mail(before, after) {
             finds.push(from, at + 1 + to, Secret::Mail);
         }
@@ -91,6 +94,18 @@ fn login(word: &str, after: &str) -> Option<(usize, Secret)> {
             .then_some((login_start, Secret::Token)),
         _ => None,
     }
+}
+
+/// Where the password begins in Oracle's `user/password@host:1521/service`. Images and Go modules have a digest or a version after the `@`.
+fn oracle_login(word: &str, after: &str, is_about_oracle: bool) -> Option<usize> {
+    let (before, password) = word.split_once('/')?;
+    let user = before.rsplit([':', '=']).next()?;
+    let host = after.trim_start_matches('/');
+    let port = host.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-')).strip_prefix(':');
+    let has_port =
+        port.and_then(|rest| rest.split(|c: char| !c.is_ascii_alphanumeric()).next()).is_some_and(|port| port.parse::<u16>().is_ok());
+    let is_login = !user.is_empty() && !user.contains('.') && !password.contains('/') && !super::keys::is_harmless_value(password);
+    (is_login && !host.starts_with("sha256:") && (has_port || is_about_oracle)).then_some(before.len() + 1)
 }
 
 /// The start of an e-mail address before the `@`, and the length of its domain.

@@ -11,18 +11,17 @@ use crate::ingest::sources::{Source, offset};
 use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack_with};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
+use crate::model::provenance::Renderer;
 use crate::report::{SourceReport, UNREAD_REST};
+use crate::session::preview::HEAD_LEN;
 use crate::session::progress::Progress;
-use crate::session::selection::{Choice, Selection, Skip, declares_objects, renderer, summary};
+use crate::session::selection::{Choice, Selection, Skip, is_wanted, renderer, summary};
 use crate::session::stop::{Stop, cancelled};
-use crate::session::text::{Content, File, Outcome, Settings, read_text};
+use crate::session::text::{Content, File, Outcome, Role, Settings, read_text};
 use crate::session::{Input, source_report};
 
 /// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
 pub(super) const KEPT: usize = 64 * 1024 * 1024;
-
-/// A manifest shows its kind within this many bytes.
-const MANIFEST_HEAD: u64 = 64 * 1024;
 
 /// Decides when and on which thread texts are read. They must reach the [`Reading`] in the order in which they were submitted.
 pub(super) trait Scheduler {
@@ -61,10 +60,12 @@ pub(super) struct Reading<'a> {
     pub left: Amounts,
     /// What is known about the folders. An archive shows its files only while it is read.
     pub selection: Selection,
-    /// The files of folders and archives, each with what was done with it.
-    choices: Vec<(String, Choice)>,
+    /// The files of folders and archives, each with whether it is from a shared file and what was done with it.
+    choices: Vec<(String, bool, Choice)>,
     /// For each folder or archive: its last input, and how many files were skipped.
     skipped: BTreeMap<String, (usize, BTreeMap<Skip, usize>)>,
+    /// The number of events that were only counted.
+    pub folded_events: usize,
     may_keep: usize,
     /// The number of the first source.
     first: u32,
@@ -74,53 +75,69 @@ impl<'a> Reading<'a> {
     pub fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts, selection: Selection) -> Self {
         let (sources, reports, notices) = (Vec::new(), Vec::new(), Vec::new());
         let (choices, skipped) = (Vec::new(), BTreeMap::new());
-        Self { settings, builder, sources, reports, notices, stopped_at: None, left, selection, choices, skipped, may_keep: KEPT, first }
+        Self {
+            settings,
+            builder,
+            sources,
+            reports,
+            notices,
+            stopped_at: None,
+            left,
+            selection,
+            choices,
+            skipped,
+            folded_events: 0,
+            may_keep: KEPT,
+            first,
+        }
     }
 
-    /// Whether a later file of an archive showed that an earlier one should have been skipped.
-    pub fn chose_wrongly(&self) -> bool {
-        self.stopped_at.is_none() && self.choices.iter().any(|(path, choice)| self.selection.choose(path) != *choice)
+    /// Whether later files showed that an earlier one should have been skipped, or belongs to a Kustomization.
+    pub fn chose_wrongly(&mut self) -> bool {
+        self.selection.find_roots(&self.choices.iter().map(|(path, ..)| path.as_str()).collect());
+        self.stopped_at.is_none() && self.choices.iter().any(|(path, is_shared, choice)| self.selection.choose(path, *is_shared) != *choice)
     }
 
-    /// What to do with a file. To decide, it may read the first bytes into `head`.
-    fn choose(&mut self, input: usize, path: &str, content: &mut dyn Read, head: &mut Vec<u8>) -> Choice {
+    /// How to read a file; `None` to skip it. To decide, it may read the first bytes into `head`.
+    fn choose(&mut self, input: usize, path: &str, is_shared: bool, content: &mut dyn Read, head: &mut Vec<u8>) -> Option<Role> {
         self.selection.learn(path);
-        let mut choice = self.selection.choose(path);
-        self.choices.push((path.to_owned(), choice));
-        if choice == Choice::ReadManifest && content.take(MANIFEST_HEAD).read_to_end(head).is_ok() && !declares_objects(head) {
-            choice = Choice::Skip(Skip::NoManifest);
-        }
-        if let Choice::Skip(skip) = choice {
-            let (last_input, counts) = self.skipped.entry(path.split('/').next().unwrap_or_default().to_owned()).or_default();
-            *last_input = input;
-            *counts.entry(skip).or_default() += 1;
-        }
-        choice
+        let choice = self.selection.choose(path, is_shared);
+        self.choices.push((path.to_owned(), is_shared, choice.clone()));
+        let mut beginning = content.take(HEAD_LEN as u64);
+        let skip = match choice {
+            Choice::Read(role) => {
+                if renderer(path) == Some(Renderer::Kustomize) && beginning.read_to_end(head).is_ok() {
+                    self.selection.learn_kustomization(path, head);
+                }
+                return Some(role);
+            }
+            Choice::Preview(skip) if beginning.read_to_end(head).is_err() || is_wanted(skip, path, head) => return Some(Role::Text),
+            Choice::Preview(skip) | Choice::Skip(skip) => skip,
+        };
+        let (last_input, counts) = self.skipped.entry(path.split('/').next().unwrap_or_default().to_owned()).or_default();
+        *last_input = input;
+        *counts.entry(skip).or_default() += 1;
+        None
     }
 
     /// Reads all inputs.
     pub fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
-            // The sender has already chosen the texts of a link.
             let is_shared = is_shared_file(input.origin.as_ref());
             let refused = unpack_with(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
                 let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
                 let is_whole_input = packed.path.len() <= input.name.len();
                 let mut head = Vec::new();
-                let is_chosen = is_whole_input && (input.is_named || !packed.path.contains('/')) || is_shared;
-                let choice = match renderer(&packed.path) {
-                    Some(renderer) if is_shared => Choice::Note(renderer),
-                    _ if is_chosen => Choice::Read,
-                    _ => self.choose(at, &packed.path, packed.content, &mut head),
-                };
-                if matches!(choice, Choice::Skip(_)) {
+                let is_chosen = is_whole_input && (input.is_named || !packed.path.contains('/'));
+                let role = if is_chosen { Some(Role::Text) } else { self.choose(at, &packed.path, is_shared, packed.content, &mut head) };
+                let Some(role) = role else {
                     return if progress.cancelled().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) };
-                }
+                };
                 let mut bytes = head.as_slice().chain(packed.content);
                 let is_cut = || progress.cancelled().is_some() || is_whole_input && input.origin.is_truncated();
                 let content = Content { bytes: &mut progress.count(&mut bytes), is_cut: &is_cut };
-                let file = File { id, input: at, name: packed.path, is_marker: matches!(choice, Choice::Note(_)) };
+                let file = File { id, input: at, name: packed.path, role };
                 // A single text gains nothing from another thread.
                 if is_whole_input && inputs.len() == 1 {
                     self.read(file, content);
@@ -160,7 +177,8 @@ impl<'a> Reading<'a> {
 
     /// Adds the next text, which must fit into what is left of the budget.
     pub fn append(&mut self, builder: Builder, outcome: Outcome) {
-        let Outcome { mut source, report, used, stop, is_partial } = outcome;
+        let Outcome { mut source, report, used, stop, is_partial, folded_events } = outcome;
+        self.folded_events += folded_events;
         self.left = self.left.minus(used).unwrap_or(self.left);
         let had_room = self.builder.reached_log_limit().is_none();
         self.builder.append(builder);
@@ -170,7 +188,7 @@ impl<'a> Reading<'a> {
         if let Some(stop) = stop {
             self.note(source.input, &source.name, stop);
         }
-        if matches!(stop, Some(Stop::Budget(_))) {
+        if matches!(stop, Some(Stop::Budget(..))) {
             self.stopped_at = Some(source.input);
             // The reason that ended all reading comes first.
             self.notices.rotate_right(1);

@@ -1,14 +1,15 @@
 //! Which files of a folder or an archive are read. Source code and documentation mention errors without reporting any, and the files of a
-//! chart or an overlay are not yet objects.
+//! chart or an overlay are not yet objects. kubectl output is read wherever it is.
 
-use std::collections::BTreeSet;
-
-use memchr::memmem;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::strings::folders_of;
 use crate::model::provenance::Renderer;
 use crate::phrase;
+use crate::session::kustomize::{Kustomization, Roots};
+use crate::session::preview::{begins_like_output, declares_objects, is_list};
+use crate::session::text::Role;
 
 const SOURCE_CODE: &str = "bash bat bazel bzl c cc cjs cpp cs css cue dart ex exs go gotmpl gradle groovy h hcl j2 java js jsonnet jsx kt kts \
     less libsonnet lock lua mjs mod php pl proto ps1 py rb rego rs sass scala scss sh sql sum swift tf tfvars tmpl toml tpl ts tsx vue";
@@ -30,13 +31,11 @@ pub(super) enum Skip {
 }
 
 /// What to do with a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Choice {
-    Read,
-    /// Read it if [`declares_objects`].
-    ReadManifest,
-    /// It marks its folder as a chart or an overlay.
-    Note(Renderer),
+    Read(Role),
+    /// Skip it, unless [`is_wanted`] finds a reason in its first bytes.
+    Preview(Skip),
     Skip(Skip),
 }
 
@@ -44,6 +43,8 @@ pub(super) enum Choice {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Selection {
     unrendered: BTreeSet<String>,
+    kustomizations: BTreeMap<String, Kustomization>,
+    roots: Roots,
     repositories: BTreeSet<String>,
     /// Without other files, documents and hidden files are what the user wants to have read.
     has_other_files: bool,
@@ -60,20 +61,41 @@ impl Selection {
         }
     }
 
-    /// `path` begins with the name of the folder or archive.
-    pub(super) fn choose(&self, path: &str) -> Choice {
-        let is_below = |folders: &BTreeSet<String>| folders_of(path).any(|it| folders.contains(it));
-        let skip = match renderer(path) {
-            _ if self.has_other_files && is_hidden(path) => Skip::Hidden,
-            Some(renderer) => return Choice::Note(renderer),
-            _ if has_extension(path, SOURCE_CODE) => Skip::SourceCode,
-            _ if self.has_other_files && has_extension(path, DOCUMENTS) => Skip::Document,
-            _ if is_below(&self.unrendered) => Skip::Unrendered,
-            _ if !is_below(&self.repositories) => return Choice::Read,
-            _ if has_extension(path, MANIFESTS) => return Choice::ReadManifest,
-            _ => Skip::NoManifest,
-        };
-        Choice::Skip(skip)
+    pub(super) fn learn_kustomization(&mut self, path: &str, head: &[u8]) {
+        if let Some((folder, _)) = path.rsplit_once('/') {
+            self.kustomizations.insert(folder.to_owned(), Kustomization::parse(folder, head));
+        }
+    }
+
+    /// Follows the Kustomizations, once the paths of all files are known.
+    pub(super) fn find_roots(&mut self, files: &BTreeSet<&str>) {
+        self.roots = Roots::find(&self.kustomizations, files);
+        self.repositories.extend(self.roots.followed.iter().cloned());
+    }
+
+    /// `path` begins with the name of the folder or archive. Of a shared file, the sender has already chosen the texts.
+    pub(super) fn choose(&self, path: &str, is_shared: bool) -> Choice {
+        let is_followed = |folder: &str| self.roots.followed.contains(folder);
+        if !is_shared && self.has_other_files && is_hidden(path) {
+            Choice::Skip(Skip::Hidden)
+        } else if let Some(renderer) = renderer(path) {
+            let is_followed = renderer == Renderer::Kustomize && path.rsplit_once('/').is_some_and(|(folder, _)| is_followed(folder));
+            Choice::Read(if is_followed { Role::Kustomization } else { Role::Unrendered })
+        } else if let Some(placements) = self.roots.placements.get(path) {
+            Choice::Read(Role::Resource(placements.clone()))
+        } else if is_shared {
+            Choice::Read(Role::Text)
+        } else if has_extension(path, SOURCE_CODE) {
+            Choice::Skip(Skip::SourceCode)
+        } else if self.has_other_files && has_extension(path, DOCUMENTS) {
+            Choice::Skip(Skip::Document)
+        } else if folders_of(path).any(|folder| self.unrendered.contains(folder) && !is_followed(folder)) {
+            Choice::Preview(Skip::Unrendered)
+        } else if folders_of(path).any(|folder| self.repositories.contains(folder)) {
+            Choice::Preview(Skip::NoManifest)
+        } else {
+            Choice::Read(Role::Text)
+        }
     }
 }
 
@@ -86,15 +108,11 @@ pub(super) fn renderer(path: &str) -> Option<Renderer> {
     }
 }
 
-/// Whether the beginning of a file has the fields of a Kubernetes object at its top level.
-pub(super) fn declares_objects(head: &[u8]) -> bool {
-    let lines = || head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head).split(|byte| *byte == b'\n');
-    let has_field = |name: &str| {
-        let in_json = [format!("\"{name}\": \""), format!("\"{name}\":\"")];
-        lines().any(|line| line.strip_prefix(name.as_bytes()).is_some_and(|rest| rest.starts_with(b":")))
-            || head.starts_with(b"{") && in_json.iter().any(|it| memmem::find(head, it.as_bytes()).is_some())
-    };
-    has_field("apiVersion") && has_field("kind")
+/// Whether the first bytes of a file overrule the reason to skip it.
+pub(super) fn is_wanted(skip: Skip, path: &str, head: &[u8]) -> bool {
+    let is_manifest = skip == Skip::NoManifest && has_extension(path, MANIFESTS) && declares_objects(head);
+    let is_template = skip == Skip::Unrendered && path.contains("/templates/");
+    is_manifest || !is_template && (is_list(head) || begins_like_output(head))
 }
 
 /// How many files were skipped, and why.

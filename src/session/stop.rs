@@ -19,8 +19,8 @@ const SMALL_DUMP: &str = "kubectl cluster-info dump --namespaces <namespace> --o
 /// A limit that reading has reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stop {
-    /// Nothing further is read, in any input.
-    Budget(Resource),
+    /// Nothing further is read, in any input. The number is the limit.
+    Budget(Resource, usize),
     /// The rest of one text is not read.
     TextSize,
     /// Only this many bytes of a stream were stored.
@@ -35,7 +35,7 @@ impl Stop {
     /// The notice for the file where reading stopped; `None` for a refusal that is not about a limit.
     pub fn notice(self, name: &str) -> Option<Phrase> {
         let (why, command) = match self {
-            Self::Budget(resource) => over_budget(resource),
+            Self::Budget(resource, limit) => over_budget(resource, limit),
             Self::TextSize => (phrase!("the text is larger than 4 GiB", "文本超过 4 GiB"), END_OF_LOG),
             Self::StreamSize(bytes) => (
                 phrase!(
@@ -75,12 +75,27 @@ pub(super) fn cancelled(read: u64, total: u64) -> Phrase {
     )
 }
 
-fn over_budget(resource: Resource) -> (Phrase, &'static str) {
-    let n = thousands(resource.limit() as u64);
+/// The notice for events past the limit.
+pub(super) fn fold_notice(events: usize) -> Option<Phrase> {
+    if events == 0 {
+        return None;
+    }
+    Some(phrase!(
+        "Events past the limit were only counted ({n}), because they repeat the reasons of earlier ones. To see them, run `{command}`.",
+        "超出上限的事件只做了计数（{n} 条），因为它们与之前事件的原因相同。如需查看，请执行 `{command}`。",
+        n = thousands(events as u64),
+        command = WARNINGS,
+    ))
+}
+
+fn over_budget(resource: Resource, limit: usize) -> (Phrase, &'static str) {
+    let n = thousands(limit as u64);
     match resource {
         Resource::Objects => (phrase!("the input has more than {n} objects", "输入中的对象超过 {n} 个", n = n), ONE_NAMESPACE),
         Resource::Fields => (phrase!("the objects have more than {n} fields", "对象的字段总数超过 {n} 个", n = n), OVERVIEW),
-        Resource::Events => (phrase!("the input has more than {n} events", "输入中的事件超过 {n} 条", n = n), WARNINGS),
+        Resource::Events | Resource::Warnings => {
+            (phrase!("the input has more than {n} events", "输入中的事件超过 {n} 条", n = n), WARNINGS)
+        }
         Resource::Blocks | Resource::Parts => {
             (phrase!("the input has more than {n} separate outputs and messages", "输入中独立的输出和消息超过 {n} 段", n = n), OVERVIEW)
         }
@@ -98,7 +113,7 @@ fn over_budget(resource: Resource) -> (Phrase, &'static str) {
             (phrase!("the input has more than {n} contexts and lists of nodes", "输入中的上下文和节点列表合计超过 {n} 个", n = n), OVERVIEW)
         }
         Resource::Memory => {
-            let n = thousands((resource.limit() >> 20) as u64);
+            let n = thousands((limit >> 20) as u64);
             (phrase!("the input needs more than {n} MiB of memory", "输入所需的内存超过 {n} MiB", n = n), OVERVIEW)
         }
         Resource::ShortLines => (

@@ -7,8 +7,8 @@ use crate::base::span::SourceId;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::sources::Source;
 use crate::ingest::window::Window;
-use crate::model::build::Builder;
 use crate::model::build::budget::{Amounts, Budget, Resource};
+use crate::model::build::{Builder, Builders, Placement};
 use crate::parse::correction::Correction;
 use crate::parse::format::MatchCertainty;
 use crate::parse::reader::read;
@@ -22,12 +22,16 @@ pub(super) const SHORT_LINE: usize = 12;
 
 /// The format of the block of a file that marks a chart or an overlay.
 pub(super) const UNRENDERED: &str = "unrendered";
+/// The same for a Kustomization whose resources were read.
+pub(super) const KUSTOMIZATION: &str = "kustomization";
 
 /// How all texts of a session are read.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Settings<'a> {
     pub corrections: &'a [Correction],
     pub gb18030: Option<MakeGb18030>,
+    /// The limit for memory in bytes, for the notice that it was reached.
+    pub max_memory: usize,
 }
 
 /// A file or a paste that is to be read.
@@ -36,8 +40,19 @@ pub(super) struct File {
     pub id: SourceId,
     pub input: usize,
     pub name: String,
-    /// Whether it only marks its folder as a chart or an overlay, and is not parsed.
-    pub is_marker: bool,
+    pub role: Role,
+}
+
+/// What a file is read as.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Role {
+    Text,
+    /// A manifest that these Kustomizations include.
+    Resource(Vec<Placement>),
+    /// The entry point of a chart or an overlay. It is not parsed.
+    Unrendered,
+    /// A Kustomization that was followed. It is not parsed.
+    Kustomization,
 }
 
 /// The result of reading one text, apart from its builder.
@@ -48,6 +63,7 @@ pub(super) struct Outcome {
     pub stop: Option<Stop>,
     /// Whether its end was ignored, because the budget ran out or the bytes were cut off on purpose.
     pub is_partial: bool,
+    pub folded_events: usize,
 }
 
 /// The bytes of a text, and what may be kept of them.
@@ -61,18 +77,20 @@ pub(super) struct Content<'a> {
 /// Reads a text. `may_keep` is how many bytes of it may be kept for quoting.
 pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>, allowed: Amounts, may_keep: usize) -> (Builder, Outcome) {
     let budget = Rc::new(Budget::new(allowed));
-    let mut builder = Builder::with_budget(Rc::clone(&budget));
+    let placements = if let Role::Resource(placements) = &file.role { placements.as_slice() } else { &[] };
+    let mut builders = Builders::new(&budget, placements);
+    let marker = marker_block(&file.role);
     let mut source = Source { name: file.name, input: file.input, ..Source::default() };
     let mut metered = Metered { content, budget: &budget, has_ended: false };
     let mut blocks = Vec::new();
     match Window::new(file.id, &mut metered, settings.gb18030, may_keep) {
         Ok(mut window) => {
-            if file.is_marker {
+            if marker.is_some() {
                 while let lines @ 1.. = window.look().len() {
                     window.advance(lines);
                 }
             } else {
-                blocks = read(&mut window, &source.name, settings.corrections, &mut builder);
+                blocks = read(&mut window, &source.name, settings.corrections, builders.sink());
             }
             window.finish(&mut source);
         }
@@ -80,28 +98,42 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     }
     // The window reads every text to its end, unless the offsets would overflow.
     let is_too_long = !metered.has_ended && source.bytes > 1 << 30;
-    let stop = budget.exceeded().map(Stop::Budget).or(is_too_long.then_some(Stop::TextSize));
+    let stop = match budget.exceeded() {
+        Some(Resource::Memory) => Some(Stop::Budget(Resource::Memory, settings.max_memory)),
+        Some(resource) => Some(Stop::Budget(resource, resource.limit())),
+        None => is_too_long.then_some(Stop::TextSize),
+    };
     let used = allowed.minus(budget.left()).unwrap_or(allowed);
     let mut report = source_report(&source, blocks);
-    if file.is_marker && source.problem.is_none() {
-        (report.problem, report.blocks) = (None, vec![marker_block(source.lines)]);
+    if let Some(marker) = marker
+        && source.problem.is_none()
+    {
+        (report.problem, report.blocks) = (None, vec![BlockReport { lines: (1, source.lines.max(1)), ..marker }]);
     }
-    (builder, Outcome { source, report, used, stop, is_partial: budget.is_closed() })
+    (builders.join(), Outcome { source, report, used, stop, is_partial: budget.is_closed(), folded_events: budget.folded_events.get() })
 }
 
-fn marker_block(lines: u32) -> BlockReport {
-    BlockReport {
-        format: UNRENDERED.to_owned(),
+/// The only block of a file that is not parsed.
+fn marker_block(role: &Role) -> Option<BlockReport> {
+    let (format, taken_for) = match role {
+        Role::Text | Role::Resource(_) => return None,
+        Role::Unrendered => {
+            (UNRENDERED, phrase!("the entry point of a chart or an overlay, not rendered", "Chart 或 overlay 的入口文件，未渲染"))
+        }
+        Role::Kustomization => (KUSTOMIZATION, phrase!("a Kustomization that lists manifests", "列出清单的 Kustomization")),
+    };
+    Some(BlockReport {
+        format: format.to_owned(),
         resource: None,
         command: None,
         whole: None,
         namespace: None,
-        lines: (1, lines.max(1)),
+        lines: (1, 1),
         rows: 0,
-        taken_for: phrase!("the entry point of a chart or an overlay, not rendered", "Chart 或 overlay 的入口文件，未渲染"),
+        taken_for,
         sure: MatchCertainty::Certain,
         issues: Vec::new(),
-    }
+    })
 }
 
 /// Bytes that end as soon as the budget is closed.

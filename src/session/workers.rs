@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex};
 use std::thread::{self, Scope};
 
 use crate::ingest::decode::{HEAD, sniff};
-use crate::model::build::budget::Amounts;
+use crate::model::build::budget::{Amounts, Resource};
 use crate::model::build::detached::Detached;
 use crate::session::reading::{Reading, Scheduler};
 use crate::session::text::{Content, File, Outcome, Settings, read_text};
@@ -81,7 +81,9 @@ impl Shared<'_> {
             if let Ok(mut unused) = self.unused.lock() {
                 *unused = unused.and_then(|it| it.minus(outcome.used));
             }
-            if !outcome.is_partial {
+            let may_have_folded =
+                [Resource::Events, Resource::Warnings].into_iter().any(|kind| outcome.used.of(kind) == self.per_file.of(kind));
+            if !outcome.is_partial && !may_have_folded {
                 // Nobody waits for the result if reading has stopped.
                 let _ = result.send((builder.detach(), outcome));
             }

@@ -10,6 +10,12 @@ pub mod export;
 pub mod export_menu;
 pub mod export_strings;
 #[cfg(feature = "web")]
+pub(crate) mod homework;
+#[cfg(feature = "web")]
+pub(crate) mod hosted_page;
+#[cfg(feature = "web")]
+pub(crate) mod message;
+#[cfg(feature = "web")]
 pub mod notice;
 #[cfg(feature = "web")]
 pub(crate) mod review;

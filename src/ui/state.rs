@@ -33,7 +33,7 @@ use crate::ui::input::Input;
 use crate::ui::lesson::class_state::Class;
 use crate::ui::lesson::homework::Homework;
 use crate::ui::lines::Lines;
-use crate::ui::route::Look;
+use crate::ui::route::{Look, Route};
 use crate::ui::saved::state::Keeping;
 use crate::ui::state::analysis::Analysis;
 use crate::ui::state::msg::Msg;
@@ -62,6 +62,8 @@ pub struct AppState {
     pub keeping: Keeping,
     /// Inputs that were rejected as too large.
     pub refused: Vec<Input>,
+    /// A link that was pasted beside kubectl output.
+    pub offered_link: Option<Route>,
     /// The payload of the opened link, until the next analysis starts.
     pub payload: Option<Rc<str>>,
     /// The version of Porthole that shared an input, and the payload if it came in a link.
@@ -194,6 +196,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Offered(inputs) => next.offer(inputs),
         Msg::Opened(opened) => next.open_shared(*opened),
         Msg::Noted(input, notes) => next.take_notes(input, *notes),
+        Msg::LinkOffered(route) => next.offered_link = route,
         Msg::Remove(ids) => next.remove(|input| ids.contains(&input.id)),
         Msg::Clear => next.remove(|_| true),
         Msg::Undo if next.can_undo() => next.bring_back(),
@@ -282,6 +285,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
     // Close the reference, so that the result of the new input is visible.
     if next.inputs != state.inputs {
         next.reference = None;
+        next.offered_link = None;
     }
     next.settle_view();
     next.draw_course();

@@ -35,7 +35,7 @@ pub struct Lost<'a> {
     /// How the node controller limits evictions.
     pub eviction_limit: EvictionLimit,
     /// What was assumed to place the replacements.
-    pub gaps: Gaps,
+    pub gaps: Gaps<'a>,
 }
 
 /// Determines what is lost with the failed nodes.

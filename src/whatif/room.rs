@@ -58,21 +58,33 @@ pub struct Fit<'a> {
 
 /// What the paste did not show about the pods that were placed.
 #[derive(Clone, Copy, Default)]
-pub struct Gaps {
+pub struct Gaps<'a> {
     /// Requests, or the free capacity of a node.
     capacity: bool,
     /// The scheduling rules of a pod.
     rules: bool,
+    /// The first resource claim or claim template of a pod. Devices are not simulated.
+    device_claim: Option<&'a str>,
 }
 
-impl Gaps {
+impl Gaps<'_> {
     /// Whether anything was assumed.
     pub fn any(self) -> bool {
-        self.capacity || self.rules
+        self.capacity || self.rules || self.device_claim.is_some()
     }
 
     /// States the assumption, with the command that would settle it.
     pub(super) fn assume(self, course: &mut Course) {
+        if let Some(claim) = self.device_claim {
+            let ask = command!("kubectl get resourceslices,resourceclaims -A")
+                .step(phrase!("which nodes have devices, and which are allocated", "哪些节点有设备，以及哪些已被分配"));
+            let what = phrase!(
+                "Another node has a free device for the resource claim {claim}. Otherwise, its pod stays Pending.",
+                "其他节点有空闲设备可满足资源申领 {claim}，否则其 Pod 会一直处于 Pending。",
+                claim = claim
+            );
+            course.assume(what, Some(ask));
+        }
         if self.capacity {
             let ask = command!("kubectl describe nodes").step(phrase!("taints, zones and free capacity", "污点、可用区和剩余容量"));
             let what = phrase!(
@@ -97,7 +109,7 @@ pub struct Room<'a> {
     spots: Vec<Spot<'a>>,
     moved: Moved<'a>,
     /// What had to be assumed so far.
-    pub gaps: Gaps,
+    pub gaps: Gaps<'a>,
 }
 
 impl<'a> Room<'a> {
@@ -157,7 +169,11 @@ impl<'a> Room<'a> {
                 *free = free.map(|free| free - ask.unwrap_or(0));
             }
             self.gaps.capacity |= !spot.is_shown() || asks.contains(&None);
-            self.gaps.rules |= !self.known.neighbours.is_decidable(pod);
+            let claim = ["resourceClaimName", "resourceClaimTemplateName", "name"]
+                .iter()
+                .find_map(|key| pod.fields.get(format!("resourceClaims.0.{key}").as_str()));
+            self.gaps.device_claim = self.gaps.device_claim.or(claim.map(|name| name.value.as_str()));
+            self.gaps.rules |= claim.is_none() && !self.known.neighbours.is_decidable(pod);
         }
         fit
     }

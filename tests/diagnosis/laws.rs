@@ -4,6 +4,7 @@
 mod age_and_words;
 mod carriers;
 mod damage;
+mod more_evidence;
 mod more_objects;
 mod safe_advice;
 mod sharing;

@@ -25,9 +25,9 @@ fn root(diagnosis: &Diagnosis) -> &Finding {
 #[test]
 fn a_fix_is_an_exact_command_and_its_callers_are_effects() {
     for (name, command) in [
-        ("target-port", r#"--type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":8080}]'` (makes changes)"#),
-        ("wrong-host", r#""path":"/data/DB_HOST","value":"db"}]'` (makes changes) and then `kubectl rollout restart deployment/api"#),
-        ("loopback", "-c api 'HOST=0.0.0.0'` (makes changes)"),
+        ("target-port", "}, {op: replace, path: /spec/ports/0/targetPort, value: 8080}]\"` (makes changes)"),
+        ("wrong-host", "path: /data/DB_HOST, value: 'db'}]\"` (makes changes) and then `kubectl rollout restart deployment/api"),
+        ("loopback", "/value, value: '0.0.0.0'}]\"` (makes changes)"),
         ("bad-command", "--to-revision=1` (makes changes)"),
         ("stale-revision", " db-0` (makes changes)"),
     ] {
@@ -54,6 +54,8 @@ fn the_change_to_a_managed_object_belongs_in_its_source() {
         let revision = r#""deployment.kubernetes.io/revision""#;
         let diagnosis = diagnose(text.replace(revision, &format!("\"{key}\": \"shop\",\n     {revision}")));
         assert!(root(&diagnosis).fix.en.contains(&format!("{tool} manages Deployment api")), "{}", root(&diagnosis).fix.en);
+        assert!(!root(&diagnosis).fix.en.contains("`kubectl"));
+        assert_eq!(root(&diagnosis).fix.en.contains("`helm rollback shop REVISION"), tool == "Helm");
     }
     assert!(!root(&diagnose(text)).fix.en.contains("manages"));
 }

@@ -45,9 +45,13 @@ fn a_document_is_read_if_it_is_named_or_if_there_is_nothing_else() {
 }
 
 #[test]
-fn in_a_repository_only_manifests_are_read() {
-    let files =
-        [("testdata/run.log", ERROR), ("compose.yaml", "error: no such host\n"), ("app.yaml", MANIFEST), ("go.mod", "module ferry\n")];
+fn in_a_repository_only_manifests_and_output_are_read() {
+    let files = [
+        ("NOTICE", "The tool fails with:\nwrite /srv/cargo: no space left on device\n"),
+        ("compose.yaml", "error: no such host\n"),
+        ("app.yaml", MANIFEST),
+        ("go.mod", "module ferry\n"),
+    ];
     let report = read(&files);
     assert!(report.diagnosis.incidents.is_empty() && skipped(&report).contains("2 files without manifests"), "{}", skipped(&report));
     assert_eq!(read(&files[..1]).diagnosis.incidents.len(), 1, "outside a repository");
@@ -61,5 +65,59 @@ fn a_chart_or_an_overlay_gets_the_command_that_renders_it() {
         let diagnosis = report.diagnosis;
         assert!(diagnosis.incidents.is_empty() && diagnosis.headline().title.en.ends_with("render it first"), "{:?}", diagnosis.headline());
         assert_eq!(diagnosis.findings[0].next[0].command, command);
+    }
+}
+
+const PODS: &str = "NAME     READY   STATUS             RESTARTS      AGE\ndock-0   0/1     CrashLoopBackOff   9 (50s ago)   2h\n";
+const DOCK: &str =
+    "apiVersion: v1\nkind: Pod\nmetadata:\n  name: dock\n  labels: {app: dock}\nspec:\n  containers: [{name: dock, image: 'dock:1'}]\n";
+
+fn service(selects: &str) -> String {
+    format!("apiVersion: v1\nkind: Service\nmetadata:\n  name: dock\nspec:\n  selector: {{app: {selects}}}\n  ports: [{{port: 80}}]\n")
+}
+
+#[test]
+fn output_is_read_beside_any_file() {
+    let padding = (0..2_000).map(|n| format!("- apiVersion: v1\n  kind: ConfigMap\n  metadata:\n    name: fare-{n}\n")).collect::<String>();
+    let node =
+        "- apiVersion: v1\n  kind: Node\n  metadata:\n    name: pier\n  status:\n    conditions:\n    - {type: Ready, status: 'False'}\n";
+    let list = format!("apiVersion: v1\nitems:\n{padding}{node}kind: List\n");
+    for neighbour in ["Dockerfile", "Makefile", "Chart.yaml", "kustomization.yaml"] {
+        for output in [("pods.txt", PODS), ("artifacts/pods", PODS), ("run.log", ERROR), ("all.yaml", &list)] {
+            let report = read(&[output, ("app.yaml", MANIFEST), (neighbour, "name: ferry\n")]);
+            assert!(!report.diagnosis.incidents.is_empty(), "{} beside {neighbour}", output.0);
+        }
+    }
+}
+
+#[test]
+fn each_root_of_plain_kustomizations_is_judged_in_its_namespace() {
+    let (right, misspelt) = (service("dock"), service("dcok"));
+    let files = [
+        ("base/dock.yaml", DOCK),
+        ("base/kustomization.yaml", "resources:\n- dock.yaml\n"),
+        ("live/kustomization.yaml", "namespace: live\nresources: [../base, ./service.yaml]\n"),
+        ("live/service.yaml", &right),
+        ("trial/kustomization.yaml", "---\nkind: Kustomization\nnamespace: trial\nresources:\n  - ../base/\n  - service.yaml\n"),
+        ("trial/service.yaml", &misspelt),
+        ("kustomization.yaml", "resources: [live, trial]\n"),
+    ];
+    for files in [&files[..6], &files] {
+        let report = read(files);
+        let roots =
+            report.clusters().into_iter().filter_map(|(cluster, diagnosis)| Some((cluster.name.as_deref()?, diagnosis.incidents.len())));
+        assert_eq!(roots.collect::<Vec<_>>(), [("ferry/trial", 1), ("ferry/live", 0)]);
+        assert_eq!(report.diagnosis.findings[0].subject.to_string(), "services/trial/dock");
+    }
+}
+
+#[test]
+fn a_base_is_not_judged_if_an_overlay_changes_it_or_it_includes_itself() {
+    let manifests = format!("{DOCK}---\n{}", service("dcok"));
+    for (base, overlay) in
+        [("resources: [all.yaml]\n", "resources: [../base]\nnamePrefix: a-\n"), ("resources: [all.yaml, .]\n", "resources: [../base]\n")]
+    {
+        let report = read(&[("base/all.yaml", &manifests), ("base/kustomization.yaml", base), ("live/kustomization.yaml", overlay)]);
+        assert!(report.diagnosis.headline().title.en.ends_with("render them first"), "{overlay}");
     }
 }

@@ -240,3 +240,16 @@ fn the_plugin_collects_by_default() {
         assert!(out(&output).contains("db-table-missing"), "{}", err(&output));
     }
 }
+
+#[test]
+fn every_command_names_the_current_context_and_overrides_the_kuberc() {
+    let served = r"*' api-resources '*) printf 'pods\nclusternetworkpolicies.policy.networking.k8s.io\n' ;;";
+    let cluster = Cluster::new("collect-context", served);
+    cluster.collect(&["-n", "shop", "--save", "saved.txt"]);
+    let calls = cluster.read("calls");
+    assert!(calls.lines().skip(1).all(|call| call.starts_with("--context=prod ")), "{calls}");
+    for words in ["pods -n shop -o json --show-labels=false --all-namespaces=false", "verbose --output=\n", "get clusternetworkpolicies."] {
+        assert!(calls.contains(words), "{words}: {calls}");
+    }
+    assert!(cluster.read("saved.txt").contains("$ kubectl --context=prod get pods"));
+}

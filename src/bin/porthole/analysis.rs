@@ -14,15 +14,21 @@ use porthole::session::Session;
 use crate::inputs::{self, Input};
 use crate::options::Options;
 use crate::output::notice;
-use crate::{gb18030, progress};
+use crate::{gb18030, memory, progress};
 
 /// Creates a session with the inputs at these paths.
-pub fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
-    Ok(session_of(inputs::read(paths)?))
+pub fn session(paths: &[PathBuf], options: &Options) -> Result<Session, Phrase> {
+    Ok(session_of(inputs::read(paths)?, options))
 }
 
-pub fn session_of(inputs: Vec<Input>) -> Session {
+pub fn empty_session(options: &Options) -> Session {
     let mut session = Session::with_gb18030(gb18030::decoder);
+    porthole::internal::limit_memory(&mut session, memory::for_reading(options.max_memory));
+    session
+}
+
+pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
+    let mut session = empty_session(options);
     for input in inputs {
         if input.is_named {
             porthole::internal::add_named(&mut session, &input.name, input.origin);
@@ -35,7 +41,7 @@ pub fn session_of(inputs: Vec<Input>) -> Session {
 
 /// Reads and analyses the inputs, and warns if reading stopped, for commands whose output does not show that.
 pub fn analyzed(paths: &[PathBuf], options: &Options) -> Result<(Session, Report), Phrase> {
-    let mut session = session(paths)?;
+    let mut session = session(paths, options)?;
     let report = analyze_masked(&mut session, options);
     warn_of_stops(&report, options.lang);
     Ok((session, report))

@@ -14,10 +14,9 @@ use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::transcript::Transcript;
 use porthole::internal::{MAX_SAMPLED_WORKLOADS, table_of, unread_logs};
 use porthole::phrase;
-use porthole::session::Session;
 
 use self::kubectl::{Kubectl, Outcome, Stop};
-use crate::analysis::analyze;
+use crate::analysis::{analyze, empty_session};
 use crate::options::Options;
 
 /// New logs can point to another workload, whose logs are then fetched too.
@@ -60,6 +59,7 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     let mut namespaces =
         options.namespace.clone().or(own.clone()).filter(|_| !options.all_namespaces).map_or(Namespaces::All, Namespaces::One);
     kubectl.notice(&announcement(context, &namespaces));
+    kubectl.client.pin_context(context.trim(), options);
 
     let problem = match kubectl.run_one(Query::Version)? {
         Outcome::Succeeded(_) | Outcome::Forbidden => None,
@@ -128,7 +128,7 @@ fn follow_up(kubectl: &mut Kubectl<'_>, resources: &[Resource], namespaces: &Nam
         if kubectl.stop.is_some() {
             break;
         }
-        let mut session = Session::default();
+        let mut session = empty_session(options);
         session.dismiss(options.dismissals.clone());
         session.add("collection", kubectl.transcript.bytes().to_vec());
         let report = analyze(&mut session);

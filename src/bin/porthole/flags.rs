@@ -8,8 +8,9 @@ use porthole::base::i18n::{Phrase, Text};
 use porthole::collect::resources::is_name;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
-use porthole::internal::{MIN_ASSISTANT_SIZE, Scope};
+use porthole::internal::{MIN_ASSISTANT_SIZE, Scope, page_url};
 use porthole::layout::request::Picture;
+use porthole::model::quantity::milli;
 use porthole::redact::aliases::HideOptions;
 use porthole::{phrase, text};
 
@@ -66,9 +67,9 @@ impl Flag {
 /// The options of every command.
 pub const COMMON: &[Flag] = &[LANG, HELP];
 
-/// Earlier releases accept these with every command, and ignore those that the command does not use.
+/// Every command accepts these, and ignores those that it does not use.
 pub const ALWAYS_ACCEPTED: &[Flag] =
-    &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF];
+    &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF, MAX_MEMORY];
 
 const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
 const ASSISTANT: &str = "assistant";
@@ -84,6 +85,7 @@ const VIEWS: [(&str, Picture); 5] = [
 ];
 /// The most seconds for `--timeout`: one day.
 const MAX_TIMEOUT: u64 = 86_400;
+const MIN_MEMORY: u64 = 16 << 20;
 
 pub const HELP: Flag = Flag::new("help", Value::None, text!("print this help", "显示本帮助"), |it, _| set(&mut it.help, true)).short('h');
 
@@ -130,6 +132,30 @@ pub const SIZE: Flag = Flag::new(
         let size = value.to_str().and_then(|it| it.parse().ok()).filter(|it| *it >= MIN_ASSISTANT_SIZE);
         set(&mut it.size, Some(size.ok_or_else(|| phrase!("a number of at least {n}", "不小于 {n} 的数字", n = MIN_ASSISTANT_SIZE))?))
     },
+);
+
+pub const MAX_MEMORY: Flag = Flag::new(
+    "max-memory",
+    Value::Named(text!("SIZE", "大小")),
+    text!(
+        "stop reading before it needs more memory, such as 4Gi (default: what the process may use)",
+        "内存用量将超过此值时停止读取，例如 4Gi（默认：进程可用的内存）"
+    ),
+    |options, value| {
+        let bytes = value.to_str().and_then(milli).and_then(|thousandths| u64::try_from(thousandths / 1000).ok());
+        let bytes = bytes.filter(|bytes| *bytes >= MIN_MEMORY).ok_or_else(|| phrase!("a size of at least 16Mi", "不小于 16Mi 的大小"))?;
+        set(&mut options.max_memory, Some(bytes))
+    },
+);
+
+pub const PAGE_URL: Flag = Flag::new(
+    "page-url",
+    Value::Named(text!("URL", "地址")),
+    text!(
+        "the address of your hosted page, for a whole link (default: PORTHOLE_URL)",
+        "托管页面的地址，用于生成完整链接（默认：PORTHOLE_URL）"
+    ),
+    |options, value| set(&mut options.page_url, Some(page_url(&value.to_string_lossy())?)),
 );
 
 pub const INCIDENT: Flag = Flag::new(

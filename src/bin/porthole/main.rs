@@ -12,6 +12,7 @@ mod help;
 mod inputs;
 mod manual;
 mod mcp;
+mod memory;
 mod options;
 mod origins;
 mod output;

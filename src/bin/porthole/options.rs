@@ -42,6 +42,9 @@ pub struct Options {
     pub scope: Scope,
     /// The size of the text for an assistant, in characters.
     pub size: Option<usize>,
+    /// In bytes.
+    pub max_memory: Option<u64>,
+    pub page_url: Option<String>,
     pub saves: Vec<PathBuf>,
     pub open: bool,
 

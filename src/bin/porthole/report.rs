@@ -4,13 +4,16 @@ use porthole::base::i18n::Phrase;
 use porthole::catalogue::entries::entry;
 use porthole::diagnose::finding::Severity;
 use porthole::diagnose::rules::RULES;
+use porthole::export::clean::printable;
 use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::json::json;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
-use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text, closing_line, headlines, is_incident_excerpt, markdown_map};
+use porthole::internal::{
+    ASSISTANT_SIZE, Scope, Source, assistant_text, closing_line, has_only_unrendered, headlines, is_incident_excerpt, markdown_map,
+};
 use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
 use porthole::report::{Report, stop_notices};
@@ -40,6 +43,18 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
     if let Err(problem) = save::write(&session, &report, options) {
         notice(&problem, options.lang);
         return printed.map(|()| FAILED);
+    }
+    if options.fail_on.is_some() && has_only_unrendered(&report) {
+        for step in report.diagnosis.findings.iter().flat_map(|finding| &finding.next) {
+            let advice = phrase!(
+                "nothing was checked; in that folder, run: {render} | {program} diagnose --fail-on {level}",
+                "没有检查任何内容；请在该目录中执行：{render} | {program} diagnose --fail-on {level}",
+                render = printable(&step.command, usize::MAX),
+                program = options.program(),
+                level = if options.fail_on == Some(Severity::Critical) { "critical" } else { "warning" }
+            );
+            notice(&advice, options.lang);
+        }
     }
     let code = exit_code(&report, options.fail_on);
     // The program exits next, which is faster than freeing each object.
@@ -104,7 +119,7 @@ pub fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
     match fail_on {
         Some(least) if found(least) => FOUND,
         // A check must not pass because the fault is in the part that was not read.
-        Some(_) if stop_notices(&report.sources).next().is_some() => FAILED,
+        Some(_) if stop_notices(&report.sources).next().is_some() || has_only_unrendered(report) => FAILED,
         _ => 0,
     }
 }

@@ -1059,11 +1059,11 @@
   en:
     title: 'the certificate or key file /etc/kubernetes/pki/{file} is missing'
     why: The file was deleted or never created on this node, or the static pod does not mount its directory.
-    fix: 'With kubeadm, recreate it with `kubeadm init phase certs` followed by the certificate name and the cluster''s `--config`. Do not regenerate the CA files or sa.key: copy them from another control-plane node or a backup.'
+    fix: 'Restore the file from a backup. With kubeadm, you can recreate it with `kubeadm init phase certs` followed by the certificate name and the cluster''s `--config`. Do not regenerate the CA files or sa.key: copy them from another control-plane node or a backup.'
   zh:
     title: '缺少证书或密钥文件 /etc/kubernetes/pki/{file}'
     why: 该文件已被删除、从未在该节点上创建，或静态 Pod 没有挂载其目录。
-    fix: kubeadm 集群可用 `kubeadm init phase certs` 加证书名称和集群的 `--config` 重建。不要重新生成 CA 文件或 sa.key，应从其他控制平面节点或备份复制。
+    fix: 从备份恢复该文件。kubeadm 集群可用 `kubeadm init phase certs` 加证书名称和集群的 `--config` 重建。不要重新生成 CA 文件或 sa.key，应从其他控制平面节点或备份复制。
   next:
     - node: 'ls -l /etc/kubernetes/pki'
       en: which files exist

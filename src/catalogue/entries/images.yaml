@@ -220,7 +220,7 @@
         - run: 'kubectl get pod {pod} -o jsonpath=''{.spec.imagePullSecrets}'''
           en: whether the pod references this secret
           zh: 'Pod 是否引用了该 Secret'
-        - run: 'kubectl describe secret {pull_secret}{in}'
+        - run: 'kubectl get secret {pull_secret}{in}'
           en: 'its type, and whether it has data'
           zh: '它的类型，以及是否有数据'
   samples:
@@ -293,7 +293,7 @@
         - run: 'kubectl get pod {pod} -o jsonpath=''{.spec.imagePullSecrets}'''
           en: whether the pod references this secret
           zh: 'Pod 是否引用了该 Secret'
-        - run: 'kubectl describe secret {pull_secret}{in}'
+        - run: 'kubectl get secret {pull_secret}{in}'
           en: 'its type, and whether it has data'
           zh: '它的类型，以及是否有数据'
   samples:

@@ -366,11 +366,11 @@
   en:
     title: the API server's certificate has expired, or a clock is wrong
     why: kubeadm certificates are valid for one year by default, and are renewed automatically only during an upgrade. A wrong clock on the client causes the same error.
-    fix: Check the client's clock. If it is correct, renew the certificates on every control-plane node (with kubeadm, `kubeadm certs renew all`), then restart the control-plane static pods.
+    fix: Check the client's clock. If it is correct, renew the certificates on every control-plane node. With kubeadm, run `kubeadm certs renew all`, then restart the control-plane static pods.
   zh:
     title: API 服务器的证书已过期，或时钟有误
     why: kubeadm 签发的证书默认有效期为一年，只有升级时才会自动续期。客户端时钟有误也会导致此错误。
-    fix: 先核对客户端的时钟。如果无误，在每个控制平面节点上续期证书（kubeadm 集群执行 `kubeadm certs renew all`），然后重启控制平面的静态 Pod。
+    fix: 先核对客户端的时钟。如果无误，在每个控制平面节点上续期证书。kubeadm 集群请执行 `kubeadm certs renew all`，然后重启控制平面的静态 Pod。
   next:
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired

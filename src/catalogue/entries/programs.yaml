@@ -116,6 +116,30 @@
   next:
     - kubectl describe {object}
 
+- id: password-in-host
+  source: https://docs.sqlalchemy.org/en/20/core/engines.html
+  severity: warning
+  site: [pod, config]
+  role: cause
+  speakers: any
+  patterns:
+    - 'could not translate host name "{rest}@{host}" to address'
+    - "failed to resolve host '{rest}@{host}'"
+    - "Unknown MySQL server host '{rest}@{host}'"
+    - "connect to MySQL server on '{rest}@{host}'"
+    - 'tcp: lookup {rest}@{host}: no such host'
+    - 'getaddrinfo ENOTFOUND {rest}@{host}'
+  en:
+    title: 'the password in the URL for {host} has an unescaped @'
+    why: The driver split the URL at the first @, and took the rest of the password for a part of the host name.
+    fix: URL-encode the password, with %40 for @. Then change the password, because the log shows a part of it.
+  zh:
+    title: '连接 {host} 的 URL 中，密码含有未转义的 @'
+    why: 驱动在第一个 @ 处拆分 URL，把密码的剩余部分当成了主机名的一部分。
+    fix: 对密码做 URL 编码，把 @ 写成 %40。之后请更换密码，因为日志中已出现它的一部分。
+  samples:
+    - 'OperationalError: could not translate host name "Tide42@berths" to address: Name or service not known'
+
 - id: host-unknown
   source: golang/go src/net/net.go
   severity: warning

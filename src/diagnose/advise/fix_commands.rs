@@ -1,50 +1,64 @@
-//! Adds the exact command to a fix where the text gives its values, and says where the change belongs if a tool manages the object.
+//! Says how to make the change that a fix needs: through the owner of the object, or else with the exact command.
 
+use crate::diagnose::advise::owner::Owner;
 use crate::diagnose::advise::rollback::rollback;
 use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::edit::patch::target;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_fix_commands as texts;
 
-/// The labels and annotations with which tools mark their objects. Flux comes first, because it also installs Helm charts.
-/// Sources: fluxcd.io, "Kustomization" and `HelmRelease`; argo-cd.readthedocs.io, "Resource Tracking"; helm/helm, `pkg/action/validate.go`.
-const MANAGERS: [(&str, &str); 5] = [
-    ("helm.toolkit.fluxcd.io/name", "Flux"),
-    ("kustomize.toolkit.fluxcd.io/name", "Flux"),
-    ("argocd.argoproj.io/tracking-id", "Argo CD"),
-    ("argocd.argoproj.io/instance", "Argo CD"),
-    ("meta.helm.sh/release-name", "Helm"),
-];
-
 /// `root` is the root cause of an incident. An effect needs no change of its own.
 pub(super) fn add(input: &Input<'_>, root: &mut Candidate) {
-    let is_safe = |it: &FixCommands| it.commands.iter().all(Command::is_safe_to_suggest);
     let is_sure = root.confidence > Confidence::Possible;
-    let own = root.fix_commands.clone().or_else(|| of_edits(input, root).filter(|_| is_sure)).filter(is_safe);
-    let with_sentence = own.map(|it| {
-        let sentence = match it.commands.as_slice() {
-            [] => Wording::Empty,
-            [command] => say!(run, command),
-            [command, then, ..] => say!(run_both, command, then),
-        };
-        (it.object, sentence)
-    });
-    let Some((object, sentence)) = with_sentence.or_else(|| rollback(input, root).filter(|_| is_sure)) else { return };
-    let source =
-        input.graph.spec(&object).and_then(manager).map(|tool| say!(change_source, tool, kind = object.kind.name(), name = object.name));
-    for sentence in [sentence].into_iter().chain(source).filter(|it| !it.is_empty()) {
-        root.fix = root.fix.then(&sentence);
+    let change = if is_sure && root.fix_commands.is_none() { of_edits(input, root) } else { root.fix_commands.clone() };
+    let mut advice = None;
+    if let Some(change) = change {
+        let owner = owner(input, &change.object);
+        if matches!(owner, Some(Owner::Operator(..))) {
+            root.evidence.clear_edits();
+        }
+        advice = owner.map(|owner| owner.how_to_change(&change.object)).or_else(|| how_to_run(input, &change));
+    }
+    if advice.is_none() && is_sure {
+        advice = how_to_roll_back(input, root);
+    }
+    if let Some(advice) = advice {
+        root.fix = root.fix.then(&advice);
     }
 }
 
-fn manager(spec: &Spec) -> Option<&'static str> {
-    let has = |key: &str| spec.annotation(key).or_else(|| spec.labels()?.get(key)).is_some();
-    MANAGERS.iter().find(|(key, _)| has(key)).map(|(_, tool)| *tool)
+/// A pod is only ever deleted, which its owner expects. A manifest is the source itself.
+fn owner<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Owner<'a>> {
+    Owner::of(cluster.graph.spec(id).filter(|spec| spec.id.kind != Kind::Pod && spec.form != Form::Manifest)?)
 }
 
-/// The only edit of a candidate as a command. It is to one of its objects, or to a ConfigMap that its workload reads.
+fn how_to_roll_back(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
+    let (change, what_it_reverts) = rollback(input, root)?;
+    let how = owner(input, &change.object).map(|owner| owner.how_to_roll_back(&change.object)).or_else(|| how_to_run(input, &change))?;
+    Some(what_it_reverts.then(&how))
+}
+
+fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
+    let origin = cluster.graph.spec(&change.object).and_then(|spec| cluster.provenance.origin(spec.span));
+    // The context of other outputs may have been chosen after this one was printed.
+    let may_be_elsewhere = cluster.name.is_some() && origin.is_some_and(|origin| origin.lacks_context);
+    if may_be_elsewhere || !change.commands.iter().all(Command::is_safe_to_suggest) {
+        return None;
+    }
+    let run = match change.commands.as_slice() {
+        [] => return None,
+        [command] => say!(run, command),
+        [command, then, ..] => say!(run_both, command, then),
+    };
+    Some(match origin.and_then(|origin| origin.ssh_host.as_ref()) {
+        Some(host) => run.then(&say!(run_on_host, host)),
+        None => run,
+    })
+}
+
+/// The object that the edits of a candidate change: one of its own, or a ConfigMap that its workload reads.
 fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<FixCommands> {
-    let (graph, [edit]) = (&input.graph, candidate.evidence.edits()) else { return None };
+    let (graph, (edit, further)) = (&input.graph, candidate.evidence.edits().split_first()?);
     let workload = graph.workload_of(input, &candidate.subject);
     let configuration = workload
         .into_iter()
@@ -52,12 +66,17 @@ fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<FixCommands> {
         .flat_map(|it| it.targets.iter())
         .filter(|it| it.kind == Kind::ConfigMap);
     let mut holders = candidate.objects().chain(configuration).filter_map(|id| graph.spec(id)).chain(workload);
-    let (holder, command) = holders.find_map(|spec| Some((spec, edit.command(spec)?)))?;
-    let mut commands = vec![command];
+    let holder = holders.find(|spec| edit.is_in(spec))?;
+    let commands = if further.is_empty() { commands(edit, holder, workload) } else { None };
+    Some(FixCommands { object: holder.id.clone(), commands: commands.unwrap_or_default() })
+}
+
+fn commands(edit: &Edit, holder: &Spec, workload: Option<&Spec>) -> Option<Vec<Command>> {
+    let mut commands = vec![edit.command(holder)?];
     if holder.id.kind == Kind::ConfigMap {
         // Variables are read when a container starts.
         let reader = workload.filter(|it| matches!(it.id.kind, Kind::Deployment | Kind::DaemonSet))?;
         commands.push(command!("kubectl rollout restart {target}{of}", target = target(reader), of = namespace_flag(&reader.id)));
     }
-    Some(FixCommands { object: holder.id.clone(), commands })
+    Some(commands)
 }

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Seen;
+use crate::diagnose::advise::reverted::{Reverted, reverted};
+use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_rollback as texts;
@@ -11,18 +13,20 @@ use crate::model::spec::Node;
 const REVISION: &str = "deployment.kubernetes.io/revision";
 /// A revision that has been in place for longer has probably worked, and the one before it may be long obsolete.
 const MAX_AGE_SECS: i64 = 86_400;
+/// A revision that was replaced sooner may be a failed attempt.
+const MIN_WORKING_SECS: i64 = 3_600;
 /// Shorter words appear in a message by chance.
 const MIN_WORD_LEN: usize = 3;
 
 /// A scalar in a pod's spec, with the keys that lead to it.
 type Leaf<'a> = (Vec<&'a str>, &'a Seen<String>);
 
-/// The Deployment, and the sentence with the command.
-pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(ObjectRef, Wording)> {
+/// The command, and the sentences that say what it reverts.
+pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(FixCommands, Wording)> {
     let deployment = input.graph.workload_of(input, &root.subject).filter(|it| it.id.kind == Kind::Deployment && it.form == Form::Live)?;
     let mut revisions = revisions(input, deployment);
     let (current, set) = revisions.pop().filter(|(number, _)| Some(*number) == deployment.annotation(REVISION).and_then(Node::int))?;
-    let (previous, old) = revisions.pop()?;
+    let (previous, old) = last_working(input, &revisions, set)?;
     let is_recent = input.others.get(&set.id).and_then(|it| input.age_of(it)).is_some_and(|age| age <= MAX_AGE_SECS);
     let is_current = |pod: &Pod| pod.owner.as_ref().is_some_and(|it| it.value.name == set.name());
     let only_current_fails = root.objects().filter_map(|id| input.pods.get(id)).all(is_current);
@@ -52,7 +56,26 @@ pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(ObjectRef
     let (name, of) = (deployment.name(), namespace_flag(&deployment.id));
     let command =
         command!("kubectl rollout undo deployment/{name}{of} --to-revision={previous}", name, of, previous = previous.to_string());
-    command.is_safe_to_suggest().then(|| (deployment.id.clone(), say!(roll_back, current, field, command)))
+    let Reverted { fields, has_image, has_masked_values } = reverted(input.others.get(&old.id)?, input.others.get(&deployment.id)?);
+    let mut sentences = say!(changed, current, field);
+    if has_image {
+        sentences = sentences.then(&say!(check_migration));
+    }
+    let fields = fields.join(", ");
+    let offer = if has_masked_values { say!(roll_back_masked, previous, fields) } else { say!(roll_back, previous, fields) };
+    Some((FixCommands { object: deployment.id.clone(), commands: vec![command] }, sentences.then(&offer)))
+}
+
+/// The earlier revision that still serves the most pods. If none does, the last one, unless it may have failed too.
+fn last_working<'a>(cluster: &Cluster, earlier: &[(i64, &'a Spec)], current: &Spec) -> Option<(i64, &'a Spec)> {
+    let replicas = |set: &Spec| cluster.others.get(&set.id).and_then(Other::replicas);
+    let ready = |set: &Spec| replicas(set).map_or(0, |count| count.ready);
+    // Of equal ones, this is the last.
+    let &(revision, set) = earlier.iter().max_by_key(|(_, set)| ready(set))?;
+    let age = |set: &Spec| cluster.age_of(cluster.others.get(&set.id)?);
+    let has_lasted = earlier.len() == 1 || age(set).zip(age(current)).is_some_and(|(old, new)| old - new >= MIN_WORKING_SECS);
+    let is_failing = replicas(set).is_some_and(|count| count.wanted > 0);
+    (ready(set) > 0 || has_lasted && !is_failing).then_some((revision, set))
 }
 
 /// Each ReplicaSet of a Deployment, the oldest revision first.

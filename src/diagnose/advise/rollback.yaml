@@ -1,4 +1,10 @@
 en:
-  roll_back: Revision {current} changed `{field}`. To restore the previous revision, run `{command}`.
+  roll_back: You can roll back to revision {previous}, which reverts {fields}.
+  changed: Revision {current} changed `{field}`.
+  check_migration: If the new image has migrated any data, check that the old one can read it before a rollback.
+  roll_back_masked: You can roll back to revision {previous}, which reverts {fields}, and any change to a masked value.
 zh:
-  roll_back: 修订版本 {current} 修改了 `{field}`。如需恢复到上一个修订版本，请执行 `{command}`。
+  roll_back: 可以回滚到修订版本 {previous}，这会还原 {fields}。
+  changed: 修订版本 {current} 修改了 `{field}`。
+  check_migration: 如果新镜像已迁移过数据，回滚前请确认旧镜像仍能读取。
+  roll_back_masked: 可以回滚到修订版本 {previous}，这会还原 {fields}，以及对已遮盖的值所做的任何修改。

@@ -98,7 +98,7 @@ impl Draft {
         self
     }
 
-    /// The command that carries out the fix, and the object that it changes. Without a command, the fix has its own.
+    /// The command that carries out the fix, and the object that it changes.
     pub(crate) fn fix_commands(mut self, object: &ObjectRef, command: impl Into<Option<Command>>) -> Self {
         self.0.fix_commands = Some(FixCommands { object: object.clone(), commands: command.into().into_iter().collect() });
         self

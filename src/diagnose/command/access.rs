@@ -4,7 +4,7 @@ use crate::base::strings::MASK;
 use crate::diagnose::command::{Command, FilePath, Program, command};
 
 impl Command {
-    /// Inserts the `access` flags after each `kubectl`, except those that the command already sets.
+    /// Inserts the `access` flags after each `kubectl` and `helm`, except those that the command already sets.
     pub(crate) fn with_access(mut self, access: &[(String, String)]) -> Self {
         let wanted = access.iter().filter(|(flag, value)| !self.sets(flag) && !(flag == "--as" && self.grants_to(value)));
         let flags = wanted.fold(Self::default(), |all, (flag, value)| {
@@ -17,6 +17,24 @@ impl Command {
             let at = call.program_at();
             let with_flags = command!("{program}{flags}", program = call.texts().nth(at).unwrap_or_default(), flags);
             call.replace_word(at, with_flags);
+        }
+        for call in self.calls.iter_mut().filter(|call| call.arguments().first() == Some(&"helm") && call.verb() != Some("template")) {
+            let at = call.program_at();
+            call.replace_word(at, command!("helm{flags}", flags = flags.clone().for_helm()));
+        }
+        self
+    }
+
+    /// kubectl's flags under Helm's names. Helm has none for `--cluster`, and refuses the command instead of using another cluster.
+    fn for_helm(mut self) -> Self {
+        for word in self.calls.iter_mut().flat_map(|call| &mut call.words) {
+            let name = match word.spelling.as_str() {
+                "--context" => "--kube-context",
+                "--as" => "--kube-as-user",
+                "--as-group" => "--kube-as-group",
+                _ => continue,
+            };
+            (word.text, word.spelling) = (name.to_owned(), name.to_owned());
         }
         self
     }
@@ -45,6 +63,7 @@ mod tests {
             (as_bob, "kubectl auth can-i get po --as=x", "kubectl --kubeconfig ~/'my files/b.yaml' auth can-i get po --as=x"),
             (as_bob, "kubectl create rolebinding a --user=bob", "kubectl --kubeconfig ~/'my files/b.yaml' create rolebinding a --user=bob"),
             (as_bob, "df -h", "df -h"),
+            (context, "helm history shop", "helm --kube-context a history shop"),
             (&[("--as", "<redacted>")], "kubectl get po", "kubectl --as USER get po"),
             (context, "oc get po && kubectl get no", "oc --context a get po && kubectl --context a get no"),
             (context, "echo $(kubectl get ns) | xargs -n1 oc get", "echo $(kubectl --context a get ns) | xargs -n1 oc --context a get"),

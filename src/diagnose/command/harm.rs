@@ -2,7 +2,7 @@
 
 use crate::base::strings::MASK;
 use crate::diagnose::command::call::{Role, Word};
-use crate::diagnose::command::{Call, Command, Program};
+use crate::diagnose::command::{Call, Command, Program, command};
 use crate::model::object_ref::{CONTAINER_NAME, NAME, NODE, POD};
 
 /// Output formats of kubectl that show no field values.
@@ -10,7 +10,22 @@ const TABLES: [&str; 2] = ["wide", "name"];
 /// Verbs of kubectl whose arguments begin with a kind or a name.
 const ABOUT_OBJECTS: [&str; 6] = ["get", "describe", "logs", "exec", "delete", "edit"];
 
+/// Prints the keys of a Secret. It has no double quotes, which Windows PowerShell would remove.
+const ONLY_KEYS: &str = "go-template={{range $key, $_ := .data}}{{println $key}}{{end}}";
+
 impl Command {
+    /// Lists the keys of a Secret instead of describing it, because `describe` prints the token of a service account.
+    /// Source: kubectl, `describeSecret`.
+    pub(super) fn without_secret_values(mut self) -> Self {
+        let [call] = self.calls.as_mut_slice() else { return self };
+        let Some(verb) = call.texts().position(|word| word == "describe") else { return self };
+        if !call.reads_secret() {
+            return self;
+        }
+        call.replace_word(verb, command!("get"));
+        command!("{get} -o {format}", get = self, format = ONLY_KEYS)
+    }
+
     /// Whether all its values are valid for their places, it prints no Secret's values, and it grants nothing to a `default` account.
     pub(crate) fn is_safe_to_suggest(&self) -> bool {
         // The certificate in a Secret is public, and `openssl x509` prints nothing else.
@@ -53,16 +68,16 @@ impl Call {
     }
 
     fn reads_secret(&self) -> bool {
-        if self.program() != Program::Kubectl || self.verb() != Some("get") {
-            return false;
-        }
-        let after_verb = || self.texts().skip_while(|word| *word != "get");
+        let (Program::Kubectl, Some(verb @ ("get" | "describe"))) = (self.program(), self.verb()) else { return false };
+        let after_verb = || self.texts().skip_while(|word| *word != verb);
         let kinds = after_verb().zip(after_verb().skip(1)).find(|(before, word)| *before != "-n" && !word.starts_with('-'));
         let kinds = kinds.into_iter().flat_map(|(_, word)| word.split(','));
         let mut kinds = kinds.map(|it| it.split(['/', '.']).next().unwrap_or(it).to_ascii_lowercase());
         let is_about_metadata = |format: &str| format.contains('=') && !format.replace(".metadata", "").contains(".data");
-        let shows_values = |format: &str| !TABLES.contains(&format) && (!is_about_metadata(format) || format.contains("annotations"));
-        kinds.any(|kind| kind == "secret" || kind == "secrets") && self.value_of("-o").is_some_and(shows_values)
+        let shows_values = |format: &str| {
+            format != ONLY_KEYS && !TABLES.contains(&format) && (!is_about_metadata(format) || format.contains("annotations"))
+        };
+        kinds.any(|kind| kind == "secret" || kind == "secrets") && (verb == "describe" || self.value_of("-o").is_some_and(shows_values))
     }
 
     fn grants_to_default(&self) -> bool {

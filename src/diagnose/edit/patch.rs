@@ -1,9 +1,8 @@
 //! An edit as a kubectl command that applies it to the live object.
 
-use serde_json::{Value, json};
-
 use crate::base::kind::Kind;
-use crate::diagnose::command::{Command, command, namespace_flag};
+use crate::diagnose::command::Command;
+use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::edit::{Change, Edit};
 use crate::model::spec::{Content, Form, Node, Spec};
 
@@ -20,25 +19,28 @@ impl Edit {
             steps.flat_map(|step| ["/".to_owned(), step.replace('~', "~0").replace('/', "~1")]).collect::<String>()
         };
         let own = pointer(&path.last()?.0);
-        let operation = match &self.change {
-            Change::Remove => json!({"op": "remove", "path": own}),
-            Change::Key(key) => json!({"op": "move", "from": own, "path": pointer(key)}),
-            Change::Add(key, value) => json!({"op": "add", "path": pointer(key), "value": typed(key, field, value.trim_matches('"'))}),
-            Change::Value(old, new) => {
-                let value = replaced(field.literal()?, old, new)?;
-                if let [.., (_, container), (list, _), (_, variable)] = parents
-                    && list == "env"
-                    && field.key == "value"
-                {
-                    let setting = format!("{}={value}", variable.text_at("name")?);
-                    let (target, of, container) = (target(spec), namespace_flag(&spec.id), container.text_at("name")?);
-                    return Some(command!("kubectl set env {target}{of} -c {container} {setting}", target, of, container, setting));
-                }
-                json!({"op": "replace", "path": own, "value": typed(&field.key, field, &value)})
-            }
+        let mut patch = Patch::default();
+        // An index means another item after an insertion, and that item can have the same value.
+        if let [.., (index, item)] = parents
+            && index.parse::<usize>().is_ok()
+            && let Some(name) = item.text_at("name")
+            && field.key != "name"
+        {
+            patch = patch.with("test", &pointer("name"), Value::Text(name));
+        }
+        let patch = patch.with("test", &own, typed(&field.key, field, field.literal()?));
+        let patch = match &self.change {
+            Change::Remove => patch.remove(&own),
+            Change::Key(key) => patch.rename(&own, &pointer(key)),
+            Change::Add(key, value) => patch.with("add", &pointer(key), typed(key, field, value.trim_matches('"'))),
+            Change::Value(old, new) => patch.with("replace", &own, typed(&field.key, field, &replaced(field.literal()?, old, new)?)),
         };
-        let (target, of, patch) = (target(spec), namespace_flag(&spec.id), json!([operation]).to_string());
-        Some(command!("kubectl patch {target}{of} --type=json -p {patch}", target, of, patch))
+        patch.command(&target(spec), &spec.id)
+    }
+
+    /// Whether the edit is to a field of this object.
+    pub(crate) fn is_in(&self, spec: &Spec) -> bool {
+        self.path_in(&spec.root).is_some()
     }
 
     fn path_in<'a>(&self, node: &'a Node) -> Option<Path<'a>> {
@@ -82,7 +84,8 @@ fn replaced(text: &str, old: &str, new: &str) -> Option<String> {
 }
 
 /// A port that is a number must not be a string, and any other value keeps the type of the field.
-fn typed(key: &str, field: &Node, value: &str) -> Value {
-    let is_plain = matches!(key, "port" | "targetPort") || key == field.key && matches!(field.content, Content::Plain(_));
-    serde_json::from_str(value).ok().filter(|it: &Value| is_plain && (it.is_number() || it.is_boolean())).unwrap_or_else(|| json!(value))
+fn typed<'a>(key: &str, field: &Node, value: &'a str) -> Value<'a> {
+    let becomes_port_number = matches!(key, "port" | "targetPort") && (key != field.key || field.int().is_none());
+    let is_plain = becomes_port_number || key == field.key && matches!(field.content, Content::Plain(_));
+    if is_plain && (value.parse::<i64>().is_ok() || value.parse::<bool>().is_ok()) { Value::Plain(value) } else { Value::Text(value) }
 }

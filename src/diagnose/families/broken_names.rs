@@ -4,9 +4,9 @@ use crate::diagnose::families::selection::namespace_line;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_broken_names as texts;
-use crate::model::graph::{Break, Link as Reference, Relation};
+use crate::model::graph::{Break, Link as Reference, Relation, is_sibling, words};
 use crate::model::query::pods::list_names;
-use crate::model::spec::ServicePort;
+use crate::model::spec::{Node, ServicePort};
 
 /// How a broken name differs from its target.
 pub(crate) struct Misnamed {
@@ -28,6 +28,13 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
     // A similar name is no reason to change who has a permission.
     let is_about_access = matches!(kind, "ServiceAccount" | "Role" | "ClusterRole");
     Some(match link.broken()? {
+        Break::NearMiss(id) if !is_about_access && belongs_elsewhere(cluster, link, id) => Misnamed {
+            but: if is_listed { say!(not_exist) } else { say!(but_here_called, kind, other = id.name) },
+            fix: ask_if_meant(link, &id.name),
+            also: vec![id.clone()],
+            confidence,
+            proof: proof.and(cluster.graph.spec(id)?.span, say!(note_name_exists)),
+        },
         Break::NearMiss(id) => Misnamed {
             but: say!(but_here_called, kind, other = id.name),
             fix: if is_about_access {
@@ -45,9 +52,9 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
         },
         Break::OtherNamespace(id) => {
             let (own, other) = (link.wanted.namespace.as_deref()?, id.namespace.as_deref()?);
-            let qualified = qualified_name(holder, link, other);
-            let fix = match &qualified {
-                Some(qualified) => say!(fix_use, qualified),
+            // No text shows whether two namespaces are parts of one application or two environments, so there is no edit.
+            let fix = match qualified_name(holder, link, other) {
+                Some(qualified) => say!(fix_other_namespace, qualified, kind, name, own, other),
                 None => say!(fix_put_same, holder = described(&holder.id), target = described(id)),
             };
             Misnamed {
@@ -55,9 +62,7 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
                 fix,
                 also: vec![id.clone()],
                 confidence,
-                proof: proof
-                    .and(namespace_line(cluster.graph.spec(id)?), say!(note_other_namespace))
-                    .with_edit(qualified.and_then(|it| Edit::replace(holder, &link.field, name, &it))),
+                proof: proof.and(namespace_line(cluster.graph.spec(id)?), say!(note_other_namespace)),
             }
         }
         Break::Missing(list) => Misnamed {
@@ -69,6 +74,24 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
         },
         Break::NoKey(_) | Break::NoPort => return None,
     })
+}
+
+/// Whether an object that resembles the target of a link has a purpose or an owner of its own.
+fn belongs_elsewhere(cluster: &Cluster, link: &Reference, similar: &ObjectRef) -> bool {
+    let (wanted, found) = (words(&link.wanted.name), words(&similar.name));
+    let is_named_after_holder = words(&link.from.name).iter().any(|word| wanted.contains(word) && !found.contains(word));
+    let is_exclusive = similar.kind == Kind::PersistentVolumeClaim || link.relation == Relation::Scales || is_named_after_holder;
+    is_sibling(&link.wanted.name, &similar.name) || is_exclusive && has_other_user(cluster, link, similar)
+}
+
+/// Whether another object uses `target` in the way that the holder of a link would.
+pub(crate) fn has_other_user(cluster: &Cluster, link: &Reference, target: &ObjectRef) -> bool {
+    cluster.graph.links_to(target).any(|other| other.relation == link.relation && other.from != link.from)
+}
+
+/// The fix for a missing target if nothing proves that `other` can replace it.
+pub(crate) fn ask_if_meant(link: &Reference, other: &str) -> Wording {
+    say!(fix_ask_if_meant, kind = link.wanted.kind.name(), name = link.wanted.name, other)
 }
 
 /// The name with its namespace, for references that can hold both in one field and hold only the name so far.
@@ -100,5 +123,10 @@ pub(crate) fn printed_ports(service: &Spec) -> String {
 pub(crate) fn meant_port<'a>(service: &'a Spec, wrong: &str) -> Option<ServicePort<'a>> {
     let ports = service.service_ports();
     let by_target = ports.iter().find(|it| it.target.is_some_and(|target| target.text() == Some(wrong)));
-    by_target.or(ports.first().filter(|_| ports.len() == 1)).copied()
+    by_target.or(ports.first().filter(|only| ports.len() == 1 && serves_clients(service, only.name))).copied()
+}
+
+/// Whether a port has no name, or one that marks it as the main port of a Service. Any other may be for metrics or a debugger.
+pub(crate) fn serves_clients(service: &Spec, port_name: Option<&Node>) -> bool {
+    port_name.and_then(Node::text).is_none_or(|name| matches!(name, "http" | "https" | "grpc" | "web") || service.name().contains(name))
 }

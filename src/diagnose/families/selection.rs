@@ -4,7 +4,7 @@ use crate::base::span::Span;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_selection as texts;
-use crate::model::graph::{Break, Link as Reference};
+use crate::model::graph::{Break, Link as Reference, is_sibling, words};
 use crate::model::spec::{Node, Selector};
 
 /// How a broken selector differs from its target.
@@ -34,7 +34,7 @@ pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
             let other_line = shown.iter().find(|it| differing.iter().any(|pair| pair.key == it.key)).or(shown.first()).map(|it| it.span);
             let other_line = other_line.or(cluster.graph.spec(id).map(|it| it.span))?;
             let proof = Proof::new(differing.first().map_or(own_line, |it| it.span), note()).and(other_line, say!(note_labels_should));
-            let proof = edits(holder, &differing, &labels).into_iter().fold(proof, |proof, edit| proof.with_edit(Some(edit)));
+            let proof = edits(holder, id, &differing, &labels).into_iter().fold(proof, |proof, edit| proof.with_edit(Some(edit)));
             (has_labels(id, &shown), Some(id), proof)
         }
         Break::OtherNamespace(id) => {
@@ -101,8 +101,10 @@ fn has_labels(id: &ObjectRef, labels: &[&Label<'_>]) -> Wording {
 
 /// The edits that make a selector match, if each differing label has a counterpart. The selector must change, not the labels: the labels of
 /// a template are tied to its workload's own selector, which is immutable.
-fn edits(holder: &Spec, differing: &[&Node], labels: &[Label<'_>]) -> Vec<Edit> {
+fn edits(holder: &Spec, target: &ObjectRef, differing: &[&Node], labels: &[Label<'_>]) -> Vec<Edit> {
+    let is_own_workload = words(holder.name()) == words(target.workload().1);
     let edit = |pair: &&Node| match label(labels, &pair.key) {
+        Some(value) if !is_own_workload && is_sibling(pair.text()?, value) => None,
         Some(value) => Edit::set(holder, pair, value),
         None => Edit::rename(holder, pair, labels.iter().find(|it| pair.text() == Some(it.value))?.key),
     };

@@ -31,6 +31,21 @@ pub(super) fn other_policy(cluster: &Cluster, caller: &ObjectRef, callee: Option
     Some(Hop { stage: Stage::Ingress, outcome: Outcome::Unknown, what, line: Some(policy.span) })
 }
 
+/// A kind of policy that the cluster serves, but whose list was refused or did not finish.
+pub(super) fn unread_policies(cluster: &Cluster) -> Option<Hop> {
+    let mut failures = cluster.messages.iter().filter(|message| message.is_collection_gap() || message.text.contains("(Forbidden)"));
+    let is_unread = |resource: &&str| {
+        resource.contains("networkpolicies") && cluster.scope.listings.iter().all(|list| list.kind != Kind::parse(resource))
+    };
+    let (resource, line) = failures.find_map(|message| Some((message.resource.as_deref().filter(is_unread)?, message.span)))?;
+    let what = phrase!(
+        "{resource} could not be listed, and may block the traffic.",
+        "无法列出 {resource}，它们可能阻断该流量。",
+        resource = resource
+    );
+    Some(Hop { stage: Stage::Ingress, outcome: Outcome::Unknown, what, line: Some(line) })
+}
+
 /// Every workload at the far end is scaled to zero.
 pub(super) fn no_replicas<'a>(mut callees: impl Iterator<Item = &'a End<'a>>) -> Option<Hop> {
     let zero = |end: &'a End<'a>| end.spec?.root.at("spec.replicas").filter(|it| it.int() == Some(0) && end.pods.is_empty());

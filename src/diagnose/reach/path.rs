@@ -35,7 +35,7 @@ pub(super) fn follow<'a>(cluster: &'a Cluster, caller: &'a ObjectRef, target: &'
         (None, None) => path.unknown_host(),
     }
     if path.hops.iter().all(|it| it.outcome == Outcome::Passes) {
-        path.hops.extend(objections::other_policy(cluster, caller, target.object));
+        path.hops.extend(objections::other_policy(cluster, caller, target.object).or_else(|| objections::unread_policies(cluster)));
     }
     if cluster.scope.covering(&Kind::NetworkPolicy, caller.namespace.as_deref()).is_none() || path.crosses_namespaces() {
         path.assume(phrase!("The input contains all NetworkPolicies.", "除文本中的之外，没有其他 NetworkPolicy。"));

@@ -22,7 +22,7 @@ en:
   why_kubeadm_certificates: kubeadm certificates last one year and are renewed automatically only during an upgrade. Running pods are unaffected, but clients that verify the certificate, including kubelets and controllers, cannot use the API.
   why_certificate_expired: The certificate expired at {until}; this machine's clock reads {now}.
   api_server_certificate_expired: The API server certificate has expired ({at})
-  fix_run_kubeadm: Run `kubeadm certs renew all` on one control-plane node at a time, restart the four static pods (move their manifests out of /etc/kubernetes/manifests for 20 seconds, then back) and switch to the new admin.conf. k3s and RKE2 renew their certificates when their service restarts.
+  fix_run_kubeadm: Renew the certificates; k3s and RKE2 do that when their service restarts. With kubeadm, run `kubeadm certs renew all` on one control-plane node at a time, restart the four static pods (move their manifests out of /etc/kubernetes/manifests for 20 seconds, then back) and switch to the new admin.conf.
 zh:
   summary: API 服务器的证书已过期。
   title_api_server: API 服务器的证书已过期
@@ -47,4 +47,4 @@ zh:
   why_kubeadm_certificates: kubeadm 签发的证书有效期为一年，只在升级时自动续期。已运行的 Pod 不受影响，但校验证书的客户端（包括 kubelet 和控制器）都无法使用 API。
   why_certificate_expired: 证书已在 {until} 过期；本机时钟是 {now}。
   api_server_certificate_expired: API 服务器 {at} 的证书已过期
-  fix_run_kubeadm: 在控制平面节点上逐个执行 `kubeadm certs renew all`，重启四个静态 Pod（把清单移出 /etc/kubernetes/manifests 约 20 秒后移回），并改用新的 admin.conf。k3s 和 RKE2 在重启服务时自动续期。
+  fix_run_kubeadm: 续期证书；k3s 和 RKE2 在重启服务时自动续期。kubeadm 集群请在控制平面节点上逐个执行 `kubeadm certs renew all`，重启四个静态 Pod（把清单移出 /etc/kubernetes/manifests 约 20 秒后移回），并改用新的 admin.conf。

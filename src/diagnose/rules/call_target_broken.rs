@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::families::broken_names::{meant_port, misnamed, printed_ports};
+use crate::diagnose::families::broken_names::{ask_if_meant, has_other_user, meant_port, misnamed, printed_ports};
 use crate::diagnose::families::init_wait::running_init_container;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_call_target_broken as texts;
-use crate::model::graph::{Address, Break, Link as Reference, Relation, State, closest};
+use crate::model::graph::{Address, Break, Link as Reference, Relation, State, closest, is_sibling};
 use crate::model::log_fact::LogFact;
 use crate::model::spec::{Content, Node};
 
@@ -117,8 +117,13 @@ fn of_name(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candida
     let mut it = misnamed(cluster, caller, link)?;
     if let Some(service) = by_port(cluster, link) {
         let (host, name) = (link.wanted.name.as_str(), service.name());
-        it.fix = say!(fix_by_port, host, name, port = link.port.as_ref()?.text()?);
-        it.proof = it.proof.and(service.span, say!(note_actual_service)).with_edit(Edit::replace(caller, &link.field, host, name));
+        it.proof.add(service.span, say!(note_actual_service));
+        if is_sibling(host, name) || has_other_user(cluster, link, &service.id) {
+            it.fix = ask_if_meant(link, name);
+        } else {
+            it.fix = say!(fix_by_port, host, name, port = link.port.as_ref()?.text()?);
+            it.proof = it.proof.with_edit(Edit::replace(caller, &link.field, host, name));
+        }
     }
     let title = say!(title_calls, caller = described(&caller.id), host = link.wanted.name, but = it.but);
     Some(draft(title, &caller.id, &link.wanted).confidence(it.confidence).also(it.also).fix(it.fix).proof(it.proof))

@@ -1,5 +1,6 @@
 //! A backup or clean-up job is suspended, which nobody notices until it is needed.
 
+use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_suspended as texts;
 
@@ -21,13 +22,14 @@ fn finding(cron: &Other) -> Option<Candidate> {
     KEEPING.iter().find(|word| name.contains(**word))?;
     let last = cron.at("status.lastScheduleTime").map_or("", |it| it.value.as_str());
     let never = matches!(last, "" | "<none>" | "<unset>");
-    let resume = command!("kubectl patch cronjob{of} {name} -p '{{\"spec\":{{\"suspend\":false}}}}'", of = namespace_flag(&cron.id), name);
+    let resume = Patch::replace("/spec/suspend", Value::Plain("true"), Value::Plain("false")).command(&format!("cronjob/{name}"), &cron.id);
     Some(
         Candidate::info(say!(title, name))
             .about(&cron.id)
             .why(if never { say!(why_never_ran) } else { say!(why, last) })
             // Source: kubernetes.io, "CronJob", schedule suspension.
-            .fix(say!(fix, resume))
+            .fix(say!(fix))
+            .fix_commands(&cron.id, resume)
             .run(
                 command!("kubectl get cronjob{of} {name} -o yaml --show-managed-fields", of = namespace_flag(&cron.id), name)
                     .suggest(say!(shows)),

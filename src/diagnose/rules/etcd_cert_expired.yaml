@@ -3,7 +3,7 @@ en:
   title_certificate_expired: '{who}: a certificate has expired'
   title_connections_fail: '{who}: connections fail because of a bad certificate'
   why: The log shows "{said}". Members (port 2380) and API servers (port 2379) need certificates signed by the etcd CA. If a certificate has expired or was signed by another CA, the member drops out of the quorum, or the API server cannot use etcd.
-  fix: Run `kubeadm certs renew all` and restart the static pods, one control-plane node at a time. If no certificate has expired, compare the issuers with /etc/kubernetes/pki/etcd/ca.crt.
+  fix: Renew the rejected certificate. Run `kubeadm certs renew all` and restart the static pods, one control-plane node at a time. If no certificate has expired, compare the issuers with /etc/kubernetes/pki/etcd/ca.crt.
   shows_each_member: 'on each member: the validity dates and issuers'
   shows_members_ready: which members are ready
   log_shows_rejected: the log shows rejected certificates
@@ -13,7 +13,7 @@ zh:
   title_certificate_expired: '{who}：证书已过期'
   title_connections_fail: '{who}：证书无效，连接失败'
   why: 日志：“{said}”。其他成员（端口 2380）和 API 服务器（端口 2379）需要 etcd 自有 CA 签发的证书。证书过期或来自别的 CA 时，成员会脱离法定人数，API 服务器无法使用 etcd。
-  fix: 在每个控制平面节点上执行 `kubeadm certs renew all`，再逐个节点重启静态 Pod。若证书没有过期，则核对签发者与 /etc/kubernetes/pki/etcd/ca.crt。
+  fix: 续期被拒绝的证书。在每个控制平面节点上执行 `kubeadm certs renew all`，再逐个节点重启静态 Pod。若证书没有过期，则核对签发者与 /etc/kubernetes/pki/etcd/ca.crt。
   shows_each_member: 各成员证书的日期与签发者
   shows_members_ready: 哪些成员就绪
   log_shows_rejected: 日志显示证书被拒绝

@@ -10,7 +10,7 @@ en:
   title_api_server: The API server rejects kubectl's credentials (401)
   why_api_server: The API server is responding and its certificate is trusted, but the client certificate or token has expired or belongs to another cluster. Missing RBAC permissions would show as `Forbidden`.
   fix_log_again: 'Log in again: `oc login`.'
-  fix_get_new: 'Get new credentials: log in again with your provider''s tool, or copy a renewed admin.conf (`kubeadm certs check-expiration` shows when it expires).'
+  fix_get_new: 'Get new credentials: log in again with your provider''s tool, or copy a renewed admin.conf.'
 zh:
   summary: API 服务器拒绝 kubectl 的凭据，或 kubectl 没有得到凭据。
   fix_install_make: 安装 {program}，并确认它在运行 kubectl 的 shell 的 PATH 中。
@@ -23,4 +23,4 @@ zh:
   title_api_server: API 服务器拒绝 kubectl 的凭据（401）
   why_api_server: API 服务器有应答，说明它在运行，证书也受信任；但客户端证书或令牌已过期，或属于另一个集群。如果是权限（RBAC）不足，会显示 `Forbidden`。
   fix_log_again: 重新登录：`oc login`。
-  fix_get_new: 获取新的凭据：用云厂商的工具重新登录，或复制续期后的 admin.conf（`kubeadm certs check-expiration` 会显示到期时间）。
+  fix_get_new: 获取新的凭据：用云厂商的工具重新登录，或复制续期后的 admin.conf。

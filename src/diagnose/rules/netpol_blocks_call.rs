@@ -9,7 +9,7 @@ use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
 use crate::diagnose::texts::rules_netpol_blocks_call as texts;
-use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_similar};
+use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_sibling, is_similar};
 use crate::model::query::pods::pod_reason;
 use crate::model::spec::{Node, Selector};
 
@@ -117,7 +117,7 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
     let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(input, it));
     let title = say!(title_networkpolicy_blocks, policy = policy.name(), from = from.name, to = to.name, port);
     let peer = if block.direction == Direction::Ingress { caller } else { callee };
-    let (fix, edit) = fix(call, peer, &from.name, &to.name);
+    let (fix, edit) = fix(input, call, peer, &from.name, &to.name);
     let mut proof = Proof::new(nearest_line(block), say!(note_policy_not)).and(link.field.span, say!(note_calls_address, from = from.name));
     if let Some(label) =
         peer.spec.and_then(Spec::pod_labels).and_then(|it| it.children().first()).filter(|_| matches!(block.miss, Miss::Peer(_)))
@@ -135,16 +135,20 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
     Some(finding)
 }
 
-fn fix(call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Wording, Option<Edit>) {
+fn fix(cluster: &Cluster, call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Wording, Option<Edit>) {
     let Blocked { link, port, block, .. } = call;
     if let (Miss::Port(item), Some(number)) = (block.miss, port.number)
         && let Some(field) = item.get("port").filter(|it| it.int().is_some_and(|own| own != number))
         && field.int() == link.port.as_ref().and_then(Node::int)
     {
         let fix = say!(fix_allow_port, number);
+        let servers = cluster.graph.selected_workloads(cluster, &block.policy.id).into_iter().chain(call.callee.spec);
+        if servers.flat_map(Spec::container_ports).any(|declared| declared.number.int() == field.int()) {
+            return (fix, None);
+        }
         return (fix, Edit::set(block.policy, field, &number.to_string()).filter(|_| item.get("endPort").is_none()));
     }
-    let edit = if let Miss::Peer(item) = block.miss { typo(block.policy, item, peer) } else { None };
+    let edit = if let Miss::Peer(item) = block.miss { typo(cluster, block.policy, item, peer) } else { None };
     let labels = truncate(&peer.printed_labels(), 80);
     let labels = if labels.is_empty() { say!(no_labels) } else { Wording::value(labels) };
     let fix = if block.direction == Direction::Ingress {
@@ -156,11 +160,16 @@ fn fix(call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Wording, Op
 }
 
 /// Corrects the only label of a peer that differs, if it is misspelt and the namespace is not at fault too.
-fn typo(policy: &Spec, item: &Node, peer: &End<'_>) -> Option<Edit> {
+fn typo(cluster: &Cluster, policy: &Spec, item: &Node, peer: &End<'_>) -> Option<Edit> {
     let mut differing = item.select("podSelector.matchLabels.*");
     differing.retain(|it| peer.label(&it.key) != it.text());
     let [pair] = differing.as_slice() else { return None };
-    let value = peer.label(&pair.key).filter(|own| pair.text().is_some_and(|it| is_similar(it, own)))?;
+    let value = peer.label(&pair.key).filter(|own| pair.text().is_some_and(|it| is_similar(it, own) && !is_sibling(it, own)))?;
+    // The edit would cut off the pods that have the label as it is written.
+    let has_label = |workload: &Spec| workload.pod_labels().and_then(|labels| labels.get(&pair.key)?.text()) == pair.text();
+    if cluster.graph.workloads().any(|workload| workload.may_share_namespace(policy) && has_label(workload)) {
+        return None;
+    }
     Edit::set(policy, pair, value).filter(|_| item.get("namespaceSelector").is_none() && policy.namespace() == peer.namespace)
 }
 
@@ -195,7 +204,7 @@ fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a 
         .why(say!(why_no_pasted, from = from.name, to = to.name))
         .fix(say!(fix_change_rule, actual, from = from.name))
         .run(list_policies(policy))
-        .proof(proof.with_edit(typo(policy, item, client)));
+        .proof(proof.with_edit(typo(cluster, policy, item, client)));
     Some(finding)
 }
 

@@ -1,6 +1,7 @@
 //! OLM has a new version of an operator ready, and waits for someone to approve it.
 
 use crate::base::span::Span;
+use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_olm_approval_waits as texts;
 
@@ -30,7 +31,9 @@ fn subscription(it: &Other) -> Option<Span> {
 
 fn finding(it: &Other, line: Span) -> Candidate {
     let (name, place) = (it.id.name.as_str(), namespace_flag(&it.id));
-    let approve = command!("kubectl patch installplan{place} NAME --type merge -p '{{\"spec\":{{\"approved\":true}}}}'", place);
+    let approve = Patch::replace("/spec/approved", Value::Plain("false"), Value::Plain("true"))
+        .command("installplan/NAME", &it.id)
+        .unwrap_or_default();
     Candidate::warning(say!(title, name))
         .about(&it.id)
         .why(say!(why))

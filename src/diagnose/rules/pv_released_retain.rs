@@ -1,5 +1,6 @@
 //! Released volumes: their claims are gone, and the reclaim policy decides whether their data is kept or deleted.
 
+use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pv_released_retain as texts;
 use crate::model::query::pods::list_names;
@@ -20,11 +21,12 @@ fn policy(volume: &Other) -> &str {
 
 /// Volumes of any other policy. Source: sig-storage-lib-external-provisioner, `shouldDelete`: their deletion is retried until it succeeds.
 fn deleted(volumes: &[&Other]) -> Option<Candidate> {
-    let name = volumes.first()?.id.name.as_str();
+    let first = volumes.first()?;
+    let retain = Patch::replace("/spec/persistentVolumeReclaimPolicy", Value::Text(policy(first)), Value::Text("Retain"));
     let words = Words {
         title: say!(title_released_volumes, n = volumes.len(), which = list_names(volumes.iter().map(|it| it.id.name.as_str()))),
         why: say!(why_reclaim_policy),
-        fix: say!(fix_you_still, name, policy = r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#),
+        fix: say!(fix_you_still, retain = retain.command(&format!("pv/{}", first.id.name), &first.id)?),
         step: say!(why_volume_not),
         note: say!(note_claim_gone_due),
     };

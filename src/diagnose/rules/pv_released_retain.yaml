@@ -2,7 +2,7 @@ en:
   summary: Volumes remain after their claims were deleted.
   title_released_volumes: '{n} released ‹volume is being deleted along with its|volumes are being deleted along with their› data: {which}'
   why_reclaim_policy: The reclaim policy is not Retain, so the storage driver deletes the volumes, retrying until it succeeds. If a volume stays Released for long, its deletion is failing.
-  fix_you_still: 'If you still need the data, patch each volume now: `kubectl patch pv {name} -p ''{policy}''`. Otherwise, check the VolumeFailedDelete event to see what is blocking deletion.'
+  fix_you_still: 'If you still need the data, patch each volume now: `{retain}`. Otherwise, check the VolumeFailedDelete event to see what is blocking deletion.'
   why_volume_not: why the volume has not been deleted, and its former claim
   note_claim_gone_due: the claim is gone, and the volume is due for deletion
   title_volumes_retained: '{n} ‹volume is|volumes are› retained without a claim: {which}'
@@ -14,7 +14,7 @@ zh:
   summary: PVC 已删除，但卷仍然存在。
   title_released_volumes: 有 {n} 个没有 PVC 的卷正在连同数据一起删除：{which}
   why_reclaim_policy: 它们的回收策略不是 Retain，因此存储驱动会删除它们，失败则不断重试。长时间停留在 Released 的卷，说明删除一直失败。
-  fix_you_still: 如果还需要数据，请立即逐个保留：`kubectl patch pv {name} -p '{policy}'`。否则查看 VolumeFailedDelete 事件，其中有删除失败的原因。
+  fix_you_still: 如果还需要数据，请立即逐个保留：`{retain}`。否则查看 VolumeFailedDelete 事件，其中有删除失败的原因。
   why_volume_not: 为何尚未删除，以及它原属哪个 PVC
   note_claim_gone_due: PVC 已不在，卷将被删除
   title_volumes_retained: 有 {n} 个卷没有 PVC 但被保留：{which}

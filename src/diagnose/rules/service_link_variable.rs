@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::edit::patch::target;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
@@ -25,8 +26,6 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-const DISABLE: &str = r#"{"spec":{"template":{"spec":{"enableServiceLinks":false}}}}"#;
-
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut seen = BTreeSet::new();
     // A program that cannot reach the address has understood it.
@@ -46,7 +45,8 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
         .filter(|it| it.pod_spec().and_then(|it| it.text_at("enableServiceLinks")) != Some("false"))?;
     let variable = format!("{}_PORT", service.name.to_ascii_uppercase().replace('-', "_"));
     let of = namespace_flag(&pod.id);
-    let patch = command!("kubectl patch {target}{of} -p {patch}", target = target(workload), of, patch = DISABLE);
+    let disable = Patch::default().with("add", "/spec/template/spec/enableServiceLinks", Value::Plain("false"));
+    let patch = disable.command(&target(workload), &pod.id);
     Some(
         Candidate::critical(say!(title, workload = described(&workload.id), variable, service = service.name))
             .likely()
@@ -54,7 +54,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
             .also(Some(pod.id.clone()).filter(|id| *id != workload.id).into_iter().collect())
             .why(say!(why, variable))
             .fix(say!(fix, variable))
-            .fix_commands(&workload.id, Some(patch).filter(|_| matches!(workload.id.kind, Kind::Deployment | Kind::DaemonSet)))
+            .fix_commands(&workload.id, patch.filter(|_| matches!(workload.id.kind, Kind::Deployment | Kind::DaemonSet)))
             .run(command!("kubectl describe pod{of} {name}", of, name = pod.id.name).suggest(say!(shows, variable)))
             .proof(Proof::new(fact.last_span, log_note(fact)).and(cluster.graph.spec(service)?.span, say!(note_service))),
     )

@@ -1,10 +1,12 @@
 //! A Service targets a port that its pods do not have.
 
 use crate::base::span::Seen;
+use crate::diagnose::families::broken_names::serves_clients;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{described, has_hidden_settings, is_unchosen, is_working, mentions_port};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_targetport_mismatch as texts;
+use crate::model::graph::closest;
 use crate::model::spec::{ContainerPort, Node, ServicePort};
 
 pub(super) const RULE: Rule = Rule {
@@ -164,9 +166,10 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     };
     let why = if is_number { say!(why_containerport_informational, wanted) } else { say!(why_selector_matches) };
     let line = declared.first().map_or(workload.span, |it| it.name.filter(|_| !is_number).unwrap_or(it.number).span);
-    let proof = Proof::new(target.span, say!(note_target_port))
-        .and(line, say!(note_ports_selected))
-        .with_edit(edit(service, port, target, &declared));
+    let mut proof = Proof::new(target.span, say!(note_target_port)).and(line, say!(note_ports_selected));
+    if declared.iter().all(|declared| has_same_purpose(service, port, declared)) {
+        proof = proof.with_edit(edit(service, port, target, &declared));
+    }
     let owner = if workload.id.kind == Kind::Pod { String::new() } else { format!("{}/", workload.kind().to_ascii_lowercase()) };
     let pods = cluster.graph.selected_pods(cluster, &service.id).map(|pod| &pod.id).filter(|id| **id != workload.id);
     Some(
@@ -185,6 +188,16 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
             )
             .proof(proof),
     )
+}
+
+/// Whether a container's port is evidently for the traffic of a Service's port.
+fn has_same_purpose(service: &Spec, port: ServicePort<'_>, declared: &ContainerPort<'_>) -> bool {
+    let mut names = [port.name, port.target].into_iter().flatten().filter(|name| name.int().is_none());
+    let has_its_name = declared.name.and_then(Node::text).is_some_and(|own| closest(own, names.clone().filter_map(Node::text)).is_some());
+    let are_main_ports = service.service_ports().len() == 1
+        && serves_clients(service, declared.name)
+        && names.all(|name| serves_clients(service, Some(name)));
+    port.protocol == declared.protocol && (has_its_name || are_main_ports || port.number.int() == declared.number.int())
 }
 
 /// Points the Service at the only port that its pods declare.

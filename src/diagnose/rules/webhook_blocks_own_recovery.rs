@@ -31,17 +31,20 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     for it in failing.into_iter().filter(|it| !it.ignored) {
         let Some(service) = &it.service else { continue };
         let Some(namespace) = service.namespace.as_deref() else { continue };
-        // The refused object belongs to the Service, by namespace and the first part of the name.
-        let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
-        let own = |event: &&Event| {
-            event.object.as_ref().is_some_and(|of| of.namespace.as_deref() == Some(namespace) && first(&of.name) == first(&service.name))
-        };
-        let Some(event) = by_webhook.get(it.name).into_iter().flatten().copied().find(own) else { continue };
+        let refusals = by_webhook.get(it.name).into_iter().flatten().rev();
+        let own = refusals.filter_map(|event| Some((event, serves(input, event.object.as_ref()?, service)?)));
+        let Some((event, confidence)) = own.max_by_key(|(_, confidence)| *confidence) else { continue };
+        let is_proved = confidence == Confidence::Certain;
         let mut next = vec![
             command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
                 .suggest(say!(shows_configuration_contains)),
         ];
-        if let Some(configuration) = webhook::configuration(input, it.name) {
+        if !is_proved {
+            next.push(
+                command!("kubectl get deployments,services -n {namespace} -o yaml", namespace)
+                    .suggest(say!(shows_selector, service = service.name)),
+            );
+        } else if let Some(configuration) = webhook::configuration(input, it.name) {
             let (kind, name) = (configuration.kind.plural(), configuration.name.as_str());
             // Each copy gets its own name, so that a second run does not overwrite the first copy with nothing.
             next.push(
@@ -51,16 +54,30 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         }
         res.push(
             Candidate::critical(say!(title, name = it.name))
+                .confidence(confidence)
                 .about(service)
                 .also(event.object.iter().cloned().collect())
                 .why(say!(why, namespace))
                 // Source: k8s.io/api core/v1/well_known_labels.go.
-                .fix(say!(fix, namespace))
+                .fix(if is_proved { say!(fix, namespace) } else { say!(fix_check_first, namespace, service = service.name) })
                 .steps(next)
                 .proof(Proof::new(event.span, say!(note))),
         );
     }
     res
+}
+
+/// The confidence that a Service selects the pods of a refused controller; `None` if it does not.
+fn serves(cluster: &Cluster, refused: &ObjectRef, service: &ObjectRef) -> Option<Confidence> {
+    if refused.namespace != service.namespace {
+        return None;
+    }
+    let name = refused.workload().1;
+    let selected = cluster.graph.selected_workloads(cluster, service);
+    if selected.is_empty() {
+        return webhook::is_named_alike(name, &service.name).then_some(Confidence::Likely);
+    }
+    selected.iter().any(|workload| workload.id.workload().1 == name).then_some(Confidence::Certain)
 }
 
 const SAME: Because = |_, cause, effect| (cause.subject == effect.subject).then(|| say!(webhook_blocks_own));

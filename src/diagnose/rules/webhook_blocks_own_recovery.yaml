@@ -7,6 +7,8 @@ en:
   fix: Back up the webhook configuration, delete it, wait for the pods to start, then reapply it. Its checks are disabled in the meantime. Then exclude {namespace} in its namespaceSelector (label kubernetes.io/metadata.name).
   note: the webhook's own pod is rejected
   webhook_blocks_own: the webhook blocks its own pods
+  shows_selector: whether Service {service} selects the rejected pods
+  fix_check_first: Check that Service {service} selects the rejected pods. If it does, exclude {namespace} in the webhook's namespaceSelector (label kubernetes.io/metadata.name), so that they can start.
 zh:
   summary: Webhook 阻止了它自己的 Pod 启动。
   shows_configuration_contains: 哪个配置包含它
@@ -16,3 +18,5 @@ zh:
   fix: 把该 Webhook 配置保存到文件后删除，待 Pod 启动后再用该文件恢复；在此期间不会执行它的检查。之后在 namespaceSelector 中排除 {namespace}（标签 kubernetes.io/metadata.name）。
   note: 被拒绝的正是 Webhook 自己的 Pod
   webhook_blocks_own: 它拒绝了自己的 Pod
+  shows_selector: Service {service} 是否选择了被拒绝的 Pod
+  fix_check_first: 先确认 Service {service} 选择的正是被拒绝的 Pod。如果是，请在 Webhook 的 namespaceSelector 中排除 {namespace}（标签 kubernetes.io/metadata.name），让这些 Pod 得以启动。

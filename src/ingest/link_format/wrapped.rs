@@ -118,3 +118,13 @@ fn known(mark: &str) -> Result<(), Flaw> {
 fn cut(payload: &str, of: Option<usize>) -> Flaw {
     Flaw::Cut { have: payload.len(), of }
 }
+
+/// The length of the payload of a link, from its first characters.
+#[cfg(feature = "internal")]
+pub(crate) fn declared_length(payload: &str) -> Option<usize> {
+    let (mark, _) = payload.split_once('.')?;
+    match Payload::marked(payload.get(..mark.len() + 9)?, mark) {
+        Err(Flaw::Cut { of, .. }) => of,
+        _ => None,
+    }
+}

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
+use crate::ingest::command::find_tool;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::is_prompt;
@@ -46,6 +47,8 @@ pub(in crate::link) struct Item {
 pub(in crate::link) struct Marks {
     /// The outputs whose command gets a filter if they lose items.
     pub outputs: BTreeSet<usize>,
+    /// The lines of the commands that lose their arguments.
+    pub shortened: BTreeSet<usize>,
     /// A text that follows all others.
     pub totals: Option<Named>,
 }
@@ -101,6 +104,17 @@ impl<'a> Outline<'a> {
         self.outputs.iter().flat_map(|it| &it.blocks)
     }
 
+    /// The lines of the typed commands that pass arguments to a program other than kubectl.
+    pub(in crate::link) fn commands_with_arguments(&self) -> Vec<usize> {
+        let starts = self.outputs.iter().map(|output| output.lines.start);
+        starts.filter(|at| self.lines.get(*at).is_some_and(|line| without_arguments(line).is_some())).collect()
+    }
+
+    fn line(&self, at: usize, marks: &Marks) -> Option<&str> {
+        let line = self.lines.get(at)?;
+        if marks.shortened.contains(&at) { without_arguments(line) } else { Some(line) }
+    }
+
     pub(super) fn render(&self, dropped: &[bool], marks: &Marks) -> Payload {
         let is_dropped = |lines: &Lines| !dropped.get(lines.clone()).unwrap_or_default().contains(&false);
         let mut gone = dropped.to_vec();
@@ -120,7 +134,7 @@ impl<'a> Outline<'a> {
         }
         let text = |(named, lines): (&Named, &Lines)| {
             let kept = lines.clone().filter(|at| gone.get(*at) == Some(&false));
-            let pieces = kept.flat_map(|at| [self.lines.get(at).copied(), filters.get(&at).map(String::as_str), Some("\n")]);
+            let pieces = kept.flat_map(|at| [self.line(at, marks), filters.get(&at).map(String::as_str), Some("\n")]);
             Some(Named { name: named.name.clone(), text: pieces.flatten().collect() }).filter(|it| !it.text.trim().is_empty())
         };
         let texts = self.payload.texts.iter().zip(&self.texts).filter_map(text).chain(marks.totals.clone()).collect();
@@ -143,6 +157,19 @@ impl<'a> Outline<'a> {
         });
         notes.to_text()
     }
+}
+
+/// A typed command up to the subcommand of its program: `$ kubectl exec vault-0 -- vault operator`. `None` if nothing follows that.
+fn without_arguments(line: &str) -> Option<&str> {
+    if !is_prompt(line) || line.contains(FILTER) {
+        return None;
+    }
+    let (_, call) = line.split_once(if find_tool(line).is_some() { " -- " } else { " " })?;
+    let (_, mut arguments) = call.trim_start_matches("sudo ").split_once(' ')?;
+    if arguments.split(' ').next()?.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        (_, arguments) = arguments.split_once(' ')?;
+    }
+    Some(line.strip_suffix(arguments)?.trim_end())
 }
 
 fn items(text: &[&str], lines: Lines, block: &BlockReport) -> Vec<Item> {

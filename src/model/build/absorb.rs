@@ -20,7 +20,19 @@ fn take_map<K: Ord, V>(have: &mut Map<K, V>, new: Map<K, V>) {
     }
 }
 
+fn is_same<T: PartialEq>(one: Option<&Seen<T>>, other: Option<&Seen<T>>) -> bool {
+    one.map(|seen| &seen.value) == other.map(|seen| &seen.value)
+}
+
 impl Container {
+    /// Keeps the message of an older observation of the same state. `describe` omits that of a waiting container.
+    fn inherit_message(&mut self, old: &mut Self) {
+        if self.message.is_none() && is_same(self.state.as_ref(), old.state.as_ref()) && is_same(self.reason.as_ref(), old.reason.as_ref())
+        {
+            self.message = old.message.take();
+        }
+    }
+
     /// Marks the container as running and ready.
     fn mark_ready(&mut self, span: Span) {
         self.state = Some(Seen::new("Running".to_owned(), span));
@@ -31,8 +43,16 @@ impl Container {
 
 impl Pod {
     /// Merges a newer observation and records what it changes.
-    pub(super) fn absorb(&mut self, new: Self, changes: &mut Vec<Change>) {
+    pub(super) fn absorb(&mut self, mut new: Self, changes: &mut Vec<Change>) {
         changes.extend(pod_changes(self, &new));
+        let has_states = |pod: &Self| pod.containers.iter().any(|container| container.state.is_some());
+        // A manifest says nothing about what runs.
+        if new.status.is_none() && !has_states(&new) && has_states(self) {
+            new.containers.clear();
+        }
+        for (container, old) in new.containers.iter_mut().zip(&mut self.containers).filter(|(new, old)| new.name == old.name) {
+            container.inherit_message(old);
+        }
         let all_ready = new.ready.as_ref().filter(|it| it.value.total > 0 && it.value.ready == it.value.total).map(|it| it.span);
         take(&mut self.ready, new.ready);
         take(&mut self.status, new.status);
@@ -58,7 +78,14 @@ impl Pod {
         take(&mut self.deleted, new.deleted);
         take_map(&mut self.labels, new.labels);
         take_map(&mut self.annotations, new.annotations);
-        take_map(&mut self.conditions, new.conditions);
+        for (name, condition) in new.conditions {
+            // `describe` shows only the status of a condition.
+            let is_bare = condition.value.since.is_none() && condition.value.message.is_none();
+            let knows_more = |old: &Seen<Condition>| old.value.status == condition.value.status && old.value.message.is_some();
+            if !(is_bare && self.conditions.get(&name).is_some_and(knows_more)) {
+                self.conditions.insert(name, condition);
+            }
+        }
         self.fields.absorb(new.fields);
         if !new.containers.is_empty() {
             self.containers = new.containers;

@@ -1,10 +1,11 @@
 //! Charges observations and specs to the budget, and keeps those that fit.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::build::budget::Resource;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::{Builder, footprint, hide};
+use crate::model::event::Event;
 use crate::model::health::is_healthy_by_itself;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_of;
@@ -12,6 +13,8 @@ use crate::parse::format::Context;
 
 /// An older restart does not count as a fault.
 const MAX_RESTART_AGE_SECS: i64 = 3_600;
+/// Past the limit for events, a file still keeps this many for each reason.
+const EXAMPLES_PER_REASON: usize = 100;
 
 /// What the budget counts only once in a file.
 #[derive(Default)]
@@ -21,6 +24,8 @@ pub(super) struct Counted {
     contexts: BTreeSet<String>,
     /// The first node of each list of nodes.
     first_nodes: BTreeSet<String>,
+    /// The number of events past the limit, by reason.
+    surplus_events: BTreeMap<String, usize>,
 }
 
 impl Builder {
@@ -46,7 +51,7 @@ impl Builder {
         let faults = usize::from(self.is_new_fault(&what));
         let bytes = footprint::of_observation(&what) + faults * footprint::FAULT + std::mem::take(&mut self.specs.uncharged_bytes);
         let is_counted = match &what {
-            Observation::Event(_) => self.budget.take(Resource::Events, 1),
+            Observation::Event(event) => self.admit_event(event),
             Observation::Other(it) => self.budget.take(Resource::Objects, 1) && self.budget.take(Resource::Fields, it.fields.len()),
             _ => self.budget.take(Resource::Objects, 1),
         };
@@ -58,13 +63,28 @@ impl Builder {
         }
     }
 
+    /// Whether to keep an event. Past the limit, only examples of each reason are kept, so that a flood does not hide what follows it.
+    fn admit_event(&mut self, event: &Event) -> bool {
+        let warnings = usize::from(event.kind != "Normal");
+        let (left, memory) = (self.budget.left(), (Resource::Memory, warnings * footprint::FAULT));
+        if left.of(Resource::Events) > 0 && left.of(Resource::Warnings) >= warnings {
+            return self.charge([(Resource::Events, 1), (Resource::Warnings, warnings), memory]);
+        }
+        let count = self.counted.surplus_events.entry(event.reason.clone()).or_default();
+        *count += 1;
+        if *count <= EXAMPLES_PER_REASON {
+            return self.charge([(Resource::Faults, 1), memory]);
+        }
+        self.budget.folded_events.update(|folded| folded + 1);
+        false
+    }
+
     /// Whether it may become a finding of its own. The pods of a workload share one.
     fn is_new_fault(&mut self, what: &Observation) -> bool {
         match what {
             Observation::Pod(it) => is_troubled(it) && self.counted.failing.insert((it.id.namespace.clone(), workload_of(it))),
             Observation::Node(it) => it.is_ready() == Some(false),
             Observation::Other(it) => is_healthy_by_itself(it) == Some(false),
-            Observation::Event(it) => it.kind != "Normal",
             Observation::Message(_) => true,
             _ => false,
         }

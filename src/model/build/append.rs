@@ -26,6 +26,9 @@ impl Builder {
         self.seen.append(&mut next.seen);
         self.units.extend(next.units.into_iter().map(|(part, report)| (part.saturating_add(parts), report)));
         self.parts.append(&mut next.parts);
+        for (root, builder) in next.roots {
+            self.roots.entry(root).or_default().append(builder);
+        }
     }
 
     /// The maximum number of distinct log messages, if it is reached.

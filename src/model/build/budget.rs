@@ -9,7 +9,10 @@ pub(crate) enum Resource {
     Objects,
     /// Fields of objects other than pods and nodes.
     Fields,
+    /// Further events are folded, and reading goes on.
     Events,
+    /// The events that are not `Normal`. Further ones are folded too.
+    Warnings,
     /// Outputs, and runs of lines that were not recognised.
     Blocks,
     /// Outputs, and single lines that report an error outside a log.
@@ -18,7 +21,7 @@ pub(crate) enum Resource {
     Issues,
     /// Lines in stretches of text whose lines are far shorter than those of any kubectl output.
     ShortLines,
-    /// What the diagnosis has to explain one by one: failing objects, warning events and errors of kubectl.
+    /// What the diagnosis has to explain one by one: failing objects, examples of folded events and errors of kubectl.
     Faults,
     /// Objects as people write them. Only the diagnosis shows which of them are faults.
     Manifests,
@@ -29,10 +32,11 @@ pub(crate) enum Resource {
 }
 
 impl Resource {
-    const ALL: [Self; 11] = [
+    const ALL: [Self; 12] = [
         Self::Objects,
         Self::Fields,
         Self::Events,
+        Self::Warnings,
         Self::Blocks,
         Self::Parts,
         Self::Issues,
@@ -51,7 +55,7 @@ impl Resource {
             Self::Events | Self::Blocks | Self::Parts => 250_000,
             Self::Issues => 500_000,
             Self::ShortLines => 1_000_000,
-            Self::Faults | Self::Manifests => 50_000,
+            Self::Warnings | Self::Faults | Self::Manifests => 50_000,
             Self::Clusters => 1_000,
             Self::Memory => 1_300 << 20,
         }
@@ -70,6 +74,15 @@ impl Default for Amounts {
 }
 
 impl Amounts {
+    /// The limits, with this many bytes of memory.
+    pub(crate) fn with_memory(bytes: usize) -> Self {
+        Self(Resource::ALL.map(|resource| if resource == Resource::Memory { bytes } else { resource.limit() }))
+    }
+
+    pub(crate) fn of(self, resource: Resource) -> usize {
+        self.0.get(resource as usize).copied().unwrap_or_default()
+    }
+
     /// What is left after `used`; `None` if that is more than there is.
     pub(crate) fn minus(mut self, used: Self) -> Option<Self> {
         for (left, used) in self.0.iter_mut().zip(used.0) {
@@ -99,6 +112,8 @@ pub(crate) struct Budget {
     left: Cell<Amounts>,
     exceeded: Cell<Option<Resource>>,
     is_closed: Cell<bool>,
+    /// The number of events that were only counted.
+    pub folded_events: Cell<usize>,
 }
 
 impl Budget {

@@ -21,6 +21,7 @@ pub(crate) struct Detached {
     units: Vec<(u32, UnitReport)>,
     program: String,
     first_program: Option<usize>,
+    roots: Vec<(String, Self)>,
 }
 
 /// The context of a part. Values that it shares with the previous part are left out, and are shared again afterwards.
@@ -34,7 +35,8 @@ struct ContextChange {
 
 impl Builder {
     pub(crate) fn detach(self) -> Detached {
-        let Self { parts, seen, logs, specs, units, program, first_program, successive: _, is_partial: _, budget: _, counted: _ } = self;
+        let Self { parts, seen, logs, specs, units, program, first_program, roots, successive: _, is_partial: _, budget: _, counted: _ } =
+            self;
         let mut previous = Context::default();
         let mut change = |context: Context| {
             let change = ContextChange {
@@ -48,13 +50,14 @@ impl Builder {
             change
         };
         let parts = parts.into_iter().map(|part| part.map_context(&mut change)).collect();
-        Detached { parts, seen, logs, specs, units, program, first_program }
+        let roots = roots.into_iter().map(|(root, builder)| (root, builder.detach())).collect();
+        Detached { parts, seen, logs, specs, units, program, first_program, roots }
     }
 }
 
 impl Detached {
     pub(crate) fn attach(self) -> Builder {
-        let Self { parts, seen, logs, specs, units, program, first_program } = self;
+        let Self { parts, seen, logs, specs, units, program, first_program, roots } = self;
         let mut current = Context::default();
         let mut context = |change: ContextChange| {
             current = Context {
@@ -67,6 +70,7 @@ impl Detached {
             current.clone()
         };
         let parts = parts.into_iter().map(|part| part.map_context(&mut context)).collect();
-        Builder { parts, seen, logs, specs, units, program, first_program, ..Builder::default() }
+        let roots = roots.into_iter().map(|(root, detached)| (root, detached.attach())).collect();
+        Builder { parts, seen, logs, specs, units, program, first_program, roots, ..Builder::default() }
     }
 }

@@ -43,9 +43,11 @@ pub(super) fn event_row(row: Row<'_>, part: &mut Part) -> Event {
 /// Since release 1.35, `describe` puts the container before the message: `spec.containers{web}: Readiness probe failed: …`. Repeated
 /// similar events begin with `(combined from similar events): `. Source: client-go, `events_cache.go`.
 fn without_container(message: String) -> String {
-    let message = message.strip_prefix("(combined from similar events): ").map(str::to_owned).unwrap_or(message);
-    let named = message.strip_prefix("spec.").and_then(|it| it.split_once("}: ")).filter(|(path, _)| path.contains("ontainers{"));
-    named.map(|(_, rest)| rest.to_owned()).unwrap_or(message)
+    const COMBINED: &str = "(combined from similar events): ";
+    let text = message.trim_start_matches(COMBINED);
+    let named = text.strip_prefix("spec.").and_then(|it| it.split_once("}: ")).filter(|(path, _)| path.contains("ontainers{"));
+    let text = named.map_or(text, |(_, rest)| rest).trim_start_matches(COMBINED);
+    if text.len() == message.len() { message } else { text.to_owned() }
 }
 
 /// The object's name from the event's name, which ends in a timestamp of 16 hexadecimal digits.
@@ -149,7 +151,7 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
         object,
         kind: own(&["type"]).unwrap_or_default(),
         reason: own(&["reason"]).unwrap_or_default(),
-        message: own(&["message", "note"]).unwrap_or_default(),
+        message: own(&["message", "note"]).map(without_container).unwrap_or_default(),
         last,
         age_secs: None,
         first_age_secs: secs_before(first, last),

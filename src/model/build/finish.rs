@@ -12,7 +12,7 @@ use crate::model::build::hide::hide;
 use crate::model::build::namespace::{Namespaces, fill_namespace};
 use crate::model::build::observed::{Observation, Observed, merge};
 use crate::model::build::origins::origins;
-use crate::model::build::part::Parts;
+use crate::model::build::part::{Part, Parts};
 use crate::model::build::partition::partition;
 use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
 use crate::model::cluster::Cluster;
@@ -25,7 +25,7 @@ use crate::model::unit::{Unit, units};
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
-    let duplicates = duplicates(digests);
+    let duplicates = duplicates(&builder.parts, digests);
     let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
@@ -80,10 +80,11 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
 }
 
 /// Sources that repeat an earlier one, which are ignored.
-fn duplicates(digests: &[u64]) -> BTreeSet<u32> {
+fn duplicates(parts: &[Part], digests: &[u64]) -> BTreeSet<u32> {
+    let mut sources: BTreeSet<u32> = parts.iter().map(|part| part.first.source.0).collect();
     let mut seen = BTreeSet::new();
-    let repeated = digests.iter().enumerate().filter(|(_, digest)| !seen.insert(**digest));
-    repeated.filter_map(|(at, _)| u32::try_from(at).ok()).collect()
+    sources.retain(|source| digests.get(*source as usize).is_some_and(|digest| !seen.insert(*digest)));
+    sources
 }
 
 /// Drops everything from some sources.

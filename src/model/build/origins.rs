@@ -63,6 +63,8 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
         command: redact::value("", &context.typed.text).into_owned(),
         command_line: context.typed.line,
         host: context.typed.host.clone(),
+        ssh_host: if context.typed.text.starts_with("ssh ") { context.typed.target_host().map(str::to_owned) } else { None },
+        lacks_context: context.command_seen && context.asked.context.is_none(),
         previous_run: has_flag && context.asked.verb == "logs" || file.contains("previous") || file.contains("-prev."),
         collected: part.is_of_dump() || is_collected || context.typed.text.contains(COLLECTOR_LOG_OPTIONS),
     }

@@ -76,6 +76,12 @@ pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {
             pod.fields.insert(format!("{path}.{at}"), Seen::new(value.to_owned(), span));
         }
     }
+    for section in field("Resources").into_iter().flat_map(|field| &field.children) {
+        for amount in &section.children {
+            let path = format!("resources.{}.{}", section.key.to_ascii_lowercase(), amount.key);
+            pod.fields.insert(path, Seen::new(amount.value.clone(), amount.span));
+        }
+    }
     // That there are none is worth recording too.
     if let Some(none) = field("Node-Selectors").filter(|it| it.value == "<none>") {
         pod.fields.insert("nodeSelector".to_owned(), Seen::new(String::new(), none.span));

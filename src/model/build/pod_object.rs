@@ -10,6 +10,7 @@ use crate::base::tree::{Sort, Value};
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
+use crate::model::build::specs;
 use crate::model::details::{Fields, Kept};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, LAST_STARTED, Mount, Pod};
@@ -49,7 +50,7 @@ pub(super) fn metadata_map(it: Object<'_>, key: &str) -> Map<String, String> {
 
 /// Reads the fields of an object.
 pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
-    let (spec, status) = (it.value.get("spec"), it.value.get("status"));
+    let (spec, status) = (it.value.get("spec"), specs::status(it));
     // Old releases of kubectl dump absent fields as empty strings.
     let seen = |value: Value<'_>| Some(Seen::new(value.str().filter(|it| !it.is_empty())?.to_owned(), it.span(value)));
     let of_status = |key: &str| status.and_then(|status| seen(status.get(key)?));

@@ -7,9 +7,10 @@ mod row;
 
 use std::collections::BTreeMap;
 
+pub(super) use self::object::status;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::model::build::footprint;
+use crate::model::build::{footprint, roots};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -26,6 +27,8 @@ pub(super) struct Specs {
     /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
     first_pods: BTreeMap<ObjectRef, String>,
     pub notes: ManifestNotes,
+    /// The namespace that a Kustomization gives to all objects.
+    pub namespace: Option<String>,
     /// The lines of the last YAML document that was not read completely.
     pub incomplete: Option<Span>,
     /// The size of the last spec, until it is charged to the budget together with its object.
@@ -66,6 +69,9 @@ impl Specs {
     pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>) {
         let mut spec = object::spec(id, object);
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));
+        if let Some(namespace) = &self.namespace {
+            roots::move_references(&mut spec, namespace);
+        }
         self.add(spec);
     }
 

@@ -34,7 +34,6 @@ pub(crate) fn edit_distance(one: &str, other: &str) -> usize {
 /// Whether two names differ only by a typo, by case and punctuation, or by words such as `svc` and `service`.
 /// Names that differ in a number, such as `db-1` and `db-2`, are those of siblings.
 pub(crate) fn is_similar(one: &str, other: &str) -> bool {
-    let digits = |name: &str| name.chars().filter(char::is_ascii_digit).collect::<String>();
     let (a, b) = (stem(one), stem(other));
     let allowed = match a.len().min(b.len()) {
         0..=3 => 0,
@@ -49,16 +48,48 @@ pub(crate) fn is_similar(one: &str, other: &str) -> bool {
         && (edit_distance(&a, &b) <= allowed || one.len() > 4 && edit_distance(one, other) <= 1)
 }
 
-/// The one among some names that is similar to `name` and nearest to it.
+/// Whether two names share words and differ in another by more than a typo, as `db-rw` and `db-ro` do. Each then means an object of its own.
+pub(crate) fn is_sibling(one: &str, other: &str) -> bool {
+    // The typo may be in a word such as `config`, so the names are compared with and without those.
+    differs_by_word(&words(one), &words(other)) && differs_by_word(&all_words(one), &all_words(other))
+}
+
+fn differs_by_word(one: &[String], other: &[String]) -> bool {
+    let rest = |own: &[String], shared: &[String]| -> String { own.iter().filter(|word| !shared.contains(word)).cloned().collect() };
+    one.iter().any(|word| other.contains(word)) && !is_typo(&rest(one, other), &rest(other, one))
+}
+
+/// In a short word, another letter gives another word. Only a missing letter or two swapped ones are a typo there.
+fn is_typo(one: &str, other: &str) -> bool {
+    let shorter = one.len().min(other.len());
+    let is_replaced = one.len() == other.len() && !one.chars().all(|letter| other.contains(letter));
+    digits(one) == digits(other)
+        && match edit_distance(one, other) {
+            0 => true,
+            1 => shorter >= if is_replaced { 4 } else { 2 },
+            2 => shorter >= 7 && !is_replaced,
+            _ => false,
+        }
+}
+
+fn digits(name: &str) -> String {
+    name.chars().filter(char::is_ascii_digit).collect()
+}
+
+/// The nearest of the names for which `name` may be a typo.
 pub(crate) fn closest<'a>(name: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    names.into_iter().filter(|it| is_similar(name, it)).min_by_key(|it| edit_distance(name, it))
+    names.into_iter().filter(|it| is_similar(name, it) && !is_sibling(name, it)).min_by_key(|it| edit_distance(name, it))
 }
 
 /// The words of a name in lower case, without those for kinds unless it has no others.
-pub(super) fn words(name: &str) -> Vec<String> {
-    let all: Vec<String> = name.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase).collect();
+pub(crate) fn words(name: &str) -> Vec<String> {
+    let all = all_words(name);
     let own: Vec<String> = all.iter().filter(|it| !KIND_WORDS.contains(&it.as_str())).cloned().collect();
     if own.is_empty() { all } else { own }
+}
+
+fn all_words(name: &str) -> Vec<String> {
+    name.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase).collect()
 }
 
 fn stem(name: &str) -> String {
@@ -67,7 +98,25 @@ fn stem(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::is_similar;
+    use super::{is_sibling, is_similar};
+
+    #[test]
+    fn another_word_makes_a_sibling_and_a_typo_does_not() {
+        for (one, other, expected) in [
+            ("hold-data-a", "hold-data-b", true),
+            ("fares-config-uk", "fares-config-us", true),
+            ("DB_HOST_RW", "DB_HOST_RO", true),
+            ("berth-db", "berth-db-ro", true),
+            ("api-internal", "api-external", true),
+            ("berth-bd", "berth-db", false),
+            ("fares-confg", "fares-config", false),
+            ("redis-mastor", "redis-master", false),
+            ("cart-svc", "cart", false),
+            ("crat", "cart", false),
+        ] {
+            assert_eq!(is_sibling(one, other), expected, "{one} {other}");
+        }
+    }
 
     #[test]
     fn typos_are_similar_and_siblings_are_not() {

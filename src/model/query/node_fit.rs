@@ -108,18 +108,19 @@ fn tolerates(pod: &Pod, taint: &str) -> bool {
 }
 
 /// The request of a pod for a resource, in thousandths; `None` if it has none or it is unknown.
-/// Source: API reference, Pod: the sum of the containers, or the largest init container if that is more.
+/// Source: API reference, Pod: its own request, else the sum of the containers, or the largest init container if that is more.
 pub fn request(pod: &Pod, resource: &str) -> Option<i64> {
     if resource == "pods" {
         return Some(1000);
     }
+    let of_pod = |section: &str| milli(&pod.fields.get(format!("resources.{section}.{resource}").as_str())?.value);
     let of = |it: &Container| {
         let field = |section: &str| it.fields.get(format!("resources.{section}.{resource}").as_str());
         field("requests").or_else(|| field("limits")).and_then(|amount| milli(&amount.value)).unwrap_or(0)
     };
     let together: i64 = pod.containers.iter().filter(|it| !it.init || it.sidecar).map(of).sum();
     let first = pod.containers.iter().filter(|it| it.init).map(of).max().unwrap_or(0);
-    Some(together.max(first)).filter(|it| *it > 0)
+    of_pod("requests").or(Some(together.max(first)).filter(|it| *it > 0)).or_else(|| of_pod("limits"))
 }
 
 /// The allocatable amount of a resource on a node, in thousandths.

@@ -14,6 +14,7 @@ use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
 use crate::parse::table::cut::Cutter;
 use crate::parse::table::header::{Header, header, is_rule};
+use crate::parse::table::marks::{resembles_row, without_marks};
 use crate::parse::table::resource::{Resource, is_custom, resource};
 use crate::parse::table::signature::kind_prefix;
 use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_continue, unwrap_lines, with_output};
@@ -121,6 +122,12 @@ impl TableReading {
                 return Some((whole, lines));
             }
             return self.exactly(text).then_some((text.into(), 1));
+        }
+        if let Some(bare) = without_marks(text).filter(|bare| resembles_row(bare, &self.cutter.sorts))
+            && (self.exactly(&bare) || self.loosely(&bare))
+            && self.complete(&bare)
+        {
+            return Some((bare.into(), 1));
         }
         let max_lines = self.lines_of_row(look);
         for lines in (2..=max_lines).rev() {
@@ -290,7 +297,7 @@ impl TableReading {
     /// Handles a line that is not a row: 1 if the table continues after it, 0 if it has ended.
     fn misfit(&mut self, look: Lookahead<'_>) -> usize {
         let continues = (1..=MISFITS_AHEAD.min(look.len().saturating_sub(1))).any(|at| self.row(look.from(at)).is_some());
-        if !continues || crate::parse::formats::any_matches(look, &self.context) {
+        if !(continues || resembles_row(look.text(0), &self.cutter.sorts)) || crate::parse::formats::any_matches(look, &self.context) {
             return 0;
         }
         self.issue(

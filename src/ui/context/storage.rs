@@ -37,6 +37,11 @@ extern "C" {
     /// Deletes a saved session.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn unsave(key: &str) -> Promise;
+    /// The address of the hosted page, or an empty string.
+    #[wasm_bindgen(js_namespace = porthole, js_name = pageUrl)]
+    pub(crate) fn page_url() -> String;
+    #[wasm_bindgen(js_namespace = porthole, js_name = setPageUrl)]
+    pub(crate) fn set_page_url(url: &str);
     /// Deletes everything.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn wipe() -> Promise;

@@ -19,7 +19,7 @@ use crate::ui::route::Route;
 use crate::ui::share::export::saves_drill;
 use crate::ui::share::review::drill_review;
 use crate::ui::share::strings as share;
-use crate::ui::widgets::link_field::{link_field, whole};
+use crate::ui::widgets::link_field::{link_field, page_address, whole};
 use crate::ui::widgets::modal::modal;
 use crate::ui::widgets::prose::prose;
 
@@ -30,6 +30,7 @@ pub fn drill_overlay(app: &App) -> Html {
     let made = app.state.told.drill.as_ref();
     // Offer the link and the files only once they contain the current question.
     let typed = app.state.drill_question.typed.as_deref().unwrap_or_default();
+    let has_url = page_address().is_some();
     let content = html! {
         <>
             <p>{ app.t(strings::MAKE_WHY) }</p>
@@ -37,11 +38,12 @@ pub fn drill_overlay(app: &App) -> Html {
             { match made.filter(|(question, _)| question == typed) {
                 Some((_, made)) => html! {
                     <>
-                        { link(app, made) }
+                        if has_url { { link(app, made) } }
                         <div class="share-files">
                             { file(app, made, true, strings::PAGE, share::PAGE_WHY) }
                             { file(app, made, false, strings::FILE, share::FILE_WHY) }
                         </div>
+                        if !has_url { { link(app, made) } }
                         <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
                         { drill_review(app, &made.payload) }
                         { for_trainer(app, made) }

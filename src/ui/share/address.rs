@@ -12,8 +12,8 @@ use crate::ui::widgets::link_field::whole;
 /// The link to share, and whether it is a full URL. A page opened from a file has only the fragment.
 pub(super) fn address(app: &App, shared: &Handover) -> (Rc<str>, bool) {
     let mut route = app.state.route();
-    if app.state.hide != HideOptions::default() || !app.services.client.masks().is_empty() {
-        // The selection and the search could reveal masked names.
+    if app.state.hide != HideOptions::default() || !app.services.client.masks().is_empty() || route.set.is_some() {
+        // The selection and the search could reveal masked names, or the answers to homework.
         route = Route { view: route.view, grouping: route.grouping, set: route.set, lang: route.lang, ..Route::default() };
     }
     whole(&Route { payload: Some(shared.payload.as_str().into()), ..route })

@@ -22,6 +22,7 @@ use crate::ui::diagram::file::svg;
 use crate::ui::diagram::poster::Poster;
 use crate::ui::share::address::summary_link;
 use crate::ui::share::export_strings as strings;
+use crate::ui::share::homework;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::clipboard::copy;
 use crate::ui::worker::sharing::SharingRequest;
@@ -102,7 +103,10 @@ pub(super) fn saves_file(app: &App, as_page: bool, scope: Scope) -> Callback<Mou
             let Ok(shared) = app.services.client.handover(SharingRequest::File(scope, app.state.hide)).await else {
                 return app.send(Msg::Exported(strings::NO_REPORT.phrase()));
             };
-            save(&app, &cluster_name(&app), "", &shared.payload, as_page);
+            match app.state.route().set.and_then(|set| homework::marked(&shared.payload, set)) {
+                Some(payload) => save(&app, "", "homework", &payload, as_page),
+                None => save(&app, &cluster_name(&app), "", &shared.payload, as_page),
+            }
         });
     })
 }

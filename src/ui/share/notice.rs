@@ -7,6 +7,9 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings;
 use crate::ui::share::strings as share;
+use crate::ui::shell::strings as page;
+use crate::ui::start::shared::open_route;
+use crate::ui::state::msg::Msg;
 
 /// The notice; nothing if no input was shared.
 pub fn shared_notice(app: &App) -> Html {
@@ -23,6 +26,20 @@ pub fn shared_notice(app: &App) -> Html {
                 if let Some(excerpt) = &excerpt { <strong>{ app.p(excerpt) }</strong>{ " " } }
                 <span class="soft">{ app.p(&share::shared_by(version)) }</span>
             </span>
+        </p>
+    }
+}
+
+/// Offers a link that was pasted beside kubectl output.
+pub(crate) fn link_offer(app: &App) -> Html {
+    let Some(route) = app.state.offered_link.clone() else { return Html::default() };
+    let opening = app.clone();
+    let open = Callback::from(move |_| open_route(&opening, route.clone()));
+    html! {
+        <p class="shared-notice" role="status">
+            { icon(Glyph::Share) }<span>{ app.t(share::LINK_OFFER) }</span>
+            <button type="button" class="link-button" onclick={open}>{ app.t(share::OPEN_INSTEAD) }</button>
+            <button type="button" class="link-button" onclick={app.on(Msg::LinkOffered(None))}>{ app.t(page::CLOSE) }</button>
         </p>
     }
 }

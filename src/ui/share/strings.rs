@@ -105,6 +105,38 @@ pub const BROKEN: Text = text!("This link cannot be opened", "这个链接无法
 pub const BROKEN_WHY: Text =
     text!("The reason is below. You can also paste your own output here.", "原因见下方。你也可以在这里粘贴自己的输出。");
 
+#[cfg(feature = "web")]
+pub(super) const HOSTED: Text = text!("Does your team host Porthole?", "团队是否托管了 Porthole？");
+#[cfg(feature = "web")]
+pub(super) const PAGE_URL: Text = text!("Address of the hosted page", "托管页面的地址");
+#[cfg(feature = "web")]
+pub(super) const REMEMBER: Text = text!("Use for links", "用于链接");
+#[cfg(feature = "web")]
+pub(super) const PAGE_URL_SAVED: Text = text!("The address for links was updated in this browser.", "已在此浏览器中更新链接所用的地址。");
+#[cfg(feature = "web")]
+pub(super) const COPY_MESSAGE: Text = text!("Copy as a message", "复制为消息");
+#[cfg(feature = "web")]
+pub(super) const PASTE_MESSAGE: Text =
+    text!("To open it, paste this whole message into Porthole.", "把这条消息完整粘贴到 Porthole 即可打开。");
+#[cfg(feature = "web")]
+pub(super) const DRILL_MESSAGE: Text = text!("A Porthole drill", "Porthole 演练");
+#[cfg(feature = "web")]
+pub(super) const HOMEWORK_MESSAGE: Text = text!("Porthole homework", "Porthole 作业");
+#[cfg(feature = "web")]
+pub(super) const HOMEWORK_PAGE: Text = text!("Page with these questions", "包含这组题目的网页");
+#[cfg(feature = "web")]
+pub(super) const HOMEWORK_FROM_FILE: Text =
+    text!("Pasting this text into any Porthole page opens the questions.", "把这段文本粘贴到任意 Porthole 页面，即可打开题目。");
+#[cfg(feature = "web")]
+pub(super) const LINK_OFFER: Text = text!("The pasted text also has a Porthole link.", "粘贴的文本中还有一个 Porthole 链接。");
+#[cfg(feature = "web")]
+pub(super) const OPEN_INSTEAD: Text = text!("Open the link instead", "改为打开该链接");
+
+#[cfg(feature = "web")]
+pub(super) fn enter(wanted: Phrase) -> Phrase {
+    phrase!("Enter {wanted}.", "请输入{wanted}。", wanted = wanted)
+}
+
 pub fn unmask(text: &str) -> Phrase {
     phrase!("Stop masking {text}", "取消遮盖 {text}", text = text)
 }

@@ -22,7 +22,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::fetched::use_fetched;
-use crate::ui::widgets::link_field::link_field;
+use crate::ui::widgets::link_field::{link_field, page_address};
 use crate::ui::widgets::modal::modal;
 use crate::ui::worker::sharing::SharingRequest;
 
@@ -64,12 +64,12 @@ fn ShareDialog(Props { app }: &Props) -> Html {
         <>
             <h3>{ app.t(share::FILES) }</h3>
             <div class="share-files">
-                { file(app, true, file_scope, share::PAGE, share::PAGE_WHY) }
+                { file(app, true, file_scope, if app.state.view == View::Lesson { share::HOMEWORK_PAGE } else { share::PAGE }, share::PAGE_WHY) }
                 { file(app, false, file_scope, share::FILE, share::FILE_WHY) }
             </div>
         </>
     };
-    let are_files_first = shared.as_ref().is_some_and(is_long);
+    let are_files_first = page_address().is_none() || shared.as_ref().is_some_and(is_long);
     html! {
         <>
             <p>{ app.t(if app.state.view == View::Lesson { lesson::FOR_ALL_WHY } else { share::LINK_WHY }) }</p>
@@ -128,7 +128,8 @@ fn link(app: &App, shared: &Handover, scope: Scope) -> Html {
             if shared.differs { <p class="soft" role="alert">{ app.t(share::DIFFERS) }</p> }
         </>
     };
-    link_field(app, &address(app, shared), share::LINK, share::FROM_FILE, detail)
+    let without_url = if app.state.view == View::Lesson { share::HOMEWORK_FROM_FILE } else { share::FROM_FILE };
+    link_field(app, &address(app, shared), share::LINK, without_url, detail)
 }
 
 /// The checkboxes for what is masked in links, files and exports.

@@ -11,6 +11,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::class::class_screen;
 use crate::ui::reference::view::reference_page;
 use crate::ui::saved::view::saved_overlay;
+use crate::ui::share::notice::link_offer;
 use crate::ui::share::view::share_overlay;
 use crate::ui::shell::about_overlay::about_overlay;
 use crate::ui::shell::busy::busy;
@@ -52,6 +53,7 @@ pub fn page(app: &App) -> Html {
             if drill.is_none() {
                 <div class="notices">
                     { refusal(app) }
+                    { link_offer(app) }
                     { fault_notice(app) }
                     { unkept(app) }
                     if app.state.run == Run::Busy { { busy(app) } }

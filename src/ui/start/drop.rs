@@ -11,7 +11,7 @@ use web_sys::{DataTransfer, DragEvent, File, FileSystemDirectoryEntry, FileSyste
 use yew::prelude::*;
 
 use crate::ui::context::App;
-use crate::ui::start::paste::{take_files, take_text};
+use crate::ui::start::paste::{take_file, take_files, take_text};
 use crate::ui::state::msg::Msg;
 
 /// Shows the drop target during a drag, and adds what is dropped.
@@ -74,7 +74,7 @@ fn take_drop(app: &App, data: &DataTransfer) {
         for entry in entries {
             collect(entry, &mut files).await;
         }
-        let inputs = files.into_iter().map(|(path, file)| app.services.vault.keep_file(&path, file)).collect();
+        let inputs = files.into_iter().map(|(path, file)| take_file(&app, &path, file)).collect();
         app.send(Msg::Offered(inputs));
     });
 }

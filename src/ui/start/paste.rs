@@ -3,18 +3,22 @@
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, File, FileList};
 use yew::prelude::*;
 
 use crate::compare::follow_up::as_output_of;
 use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::wrapped::{drill_of_file, is_parcel};
+use crate::ingest::link_format::wrapped::is_parcel;
 use crate::link::contents::NAME;
+use crate::link::message::{FoundLink, find_link};
+use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
-use crate::ui::drill::effects::{paste_into_prompt, play_payload};
+use crate::ui::drill::effects::paste_into_prompt;
 use crate::ui::input::{Input, Origin};
+use crate::ui::route::Route;
 use crate::ui::shell::strings as page;
-use crate::ui::start::shared::{note, note_file};
+use crate::ui::start::shared::{note, note_file, open_route};
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::dom::in_text_field;
 
@@ -66,7 +70,7 @@ pub fn take_output(app: &App, command: &str, text: &str) {
     if text.trim().is_empty() {
         return;
     }
-    if is_parcel(text.as_bytes()) || drill_of_file(text.as_bytes()).is_some() {
+    if find_link(text).is_some_and(|link| link.output.is_none()) {
         app.send(Msg::Offered(take_text(app, text)));
         return;
     }
@@ -76,32 +80,51 @@ pub fn take_output(app: &App, command: &str, text: &str) {
     app.send(Msg::Offered(take_text(app, &as_output_of(command, text))));
 }
 
-/// Turns a text into an input. Returns none for an empty text, or for a drill, which is opened instead.
+/// Turns a text into an input. Returns none for an empty text, or for a drill or homework, which is opened instead.
 pub fn take_text(app: &App, text: &str) -> Vec<Input> {
     if text.is_empty() {
         return Vec::new();
     }
-    if let Some(drill) = drill_of_file(text.as_bytes()) {
-        play_payload(app, &drill);
+    match find_link(text) {
+        Some(link) => take_link(app, &link),
+        // The parser reports what is wrong with such a link.
+        None if is_parcel(text.as_bytes()) => vec![app.services.vault.keep_text(NAME, text, Origin::Shared)],
+        None => vec![app.services.vault.keep_text(app.t(page::PASTE), text, Origin::Paste)],
+    }
+}
+
+fn take_link(app: &App, link: &FoundLink) -> Vec<Input> {
+    let fragment = link.fragment();
+    let route = Route::parse(&fragment);
+    if let Some(output) = &link.output {
+        send_after_input(app, Msg::LinkOffered(Some(route)));
+        return vec![app.services.vault.keep_text(app.t(page::PASTE), output, Origin::Paste)];
+    }
+    if is_drill(&link.payload) || route.set.is_some() {
+        open_route(app, route);
         return Vec::new();
     }
-    if is_parcel(text.as_bytes()) {
-        let input = app.services.vault.keep_text(NAME, text, Origin::Shared);
-        note(app, input.id, Payload::of_file(text.as_bytes()));
-        return vec![input];
-    }
-    vec![app.services.vault.keep_text(app.t(page::PASTE), text, Origin::Paste)]
+    let input = app.services.vault.keep_text(NAME, &fragment, Origin::Shared);
+    note(app, input.id, Payload::of_link(&link.payload));
+    send_after_input(app, Msg::Routed(route));
+    vec![input]
+}
+
+/// The caller adds the input during the current event.
+fn send_after_input(app: &App, msg: Msg) {
+    let app = app.clone();
+    spawn_local(async move { app.send(msg) });
 }
 
 /// Turns files into inputs.
 pub fn take_files(app: &App, files: &FileList) -> Vec<Input> {
-    let files = (0..files.length()).filter_map(|index| files.get(index));
-    let keep = |file: File| {
-        let input = app.services.vault.keep_file(&file.name(), file.clone());
-        if file.name().ends_with(".porthole") {
-            note_file(app, input.id, file);
-        }
-        input
-    };
-    files.map(keep).collect()
+    (0..files.length()).filter_map(|index| files.get(index)).map(|file| take_file(app, &file.name(), file)).collect()
+}
+
+pub(super) fn take_file(app: &App, path: &str, file: File) -> Input {
+    let input = app.services.vault.keep_file(path, file.clone());
+    if path.ends_with(".porthole") && !path.contains('/') {
+        note_file(app, input.id, file);
+    }
+    input
 }

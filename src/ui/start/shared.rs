@@ -18,6 +18,8 @@ use crate::ui::context::App;
 use crate::ui::drill::effects::{of, play_payload};
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Origin;
+use crate::ui::route::Route;
+use crate::ui::share::homework;
 use crate::ui::state::msg::{Msg, Opened};
 use crate::ui::widgets::dom::current_route;
 
@@ -44,10 +46,10 @@ pub fn use_shared(app: &App) {
             (app.state.inputs.is_empty() && !embedded.is_empty()).then_some(embedded)
         });
         if let Some(payload) = payload {
-            open(&app, &payload, route.payload.is_some());
+            let questions = open(&app, &payload, route.payload.is_some());
             // A drill has only one view.
             if !is_drill(&payload) {
-                app.send(Msg::Routed(route));
+                app.send(Msg::Routed(questions.unwrap_or(route)));
             }
         }
     });
@@ -56,6 +58,15 @@ pub fn use_shared(app: &App) {
 /// Opens the payload of a link, unless it is already open.
 pub fn open_link(app: &App, payload: &Rc<str>) {
     open(app, payload, true);
+}
+
+/// Replaces the session by a link that is not in the address bar, and goes to its route.
+pub(crate) fn open_route(app: &App, route: Route) {
+    if let Some(payload) = &route.payload {
+        open(app, payload, false);
+        app.send(Msg::Overlay(None));
+        app.send(Msg::Routed(route));
+    }
 }
 
 /// Applies the corrections and dismissals of a shared payload, after its input has been added.
@@ -74,18 +85,26 @@ pub fn note_file(app: &App, input: u32, file: File) {
         if let Some(drill) = drill_of_file(&bytes) {
             return app.send(of(DrillMsg::Taken(input, drill.into())));
         }
-        if let Ok(payload) = Payload::of_file(&bytes) {
+        let Ok(payload) = Payload::of_file(&bytes) else { return };
+        if let Some(questions) = homework::route(&payload) {
+            // The questions depend on the whole input, so homework is never added to a session.
+            app.send(Msg::Remove(vec![input]));
+            open_route(&app, Route { payload: Some(payload.link().into()), ..questions });
+        } else {
             app.send(Msg::Noted(input, Box::new(Notes::read(&payload.notes, &file.name()))));
         }
     });
 }
 
-/// A truncated or corrupt link is opened too, so that the parser can report what is wrong with it.
-fn open(app: &App, payload: &Rc<str>, from_address: bool) {
+/// A truncated or corrupt link is opened too, so that the parser can report what is wrong with it. Returns the route of homework.
+fn open(app: &App, payload: &Rc<str>, from_address: bool) -> Option<Route> {
     if is_drill(payload) {
-        return play_payload(app, payload);
+        play_payload(app, payload);
+        return None;
     }
-    let notes = Payload::of_link(payload).map(|it| Notes::read(&it.notes, NAME)).unwrap_or_default();
+    let opened = Payload::of_link(payload);
+    let notes = opened.as_ref().map(|it| Notes::read(&it.notes, NAME)).unwrap_or_default();
     let input = app.services.vault.keep_text(NAME, &format!("#d={payload}"), Origin::Shared);
     app.send(Msg::Opened(Box::new(Opened { input, payload: from_address.then(|| payload.clone()), notes })));
+    homework::route(&opened.ok()?)
 }

@@ -37,6 +37,8 @@ pub enum Msg {
     Opened(Box<Opened>),
     /// The analysis options that came with the shared input of this id.
     Noted(u32, Box<Notes>),
+    /// Offers a link that was pasted beside kubectl output, or withdraws the offer.
+    LinkOffered(Option<Route>),
     /// Sets what to mask in links, files and exports.
     Hide(HideOptions),
     /// Removes the inputs with these ids.

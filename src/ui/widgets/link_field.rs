@@ -7,11 +7,14 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::link::page_url::page_url;
 use crate::link::qr::qr;
 use crate::link::{COMFORTABLE, MOST};
-use crate::ui::context::App;
+use crate::ui::context::{App, storage};
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
+use crate::ui::share::hosted_page::hosted_page;
+use crate::ui::share::message::copy_message;
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
@@ -24,12 +27,15 @@ const MAX_MAIL_LEN: usize = 2_000;
 /// A link, and whether it is a full URL that others can open.
 pub type Address = (Rc<str>, bool);
 
-/// The full URL of a route, or only its fragment if the page is not served over HTTP.
+/// The full URL of a route, or only its fragment if the page has no address.
 pub fn whole(route: &Route) -> Address {
-    let fragment = route.fragment();
-    let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let base = here.split('#').next().unwrap_or_default();
-    if base.starts_with("http") { (format!("{base}{fragment}").into(), true) } else { (fragment.into(), false) }
+    let page = page_address();
+    (format!("{}{}", page.as_deref().unwrap_or_default(), route.fragment()).into(), page.is_some())
+}
+
+/// The address at which others can open Porthole: the one that the user has set, else this page's if it is served over HTTP.
+pub(crate) fn page_address() -> Option<String> {
+    page_url(&storage::page_url()).ok().or_else(|| page_url(&web_sys::window()?.location().href().ok()?).ok())
 }
 
 /// The link field. `without` is shown if the link is only a fragment, and `detail` describes what the link contains.
@@ -54,16 +60,17 @@ pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Te
                     <span aria-live="polite">{ app.t(if copied { page::COPIED } else { copy }) }</span>
                 </button>
             </div>
+            { copy_message(app, &(address.clone(), *opens)) }
             if !opens { <p class="soft">{ app.t(without) }</p> }
             { detail }
             <div class="share-meter" role="group" aria-label={app.t(share::SURVIVES)}>
                 <strong>{ app.p(&share::length(length)) }</strong>
-                { place(app, share::QR, length <= MAX_QR_LEN) }
+                if *opens { { place(app, share::QR, length <= MAX_QR_LEN) } }
                 { place(app, share::MAIL, length <= MAX_MAIL_LEN) }
                 { place(app, share::CHAT, length <= COMFORTABLE) }
             </div>
             if length > COMFORTABLE { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::TAKE_FILE) }</span></p> }
-            if let Some(code) = Some(address).filter(|_| length <= MAX_QR_LEN).and_then(|it| qr(it)) {
+            if let Some(code) = Some(address).filter(|_| *opens && length <= MAX_QR_LEN).and_then(|it| qr(it)) {
                 <details class="share-qr">
                     <summary>{ app.t(share::QR) }</summary>
                     <svg viewBox={format!("0 0 {0} {0}", code.side)} role="img" aria-label={app.t(share::QR)} shape-rendering="crispEdges">
@@ -71,6 +78,7 @@ pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Te
                     </svg>
                 </details>
             }
+            { hosted_page(app) }
         </>
     }
 }

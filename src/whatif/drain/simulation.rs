@@ -42,7 +42,7 @@ pub struct Run<'a> {
     /// The failing pods that suggest that a replacement never becomes ready, each with the index of the budget that waits for it.
     pub failing: Vec<(&'a Pod, usize)>,
     /// What was assumed to place the replacements.
-    pub gaps: Gaps,
+    pub gaps: Gaps<'a>,
 }
 
 /// Evicts pods in rounds until no budget allows another eviction.

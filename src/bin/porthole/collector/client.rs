@@ -6,6 +6,7 @@ use std::process::Command;
 
 use porthole::collect::query::Query;
 use porthole::collect::transcript::command_line;
+use porthole::internal::kuberc_overrides;
 
 use super::flags::RECORDED;
 use crate::environment::variable;
@@ -40,9 +41,19 @@ impl Client {
         Self { program, arguments: words, recorded }
     }
 
+    /// Names the current context in all later commands, unless the options already choose the cluster.
+    pub fn pin_context(&mut self, context: &str, options: &Options) {
+        let is_chosen = options.kubectl_flags.iter().any(|(name, _)| matches!(*name, "context" | "server"));
+        if !context.is_empty() && !is_chosen {
+            let option = format!("--context={context}");
+            self.arguments.push(option.clone().into());
+            self.recorded.push(option);
+        }
+    }
+
     pub fn command(&self, query: &Query) -> Command {
         let mut command = Command::new(&self.program);
-        command.args(&self.arguments).args(query.arguments());
+        command.args(&self.arguments).args(query.arguments()).args(kuberc_overrides(query));
         command
     }
 

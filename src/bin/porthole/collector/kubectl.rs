@@ -65,7 +65,7 @@ impl Outcome {
 
 pub struct Kubectl<'a> {
     options: &'a Options,
-    client: Client,
+    pub client: Client,
     timeout: Duration,
     interrupt: Arc<AtomicBool>,
     finished: usize,

@@ -2,10 +2,10 @@
 
 use porthole::base::i18n::Phrase;
 use porthole::export::clean::printable;
-use porthole::session::Session;
 use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
+use crate::analysis::empty_session;
 use crate::collector::flags::{
     AS, AS_GROUP, AUTHORITY, CERTIFICATE, CERTIFICATE_KEY, CLIENT, CLUSTER, CONTEXT, INSECURE, KUBECONFIG, SERVER, TOKEN, USER,
 };
@@ -110,7 +110,7 @@ fn run(options: &Options) -> Result<u8, Phrase> {
     let (transcript, ending) = collect(options)?;
     // The line numbers in the report are those of the saved text.
     let saved = options.saves.iter().find(|path| Content::of(path) == Content::Text).and_then(|path| path.file_name());
-    let mut session = Session::default();
+    let mut session = empty_session(options);
     session.add(&saved.map_or("collection".into(), |name| name.to_string_lossy()), transcript.into_bytes());
     let code = print_report(session, options)?;
     Ok(match ending {

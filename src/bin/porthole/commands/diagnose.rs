@@ -5,9 +5,10 @@ use std::io::{self, IsTerminal};
 use porthole::base::i18n::Phrase;
 use porthole::{phrase, text};
 
+use super::open::{link_in, print_shared};
 use super::{Command, EXIT_CODES, EXIT_FOUND, EXIT_NOT_KUBECTL, Operands, Table};
-use crate::analysis::{session, session_of};
-use crate::flags::{COLOR, DISMISS, FAIL_ON, FULL, JSON, MASK, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, VERBOSE};
+use crate::analysis::session_of;
+use crate::flags::{COLOR, DISMISS, FAIL_ON, FULL, JSON, MASK, MAX_MEMORY, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, VERBOSE};
 use crate::inputs::{self, Input};
 use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
@@ -33,7 +34,7 @@ pub const DIAGNOSE: Command = Command {
             或用 - 表示标准输入；不给路径时也读取标准输入。多个路径会一起读取；不同集群的内容会分别诊断。只有一个故障时，报告不超过一屏。"
         ),
     ],
-    flags: &[VERBOSE, QUIET, REPORT_FORMAT, JSON, SIZE, FAIL_ON, DISMISS, MASK, SAVE, OPEN, FULL, COLOR],
+    flags: &[VERBOSE, QUIET, REPORT_FORMAT, JSON, SIZE, FAIL_ON, DISMISS, MASK, SAVE, OPEN, FULL, MAX_MEMORY, COLOR],
     tables: &[Table {
         title: EXIT_CODES,
         rows: &[
@@ -41,8 +42,8 @@ pub const DIAGNOSE: Command = Command {
             (
                 "1",
                 text!(
-                    "usage, read or write error; with --fail-on, also if reading stopped at a limit or a collection is incomplete",
-                    "用法错误或读写失败；使用 --fail-on 时，读取因达到上限而停止或收集不完整也是如此"
+                    "usage, read or write error; with --fail-on, also if reading stopped at a limit, a collection is incomplete, or all manifests need rendering",
+                    "用法错误或读写失败；使用 --fail-on 时，读取因达到上限而停止、收集不完整或所有清单都需要先渲染也是如此"
                 ),
             ),
             EXIT_NOT_KUBECTL,
@@ -60,8 +61,12 @@ pub const DIAGNOSE: Command = Command {
 fn diagnose(options: &Options) -> Result<u8, Phrase> {
     check_dismissals(options)?;
     save::check_shared(options)?;
-    let session = if options.words.is_empty() { session_of(piped(options)?) } else { session(&options.paths(0)?)? };
-    print_report(session, options)
+    let mut inputs = if options.words.is_empty() { piped(options)? } else { inputs::read(&options.paths(0)?)? };
+    // A damaged link is read as an input, so that the report says what is wrong with it.
+    match link_in(&mut inputs, options)? {
+        Some(Ok(shared)) => print_shared(&shared, options),
+        _ => print_report(session_of(inputs, options), options),
+    }
 }
 
 /// Standard input, unless it is a terminal, where the program would seem to hang, or is empty.

@@ -99,7 +99,7 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
 /// Reads one side of the comparison, and counts the occurrences of each mask. Sources are numbered from `from`, so that spans of the two
 /// sides never collide.
 fn read(path: &OsStr, from: u32, options: &Options) -> Result<(Session, Report, Vec<usize>), Phrase> {
-    let mut session = session(&[path.into()])?;
+    let mut session = session(&[path.into()], options)?;
     session.number_from(from);
     session.dismiss(options.dismissals.clone());
     let counts = apply_masks(&mut session, &options.masks);

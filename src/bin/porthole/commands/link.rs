@@ -1,7 +1,7 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
 use porthole::base::i18n::{Phrase, thousands};
-use porthole::internal::Scope;
+use porthole::internal::{Scope, page_url};
 use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
 use porthole::link::{COMFORTABLE, MOST};
@@ -9,7 +9,8 @@ use porthole::{phrase, text};
 
 use super::{Command, PATHS};
 use crate::analysis::analyzed;
-use crate::flags::{FULL, HIDE, INCIDENT, MASK, REVIEW, SAVE};
+use crate::environment::variable;
+use crate::flags::{FULL, HIDE, INCIDENT, MASK, PAGE_URL, REVIEW, SAVE};
 use crate::options::Options;
 use crate::output::{notice, print};
 use crate::{NOT_KUBECTL, save};
@@ -24,8 +25,8 @@ pub const LINK: Command = Command {
             "输出链接中地址之后的部分。输入的内容就在链接里，不会上传任何数据。"
         ),
         text!(
-            "Annotations, scripts, log lines and fields of custom resources are left out unless the diagnosis or the diagram depends on them.",
-            "注解、脚本、日志行和自定义资源的字段，只有诊断或图用得到时才会放入链接。"
+            "Annotations, arguments, scripts, log lines and fields of custom resources are left out unless the diagnosis or the diagram depends on them.",
+            "注解、参数、脚本、日志行和自定义资源的字段，只有诊断或图用得到时才会放入链接。"
         ),
         text!(
             "Porthole masks the secrets that it recognises, but can miss some. Review the text before you share it.",
@@ -38,6 +39,7 @@ pub const LINK: Command = Command {
         REVIEW,
         MASK,
         HIDE,
+        PAGE_URL,
         SAVE.with_help(text!(
             "write a page (.html) or a file for the page (.porthole) instead of a link; repeatable",
             "不输出链接，而是写入页面（.html）或可在页面中打开的文件（.porthole）；可重复使用"
@@ -54,6 +56,7 @@ pub const LINK: Command = Command {
 
 fn link(options: &Options) -> Result<u8, Phrase> {
     save::check_shared(options)?;
+    let page = hosted_page(options)?;
     let (session, report) = analyzed(&options.paths(0)?, options)?;
     if !report.understood() {
         return Ok(NOT_KUBECTL);
@@ -79,16 +82,26 @@ fn link(options: &Options) -> Result<u8, Phrase> {
     if options.review {
         return print(&review_text(&payload)).map(|()| 0);
     }
-    let fragment = format!("#d={}&l={}", payload.link(), options.lang.tag());
-    print(&format!("{fragment}\n"))?;
+    let link = format!("{page}#d={}&l={}", payload.link(), options.lang.tag());
+    print(&format!("{link}\n"))?;
     let reminder = phrase!(
         "only recognised secrets are masked; check the link's contents with --review and mask more with --mask",
         "只遮盖了能识别的敏感信息；请用 --review 检查链接中的文本，用 --mask 遮盖其他内容",
     );
-    for message in std::iter::once(reminder).chain(length_warning(fragment.len())) {
+    for message in std::iter::once(reminder).chain(length_warning(link.len())) {
         notice(&message, options.lang);
     }
     Ok(0)
+}
+
+/// The address that precedes the fragment; empty if none is set.
+fn hosted_page(options: &Options) -> Result<String, Phrase> {
+    match (&options.page_url, variable("PORTHOLE_URL")) {
+        (Some(url), _) => Ok(url.clone()),
+        (None, Some(url)) => page_url(&url.to_string_lossy())
+            .map_err(|wanted| phrase!("PORTHOLE_URL must be {wanted}", "PORTHOLE_URL 必须是{wanted}", wanted = wanted)),
+        (None, None) => Ok(String::new()),
+    }
 }
 
 fn length_warning(length: usize) -> Option<Phrase> {

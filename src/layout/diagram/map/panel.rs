@@ -22,6 +22,7 @@ pub(super) fn chip<'a>(name: &str, items: impl Iterator<Item = &'a Item> + Clone
     let add = |sum: Readiness, it: Readiness| Readiness {
         ready: sum.ready + it.ready,
         unreachable: sum.unreachable + it.unreachable,
+        unknown: sum.unknown + it.unknown,
         all: sum.all.saturating_add(it.all),
         is_of_excerpt: sum.is_of_excerpt || it.is_of_excerpt,
     };

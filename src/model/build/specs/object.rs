@@ -16,8 +16,8 @@ const MAX_CHARS: usize = 4_000;
 const SKIPPED: [&str; 3] = ["managedFields", "kubectl.kubernetes.io/last-applied-configuration", "openAPIV3Schema"];
 
 pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
-    let is_live = ["creationTimestamp", "uid", "resourceVersion"].iter().any(|key| object.metadata.get(key).is_some())
-        || object.value.get("status").is_some_and(|status| has_state(status, 0));
+    let is_live =
+        ["creationTimestamp", "uid", "resourceVersion"].iter().any(|key| object.metadata.get(key).is_some()) || status(object).is_some();
     // The ReplicaSets and Jobs of a controller repeat its template.
     let is_copy = matches!(id.kind, Kind::ReplicaSet | Kind::Job) && object.metadata.get("ownerReferences").is_some();
     let mut reader = Reader { places: object.places, left: MAX_NODES, is_cut: false };
@@ -26,6 +26,11 @@ pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
     let root = Node::new("", object.span(object.value), Content::Map(fields));
     let form = if is_live { Form::Live } else { Form::Manifest };
     Spec { id: id.clone(), form, root, span: object.name_span(), is_partial: reader.is_cut || is_copy, is_cut: reader.is_cut }
+}
+
+/// The status of an object, unless it is empty.
+pub(in crate::model::build) fn status(object: Object<'_>) -> Option<Value<'_>> {
+    object.value.get("status").filter(|status| has_state(*status, 0))
 }
 
 /// Generators write a status with nothing but empty maps and zeros.

@@ -1,0 +1,56 @@
+//! What the beginning of a text shows about the whole: whether kubectl printed it, or whether it declares objects.
+
+use crate::base::span::SourceId;
+use crate::model::build::budget::{Amounts, Resource};
+use crate::parse::format::MatchCertainty;
+use crate::report::BlockReport;
+use crate::session::text::{Content, File, Role, Settings, read_text};
+
+/// A text shows what it is within this many bytes.
+pub(super) const HEAD_LEN: usize = 64 * 1024;
+
+/// Whether a text begins like kubectl output. A manifest does not, because it is kubectl's input.
+pub(crate) fn begins_like_output(text: &[u8]) -> bool {
+    let mut head = text.get(..HEAD_LEN).unwrap_or(text);
+    let file = File { id: SourceId::default(), input: 0, name: String::new(), role: Role::Text };
+    let content = Content { bytes: &mut head, is_cut: &|| false };
+    let (_, outcome) = read_text(Settings::default(), file, content, Amounts::default(), 0);
+    let has_live_objects = outcome.used.of(Resource::Objects) > 0 && outcome.used.of(Resource::Manifests) == 0;
+    outcome.report.blocks.iter().any(|block| is_output(block, has_live_objects))
+}
+
+fn is_output(block: &BlockReport, has_live_objects: bool) -> bool {
+    match block.format.as_str() {
+        "unknown" => false,
+        "objects" => has_live_objects && block.resource.is_some() && block.sure == MatchCertainty::Certain || is_at_top(block),
+        "table" | "describe" => block.resource.is_some() && block.rows > 0,
+        // Instructions quote commands and errors too, but do not begin with them.
+        "log" => block.sure > MatchCertainty::Guessed && block.lines.0 == 1 || is_at_top(block),
+        _ => block.sure > MatchCertainty::Guessed,
+    }
+}
+
+/// Whether a block is the output of a command on one of the first lines.
+fn is_at_top(block: &BlockReport) -> bool {
+    block.command.is_some() && block.lines.0 <= 3
+}
+
+/// Whether the beginning of a file has the fields of a Kubernetes object at its top level.
+pub(super) fn declares_objects(head: &[u8]) -> bool {
+    has_field(head, "apiVersion") && has_field(head, "kind")
+}
+
+/// Whether a file begins like `kubectl get -o yaml` or `-o json`, which print the `kind` of a list last.
+pub(super) fn is_list(head: &[u8]) -> bool {
+    let head = String::from_utf8_lossy(head.get(..64).unwrap_or(head));
+    head.chars().filter(char::is_ascii_alphanumeric).collect::<String>().starts_with("apiVersionv1items")
+}
+
+fn has_field(head: &[u8], name: &str) -> bool {
+    let head = String::from_utf8_lossy(head);
+    let head = head.trim_start_matches('\u{feff}');
+    if head.starts_with('{') {
+        return head.contains(&format!("\"{name}\": \"")) || head.contains(&format!("\"{name}\":\""));
+    }
+    head.lines().any(|line| line.strip_prefix(name).is_some_and(|rest| rest.starts_with(':')))
+}
