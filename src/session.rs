@@ -18,6 +18,7 @@ use std::io::Read;
 use std::ops::ControlFlow;
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::base::span::{SourceId, Span};
 use crate::diagnose;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
@@ -184,7 +185,7 @@ impl Session {
             judged.push((cluster, diagnosis));
         }
         if has_roots {
-            judged.sort_by_key(|(_, diagnosis)| diagnosis.incidents.is_empty());
+            judged.order_by_key(|(_, diagnosis)| diagnosis.incidents.is_empty());
         }
         let mut clusters = judged.into_iter();
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();

@@ -29,6 +29,7 @@ mod volumes;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::fit_all;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
@@ -210,7 +211,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     parts::describe(&situation, &mut course);
     pod::describe(&situation, &mut course);
     loss::keeps(&situation, &lost, &mut course);
-    course.moments.sort_by_key(|it| (it.from, it.to));
+    course.moments.order_by_key(|it| (it.from, it.to));
     let steps = course.moments.iter_mut().map(|it| &mut it.run).chain([&mut course.ask]);
     steps.for_each(|steps| fit_all(cluster, steps));
     course

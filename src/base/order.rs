@@ -6,9 +6,11 @@ use std::cmp::Ordering;
 
 pub use crate::base::order::map::{Entries, Entry, Map};
 pub use crate::base::order::set::Set;
+pub(crate) use crate::base::order::shared_sort::SharedSort;
 
 mod map;
 mod set;
+mod shared_sort;
 
 #[expect(deprecated, reason = "the released path")]
 #[doc(hidden)]
@@ -23,18 +25,7 @@ pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
         (Some(a), Some(b)) => compare(a, b),
         _ => Ordering::Equal,
     });
-    // `order[new] = old`. Each swap moves one item to its final position.
-    let mut order = order;
-    for at in 0..order.len() {
-        let mut from = order.get(at).copied().unwrap_or(at);
-        while from < at {
-            from = order.get(from).copied().unwrap_or(at);
-        }
-        items.swap(at, from);
-        if let Some(slot) = order.get_mut(at) {
-            *slot = from;
-        }
-    }
+    shared_sort::rearrange(order, &mut |a, b| items.swap(a, b));
 }
 
 /// The first 16 bytes as a sort key. It decides most comparisons without a cache miss on the string itself.
@@ -102,37 +93,40 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        #[test]
-        fn a_map_is_like_the_standard_one(steps in proptest::collection::vec((0u8..3, 0u8..20, any::<u16>()), 0..80)) {
-            let (mut ours, mut theirs) = (Map::default(), std::collections::BTreeMap::new());
-            let pairs = || steps.iter().map(|(_, key, value)| (*key, *value));
-            prop_assert!(pairs().collect::<Map<_, _>>().into_iter().eq(pairs().collect::<std::collections::BTreeMap<_, _>>()));
-            for (step, key, value) in steps {
-                match step {
-                    0 => prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value)),
-                    1 => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
-                    _ => prop_assert_eq!(ours.slot(key, || value), theirs.entry(key).or_insert(value)),
+            #[test]
+            fn a_map_is_like_the_standard_one(steps in proptest::collection::vec((0u8..3, 0u8..20, any::<u16>()), 0..80)) {
+                let (mut ours, mut theirs) = (Map::default(), std::collections::BTreeMap::new());
+                let pairs = || steps.iter().map(|(_, key, value)| (*key, *value));
+                prop_assert!(pairs().collect::<Map<_, _>>().into_iter().eq(pairs().collect::<std::collections::BTreeMap<_, _>>()));
+                for (step, key, value) in steps {
+                    match step {
+                        0 => prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value)),
+                        1 => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
+                        _ => prop_assert_eq!(ours.slot(key, || value), theirs.entry(key).or_insert(value)),
+                    }
                 }
+                prop_assert_eq!(ours.iter().collect::<Vec<_>>(), theirs.iter().collect::<Vec<_>>());
+                prop_assert_eq!((0..20).map(|key| ours.get(&key)).collect::<Vec<_>>(), (0..20).map(|key| theirs.get(&key)).collect::<Vec<_>>());
             }
-            prop_assert_eq!(ours.iter().collect::<Vec<_>>(), theirs.iter().collect::<Vec<_>>());
-            prop_assert_eq!((0..20).map(|key| ours.get(&key)).collect::<Vec<_>>(), (0..20).map(|key| theirs.get(&key)).collect::<Vec<_>>());
-        }
 
-        #[test]
-        fn a_range_has_all_equal_items(mut items in proptest::collection::vec(0u8..5, 0..60), wanted in 0u8..5) {
-            items.sort_unstable();
-            prop_assert!(equal_range(&items, |it| it.cmp(&wanted)).iter().eq(items.iter().filter(|it| **it == wanted)));
-        }
+            #[test]
+            fn a_range_has_all_equal_items(mut items in proptest::collection::vec(0u8..5, 0..60), wanted in 0u8..5) {
+                items.sort_unstable();
+                prop_assert!(equal_range(&items, |it| it.cmp(&wanted)).iter().eq(items.iter().filter(|it| **it == wanted)));
+            }
 
-        #[test]
-        fn sorts_like_the_standard_library_and_stably(items in proptest::collection::vec((0u8..9, any::<u16>()), 0..60)) {
-            let mut expected = items.clone();
-            expected.sort_by_key(|it| it.0);
-            let mut got = items.clone();
-            sort_by(&mut got, |a, b| a.0.cmp(&b.0));
-            prop_assert_eq!(got, expected);
-            let set: Vec<_> = set(items.clone()).into_iter().collect();
-            prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());
+            #[test]
+            fn sorts_like_the_standard_library_and_stably(items in proptest::collection::vec((0u8..9, any::<u16>()), 0..60)) {
+                let mut expected = items.clone();
+                expected.sort_by_key(|it| it.0);
+                let mut got = items.clone();
+                sort_by(&mut got, |a, b| a.0.cmp(&b.0));
+                prop_assert_eq!(&got, &expected);
+    let mut shared = items.clone();
+    shared.order_by_key(|item| item.0);
+    prop_assert_eq!(shared, expected);
+                let set: Vec<_> = set(items.clone()).into_iter().collect();
+                prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());
+            }
         }
-    }
 }

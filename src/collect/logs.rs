@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
 use crate::model::cluster::Cluster;
@@ -20,7 +21,7 @@ pub fn unread_logs(cluster: &Cluster) -> Vec<Vec<Query>> {
     let read: BTreeSet<&str> = cluster.log_texts.iter().filter_map(|it| it.name.as_deref()).collect();
     let is_troubled = |pod: &Pod| pod.is_well() == Some(false);
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|pod| is_troubled(pod) || !pod.has_finished()).collect();
-    pods.sort_by_key(|pod| {
+    pods.order_by_key(|pod| {
         let is_system = pod.id.namespace.as_deref() == Some("kube-system");
         (!read.contains(pod.id.name.as_str()), !is_troubled(pod), !NETWORK_SERVICES.contains(&group_name(pod)), is_system)
     });

@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::{Seen, Span};
 use crate::compare::comparison::{Difference, Field, ObjectChange, Trend};
 use crate::compare::side::AnyObject;
@@ -161,7 +162,7 @@ fn other(old: &Other, new: &Other) -> Vec<Change> {
             && (!addresses || empty(&change.from.value) != empty(&change.to.value))
     };
     let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(is_relevant).collect();
-    changes.sort_by_key(|it| !["summary.ready", "status.phase"].iter().any(|path| is_name_of(&it.field, path)));
+    changes.order_by_key(|it| !["summary.ready", "status.phase"].iter().any(|path| is_name_of(&it.field, path)));
     changes
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
@@ -40,7 +41,7 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
             found.extend(added_or_removed(older, newer, &key, &rest));
         }
     }
-    found.sort_by(|a: &Difference, b: &Difference| {
+    found.order_by(|a: &Difference, b: &Difference| {
         let key = |it: &Difference| (it.trend, weight(it));
         key(a).cmp(&key(b)).then_with(|| a.objects.cmp(&b.objects))
     });

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::{SourceId, Span};
 use crate::base::strings::without_minute;
 use crate::compare::kin::Judged;
@@ -93,7 +94,7 @@ impl<'a> Side<'a> {
             nodes.chain(self.cluster.pods.values().map(AnyObject::Pod)).chain(self.cluster.others.values().map(AnyObject::Other))
         };
         let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = objects().map(|it| (self.key(it.id()), it)).collect();
-        by_name.sort_by(|a, b| a.0.cmp(&b.0));
+        by_name.order_by(|a, b| a.0.cmp(&b.0));
         let mut by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>> = BTreeMap::new();
         for (_, object) in &by_name {
             by_family.entry(self.family_key(object.id())).or_default().push(*object);
@@ -108,7 +109,7 @@ impl<'a> Side<'a> {
         let mut without_namespace: BTreeMap<&'a Kind, usize> = BTreeMap::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
             other.by_family.keys().map(|(kind, namespace, name)| (*kind, name.as_str(), *namespace)).collect();
-        places.sort();
+        places.order();
         for (kind, namespace, name) in self.by_family.keys() {
             if namespace.is_some() || kind.namespaced() == Some(false) {
                 continue;

@@ -4,6 +4,7 @@ use std::cmp::{Ordering, Reverse};
 use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::compare::comparison::{Chapter, Point, Trend, Turn};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
@@ -33,7 +34,7 @@ pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     for incident in &newer.diagnosis.incidents {
         chapters.extend(both.began(incident, &covered));
     }
-    chapters.sort_by_key(|it| (Reverse(it.severity), it.fate));
+    chapters.order_by_key(|it| (Reverse(it.severity), it.fate));
     chapters
 }
 

@@ -14,6 +14,7 @@ pub mod routes;
 #[deprecated(note = "use `model::query::workload::workload_name`, which keeps the ordinal of a pod without a known owner")]
 pub mod workload;
 
+use crate::base::order::SharedSort;
 use crate::base::order::{self, Map, Set};
 use crate::layout::architecture::flow::two_line_width;
 use crate::layout::architecture::gather::{PARTS_CAP, entry, etcd_address, notes, quorum};
@@ -50,8 +51,8 @@ pub fn plan(report: &Report) -> Plan {
         topology.control_plane.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())).collect();
     let is_control_plane = |name: &&String| members.contains(name) || cluster.nodes.get(*name).is_some_and(Node::is_control_plane);
     let (mut decide, mut work): (Vec<&String>, Vec<&String>) = names.iter().partition(is_control_plane);
-    decide.sort_by(|a, b| compare_names(a, b));
-    work.sort_by(|a, b| compare_names(a, b));
+    decide.order_by(|a, b| compare_names(a, b));
+    work.order_by(|a, b| compare_names(a, b));
 
     let mut pods_of: Map<String, Vec<&ObjectRef>> = Map::new();
     for pod in cluster.pods.values() {

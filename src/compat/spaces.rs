@@ -4,6 +4,7 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order::SharedSort;
 use crate::layout::architecture::cards::cap_cards;
 use crate::layout::architecture::gather::PARTS_CAP;
 use crate::layout::canvas::{Canvas, MARGIN};
@@ -102,7 +103,7 @@ pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Opti
 pub fn sort_faults_first<T>(spaces: &mut [(Space, T)]) {
     let all: usize = spaces.iter().map(|(it, _)| it.cost).sum();
     if spaces.len() > FEW.0 && all > FEW.1 {
-        spaces.sort_by_key(|(it, _)| Reverse(if it.health <= Health::Unknown { Health::Ok } else { it.health }));
+        spaces.order_by_key(|(it, _)| Reverse(if it.health <= Health::Unknown { Health::Ok } else { it.health }));
     }
 }
 

@@ -9,6 +9,7 @@ pub mod gather;
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving};
 use crate::layout::request::{LayoutRequest, is_wanted};
@@ -27,7 +28,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let mut all: Vec<(Space, Paths<'_>)> = wanted.map(|(name, paths)| (space(&ranked, name, &paths), paths)).collect();
     spaces::sort_faults_first(&mut all);
     // Services that are reachable from outside come first.
-    all.sort_by_key(|it| it.1.ways.is_empty());
+    all.order_by_key(|it| it.1.ways.is_empty());
     let note = note(report, &all);
     let (spaces, paths): (Vec<Space>, Vec<Paths<'_>>) = all.into_iter().unzip();
     let room = spaces::rows_per_namespace(&spaces, request);
@@ -70,9 +71,9 @@ fn capped<'a>(space: &Space, mut paths: Paths<'a>, room: usize) -> Paths<'a> {
     if space.cost <= room {
         return paths;
     }
-    paths.ways.sort_by_key(|it| Reverse(it.card.health));
+    paths.ways.order_by_key(|it| Reverse(it.card.health));
     paths.ways.truncate(room / 3);
-    paths.rows.sort_by_key(|it| Reverse(row_health(it)));
+    paths.rows.order_by_key(|it| Reverse(row_health(it)));
     let mut used = 2 + paths.ways.len();
     let fits = paths.rows.iter().take_while(|it| {
         used += cost(it);

@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::request::{LayoutRequest, is_wanted};
@@ -107,7 +108,7 @@ fn cap_branches(tree: &mut Tree<'_>) {
     if tree.branches.len() <= MAX_BRANCHES {
         return;
     }
-    tree.branches.sort_by_key(|it| Reverse(it.card.health));
+    tree.branches.order_by_key(|it| Reverse(it.card.health));
     let left = tree.branches.split_off(MAX_BRANCHES - 1);
     let of = tree.owner.card.captions.first().map(|it| if let Caption::Name(name) = it { name.as_str() } else { "" }).unwrap_or_default();
     let of = match &tree.owner.card.id {
@@ -123,7 +124,7 @@ fn capped<'a>(space: &Space, mut trees: Vec<Tree<'a>>, room: usize) -> Vec<Tree<
     if space.cost <= room {
         return trees;
     }
-    trees.sort_by_key(|it| Reverse(it.health()));
+    trees.order_by_key(|it| Reverse(it.health()));
     let mut used = 2;
     let fits = trees.iter().take_while(|it| {
         used += it.cost();

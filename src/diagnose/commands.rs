@@ -2,6 +2,7 @@
 //! write commands as if there were one cluster, set up by kubeadm.
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::commands::complete;
@@ -32,7 +33,7 @@ pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let kinds = about().chain(cluster.others.keys()).map(|id| id.kind.name()).filter(|it| !is_bare_value(it));
     let mut names: Vec<String> = own.filter(|it| !is_bare_value(it)).map(str::to_owned).chain(cluster.odd_names.iter().cloned()).collect();
     names.extend(kinds.flat_map(|it| [it.to_owned(), it.to_lowercase()]));
-    names.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
+    names.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
     names.dedup();
     let pasted = Pasted { names: &names, cluster };
     for Finding { fix, next, .. } in diagnosis.findings.iter_mut().chain(diagnosis.dismissed.iter_mut().map(|it| &mut it.finding)) {

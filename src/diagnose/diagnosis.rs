@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
@@ -117,7 +118,7 @@ impl Diagnosis {
         for (at, finding) in self.findings.iter().enumerate() {
             all.extend(finding.objects().filter(|id| wanted(id)).map(|id| (id, at)));
         }
-        all.sort();
+        all.order();
         all.dedup();
         ByObject { findings: &self.findings, all }
     }

@@ -73,7 +73,7 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     let is_over = |it: &Candidate| !it.is_alarm() && it.objects().all(|id| id.kind == Kind::Pod && cluster.health(id) == Health::Healthy);
     edges.retain(|edge| !candidates.get(edge.effect).is_some_and(is_over));
     let strength = |at: usize| candidates.get(at).map(|it| (it.confidence, it.severity, it.depth));
-    edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
+    edges.order_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
     let roots: Vec<usize> = (0..candidates.len()).filter(|at| !causes.of.contains_key(at)).collect();

@@ -43,7 +43,7 @@ pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut T
     for candidate in &mut all {
         shared_target::name_shared_target(input, candidate);
     }
-    all.sort_by(|a, b| order(a).cmp(&order(b)));
+    all.order_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)
 }
 

@@ -1,6 +1,7 @@
 //! The imports of nearly every rule.
 
 pub(crate) use crate::base::kind::Kind;
+pub(crate) use crate::base::order::SharedSort;
 pub(crate) use crate::catalogue::schema::{Site, Tag};
 pub(crate) use crate::diagnose::candidate::{Candidate, Draft};
 pub(crate) use crate::diagnose::command::{Command, Suggestion, command, namespace_flag};

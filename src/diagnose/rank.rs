@@ -71,7 +71,7 @@ pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Can
         Some((cascade, rank))
     });
     let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
-    ranked.sort_by_key(|(_, rank)| Reverse(*rank));
+    ranked.order_by_key(|(_, rank)| Reverse(*rank));
     ranked
 }
 

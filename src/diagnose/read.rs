@@ -12,6 +12,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::catalogue::Circumstances;
 use crate::catalogue::chain::{self, Chain};
@@ -81,7 +82,7 @@ impl<'a> Input<'a> {
             Message { statement, record, origin, speaker, chain, standing, fails_calls: false }
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
-        all.sort_by_key(|it| (it.statement.span.source, it.statement.span.start));
+        all.order_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);
         standing::calls::mark_failing_calls(cluster, &mut all);
         Self { cluster, messages: all, places_over: OnceCell::new() }

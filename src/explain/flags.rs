@@ -15,6 +15,7 @@ mod kube_controller_manager;
 mod kubelet;
 
 use crate::base::i18n::Text;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::diagnose::facts::removals::flag_removed;
 use crate::diagnose::finding::Evidence;
@@ -90,7 +91,7 @@ pub fn explain_flags(component: &str, command: &[Seen<String>]) -> Vec<FlagNote>
 }
 
 fn risks_first(mut notes: Vec<FlagNote>) -> Vec<FlagNote> {
-    notes.sort_by_key(|note| note.verdict);
+    notes.order_by_key(|note| note.verdict);
     notes
 }
 

@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::strings::contains_word;
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::render::entry::texts;
@@ -187,7 +188,7 @@ fn gather() -> Vec<Topic> {
         topic.keys.extend(topic.article.into_iter().flat_map(|it| other_names(it.id)).map(|it| plain(it)));
     }
     // Sort the parts by name. The other groups are already in a meaningful order.
-    all.sort_by_key(|it| (it.group, if it.group == Group::Parts { it.name.en.to_lowercase() } else { String::new() }));
+    all.order_by_key(|it| (it.group, if it.group == Group::Parts { it.name.en.to_lowercase() } else { String::new() }));
     all
 }
 
@@ -265,7 +266,7 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
         }
     };
     let mut found: Vec<(u8, &Topic)> = topics().iter().filter_map(|it| Some((rank(it)?, it))).collect();
-    found.sort_by_key(|(rank, _)| *rank);
+    found.order_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, it)| it).collect()
 }
 
@@ -283,7 +284,7 @@ pub fn near(query: &str) -> Vec<&'static Topic> {
     let named = topics().iter().filter(|it| allowed > 0 && it.group != Group::Checks);
     let mut close: Vec<((usize, usize), &'static Topic)> =
         named.filter_map(|it| Some((it.keys.iter().map(distance).min()?, it))).filter(|((typos, _), _)| *typos <= allowed).collect();
-    close.sort_by_key(|(distance, _)| *distance);
+    close.order_by_key(|(distance, _)| *distance);
     let of_words = query.split_whitespace().filter(|word| word.len() > 2).take(MAX_QUERY_WORDS).filter_map(topic);
     let mut seen = BTreeSet::new();
     close.into_iter().map(|(_, it)| it).chain(of_words).filter(|it| seen.insert(it.id.clone())).collect()

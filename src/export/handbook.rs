@@ -1,6 +1,7 @@
 //! Answers of `porthole rules` and `porthole explain`: rules, articles, glossary and flags.
 
 use crate::base::i18n::{Lang, Text};
+use crate::base::order::SharedSort;
 use crate::diagnose::rule::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
@@ -17,7 +18,7 @@ const RULES_ARE: Text = text!(
 /// Every rule, by id.
 pub fn rules(lang: Lang) -> Vec<Block> {
     let mut rules: Vec<&Rule> = RULES.iter().collect();
-    rules.sort_by_key(|rule| rule.id);
+    rules.order_by_key(|rule| rule.id);
     let item = |rule: &Rule| {
         let (summary, needs) = (rule.summary.get(lang), needs(rule));
         let line =

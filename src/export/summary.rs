@@ -2,6 +2,7 @@
 //! the other incidents.
 
 use crate::base::i18n::{Lang, Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::diagnose::finding::{Place, node_in_words};
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
@@ -62,7 +63,7 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     let topic = |phrase: &Phrase| statements.iter().find(|it| it.phrase == *phrase).map(|it: &Statement| &it.topic);
     // Named applications say more than a count of pods.
     let mut hit = glance::impact(diagnosis, incident);
-    hit.sort_by_key(|phrase| topic(phrase) == Some(&Topic::AllPods));
+    hit.order_by_key(|phrase| topic(phrase) == Some(&Topic::AllPods));
     let is_minor = |phrase: &Phrase| matches!(topic(phrase), Some(Topic::Workload { is_minor: true, .. }));
     let works = incident.still_works.iter().enumerate().filter(|(place, phrase)| *place == 0 || !is_minor(phrase));
     let still_works: Vec<Phrase> = works.map(|(_, phrase)| phrase.clone()).collect();

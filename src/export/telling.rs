@@ -1,5 +1,6 @@
 //! Highlights the significant words of a quoted line, and shortens long lines around them.
 
+use crate::base::order::SharedSort;
 use std::ops::Range;
 
 /// Suffixes of words that indicate an unhealthy state.
@@ -84,7 +85,7 @@ pub fn highlights(line: &str) -> Vec<Range<usize>> {
             Some(from..from + line.get(from..)?.find('"')?)
         }));
     }
-    found.sort_by(|a, b| a.start.cmp(&b.start).then(b.end.cmp(&a.end)));
+    found.order_by(|a, b| a.start.cmp(&b.start).then(b.end.cmp(&a.end)));
     let mut apart: Vec<Range<usize>> = Vec::new();
     for next in found {
         match apart.last_mut() {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::explain::incident::{self, Group, Item, State};
@@ -20,7 +21,7 @@ pub fn payload(report: &Report, all: &Payload, best: &Payload, length: usize) ->
     let view = IncidentView::of(report);
     let remains = |payload: &Payload| view.remains(&opened(payload));
     let mut candidates: Vec<Payload> = touched::candidates(report, &view.pictures, &view.statements, all).collect();
-    candidates.sort_by_key(size);
+    candidates.order_by_key(size);
     candidates.dedup();
     // A single text from which nothing was cut cannot be reduced.
     candidates.retain(|it| best.texts.len() > 1 || !includes(it, best));
@@ -45,7 +46,7 @@ fn fits(payload: &Payload, max_len: usize) -> bool {
 /// The names of the texts that may be left out, the longest first.
 fn longest(payload: &Payload) -> Vec<String> {
     let mut texts: Vec<_> = payload.texts.iter().collect();
-    texts.sort_by_key(|it| Reverse(it.text.len()));
+    texts.order_by_key(|it| Reverse(it.text.len()));
     texts.into_iter().take(MAX_DROP_ATTEMPTS).map(|it| it.name.clone()).collect()
 }
 

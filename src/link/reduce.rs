@@ -10,6 +10,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use crate::base::order::SharedSort;
 use crate::ingest::link_format::Payload;
 use crate::link::opened;
 use crate::link::reduce::fields::Field;
@@ -97,7 +98,7 @@ impl<'a> Reducer<'a> {
                 by_path.entry(&field.path).or_default().push(field.lines.clone());
             }
             let mut units: Vec<Unit> = by_path.into_values().collect();
-            units.sort_by_key(|unit| Reverse(unit.iter().map(Lines::len).sum::<usize>()));
+            units.order_by_key(|unit| Reverse(unit.iter().map(Lines::len).sum::<usize>()));
             self.drop_most(&units);
             fields = fields.iter().filter(|it| self.is_kept(&it.lines)).flat_map(|it| it.inner(&self.outline.lines)).collect();
         }

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::order::{self, Map};
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
@@ -161,7 +162,7 @@ impl Cluster {
         let logs = self.logs.iter().flat_map(|it| [it.name.as_deref(), it.namespace.as_deref(), it.program.as_deref()]);
         let names = objects.flat_map(|it| [Some(it.name.as_str()), it.namespace.as_deref()]).chain(logs).flatten();
         names.for_each(see);
-        odd.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
+        odd.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         odd.dedup();
         self.odd_names = odd;
     }

@@ -24,6 +24,7 @@ pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
 use crate::model::cluster::Cluster;
 use crate::model::lookups::Lookups;
@@ -53,7 +54,7 @@ pub struct Graph {
 
 impl Graph {
     pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes, logged: &[&LoggedAddress]) -> Self {
-        specs.sort_by(|a, b| (a.kind(), a.name(), a.namespace()).cmp(&(b.kind(), b.name(), b.namespace())));
+        specs.order_by(|a, b| (a.kind(), a.name(), a.namespace()).cmp(&(b.kind(), b.name(), b.namespace())));
         let mut graph = Self { specs, notes, ..Self::default() };
         graph.find_workloads(cluster);
         graph.by_ip = calls::addresses(cluster, &graph);
@@ -64,7 +65,7 @@ impl Graph {
         links.extend(calls::outside(&graph, &links));
         links.extend(logged::links(cluster, &graph, logged, &links));
         links.extend(refusals::links(cluster, &graph));
-        links.sort_by(|a, b| a.from.cmp(&b.from));
+        links.order_by(|a, b| a.from.cmp(&b.from));
         let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();
         for (at, link) in links.iter().enumerate().filter(|(_, it)| it.from.kind != Kind::NetworkPolicy) {
             for target in link.targets.iter().filter(|it| graph.spec(it).is_some()) {

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
 use crate::base::span::SourceId;
 use crate::model::cluster::{Cluster, Other};
@@ -150,7 +151,7 @@ impl Cluster {
         let is_mixed = !pods.is_empty();
         pods.extend(self.pods_starting(namespace, prefix));
         if is_mixed {
-            pods.sort_by(|a, b| a.id.cmp(&b.id));
+            pods.order_by(|a, b| a.id.cmp(&b.id));
         }
         pods.into_iter()
     }
@@ -191,7 +192,7 @@ impl Cluster {
         let claims = self.graph.lookups.claims_by_ending.get_or_init(|| {
             let claims = self.others.keys().enumerate().filter(|(_, id)| id.kind == Kind::PersistentVolumeClaim);
             let mut claims: Vec<(usize, &ObjectRef)> = claims.collect();
-            claims.sort_by(|(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
+            claims.order_by(|(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
             claims.into_iter().map(|(at, _)| at).collect()
         });
         let mut found = equal_range(claims, |at| place(*at, namespace, suffix, suffix.len())).to_vec();
@@ -225,13 +226,13 @@ fn paired<'a>(
 ) -> &'a [(ObjectRef, usize)] {
     let all = index.get_or_init(|| {
         let mut all = pairs();
-        all.sort();
+        all.order();
         all
     });
     equal_range(all, |(id, _)| id.cmp(wanted))
 }
 
 fn sorted<K: Ord>(mut places: Vec<usize>, key: &dyn Fn(usize) -> K) -> Vec<usize> {
-    places.sort_by_key(|at| key(*at));
+    places.order_by_key(|at| key(*at));
     places
 }

@@ -1,6 +1,7 @@
 //! Masks secrets in the strings and fields of the model, whether they are read at once or extracted later.
 
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::redact;
 use crate::redact::arguments::Arguments;
@@ -32,7 +33,7 @@ pub(super) fn fields(all: &mut Map<String, Seen<String>>) {
         variable = path.strip_suffix(".name").map(|item| redact::key_of_named_value(item, value));
     }
     // Paths are sorted as text, so the tenth comes before the second.
-    listed.sort_by(|a, b| (a.0, a.1).cmp(&(b.0, b.1)));
+    listed.order_by(|a, b| (a.0, a.1).cmp(&(b.0, b.1)));
     let mut arguments = ("", Arguments::default());
     for (list, _, value) in listed {
         if arguments.0 != list {

@@ -8,6 +8,7 @@ mod pods;
 use serde::{Deserialize, Serialize};
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
@@ -127,7 +128,7 @@ fn gather(cluster: &Cluster, only: Option<&ObjectRef>) -> Vec<(ObjectRef, Vec<Mo
     logs(&mut gathered);
     changes(&mut gathered);
     let mut found = gathered.found;
-    found.sort();
+    found.order();
     let mut all: Vec<(ObjectRef, Vec<Moment>)> = Vec::new();
     for (id, moment) in found {
         match all.last_mut().filter(|(last, _)| *last == id) {

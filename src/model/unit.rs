@@ -1,5 +1,6 @@
 //! The systemd units of each host, and what their reports add up to.
 
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::model::log_fact::LogFact;
 use crate::parse::unit_report::UnitReport;
@@ -40,7 +41,7 @@ pub(crate) enum Activity {
 
 /// Groups reports by unit and host. A report without a host belongs to the only host that has such a unit.
 pub(crate) fn units(mut reports: Vec<UnitReport>) -> Vec<Unit> {
-    reports.sort_by(|a, b| (&a.unit, &a.host, a.span, a.state).cmp(&(&b.unit, &b.host, b.span, b.state)));
+    reports.order_by(|a, b| (&a.unit, &a.host, a.span, a.state).cmp(&(&b.unit, &b.host, b.span, b.state)));
     let mut units = Vec::new();
     for of_name in reports.chunk_by(|a, b| a.unit == b.unit) {
         let hosts = of_name.iter().filter_map(|it| it.host.as_deref());
@@ -48,7 +49,7 @@ pub(crate) fn units(mut reports: Vec<UnitReport>) -> Vec<Unit> {
         for group in of_name.chunk_by(|a, b| has_one_host || a.host == b.host) {
             let Some(last) = group.last() else { continue };
             let mut reports = group.to_vec();
-            reports.sort_by_key(|it| it.span);
+            reports.order_by_key(|it| it.span);
             units.push(Unit { name: last.unit.clone(), host: last.host.clone(), reports });
         }
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Text;
+use crate::base::order::SharedSort;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 use crate::text;
@@ -122,7 +123,7 @@ impl Aliases {
         }
         if hide.addresses {
             let mut known: Vec<_> = names.addresses.iter().filter_map(|it| it.parse::<core::net::Ipv4Addr>().ok()).collect();
-            known.sort();
+            known.order();
             for address in known {
                 it.addresses.alias(&address.to_string(), None);
             }
@@ -133,7 +134,7 @@ impl Aliases {
     /// Numbers the names in sorted order, so that sorted lists stay sorted.
     fn assign(&mut self, mut names: Vec<String>, kind: AliasKind, before: &str, after: &str) {
         names.retain(|name| name.len() > 1 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
-        names.sort();
+        names.order();
         names.dedup();
         let width = names.len().to_string().len();
         for (at, name) in names.into_iter().enumerate() {
@@ -155,7 +156,7 @@ impl Aliases {
     /// Assigns readable pseudonyms to workloads, except those with generic names. Names derived from them change too.
     pub fn workloads(&mut self, mut names: Vec<String>) {
         names.retain(|name| name.len() > 2 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
-        names.sort();
+        names.order();
         names.dedup();
         let plants: Vec<&str> = PLANTS.split(' ').collect();
         // With more names than plants, each plant is used several times: `cedar`, `cedar-2`.
@@ -204,7 +205,7 @@ impl Aliases {
     /// What was replaced so far, the most frequent first.
     pub fn replaced(&self) -> Vec<Replacement> {
         let mut all: Vec<Replacement> = self.all.iter().filter(|it| it.count > 0).cloned().collect();
-        all.sort_by_key(|it| std::cmp::Reverse(it.count));
+        all.order_by_key(|it| std::cmp::Reverse(it.count));
         all
     }
 

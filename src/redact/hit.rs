@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::phrase;
 use crate::redact::MASK;
 
@@ -151,7 +152,7 @@ impl Finds<'_> {
 /// Sorts the matches from index `before` on, merges overlapping ones and drops those that are already masked.
 pub(super) fn tidy(line: &str, base: usize, before: usize, all: &mut Vec<Found>) {
     let mut fresh = all.split_off(before);
-    fresh.sort_by_key(|it| it.from);
+    fresh.order_by_key(|it| it.from);
     for it in fresh {
         let text = line.get((it.from as usize).saturating_sub(base)..(it.to as usize).saturating_sub(base));
         match all.get_mut(before..).and_then(<[Found]>::last_mut) {

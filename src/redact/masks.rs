@@ -1,5 +1,6 @@
 //! Text that the user has chosen to mask, beyond the secrets that are recognised.
 
+use crate::base::order::SharedSort;
 use std::borrow::Cow;
 
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
@@ -48,7 +49,7 @@ impl Masks {
         if matches.is_empty() {
             return Cow::Borrowed(text);
         }
-        matches.sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
+        matches.order_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
         let (mut out, mut done) = (String::new(), 0);
         for (from, to, index) in matches {
             if let Some(between) = text.get(done..from) {

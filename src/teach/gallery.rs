@@ -19,6 +19,7 @@
 //! ```
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::teach::examples::EXAMPLES;
 use crate::{phrase, text};
 
@@ -123,7 +124,7 @@ pub fn stories(joined: &str) -> Vec<Story> {
             story(files.next()?, files.next()?, files.next()?)
         })
         .collect();
-    stories.sort_by(|a, b| a.level.cmp(&b.level).then_with(|| a.id.cmp(&b.id)));
+    stories.order_by(|a, b| a.level.cmp(&b.level).then_with(|| a.id.cmp(&b.id)));
     stories
 }
 

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::model::component::Role;
@@ -68,7 +69,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
             kept.push(Workload::new(workload, false));
         }
     }
-    gone.sort_by_key(|it| it.tier);
+    gone.order_by_key(|it| it.tier);
     let down: Vec<Workload<'a>> = gone.iter().cloned().chain(pod::down(s)).collect();
     let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
     let impact = impact(s.known.cluster, &down, &stopped);

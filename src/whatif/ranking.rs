@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::whatif::Loss;
@@ -88,7 +89,7 @@ pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
             None => points.push((rank, component)),
         }
     }
-    points.sort_by_key(|it| Reverse(it.0));
+    points.order_by_key(|it| Reverse(it.0));
     (points.into_iter().map(|(_, point)| point).collect(), count)
 }
 

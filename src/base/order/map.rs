@@ -1,5 +1,6 @@
 //! A map in a sorted vector, so that entries have positions. Inserting is O(n) except at the end: build large maps in key order.
 
+use crate::base::order::SharedSort;
 use std::borrow::Borrow;
 use std::cmp::Ordering;
 
@@ -167,7 +168,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         if !self.0.is_sorted_by(|a, b| a.pair().0 < b.pair().0) {
             // The sort is stable, so this puts the last value of each key first.
             self.0.reverse();
-            self.0.sort_by(|a, b| a.pair().0.cmp(b.pair().0));
+            self.0.order_by(|a, b| a.pair().0.cmp(b.pair().0));
             self.0.dedup_by(|a, b| a.pair().0 == b.pair().0);
         }
     }
@@ -176,7 +177,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
     pub fn extend(&mut self, more: Vec<E>) {
         if !more.is_empty() {
             self.0.extend(more);
-            self.0.sort_by(|a, b| a.pair().0.cmp(b.pair().0));
+            self.0.order_by(|a, b| a.pair().0.cmp(b.pair().0));
         }
     }
 

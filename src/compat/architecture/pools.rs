@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order::SharedSort;
 use crate::base::order::{Map, Set};
 use crate::layout::architecture::cards;
 use crate::layout::architecture::plan::Pool;
@@ -32,7 +33,7 @@ pub fn pools(report: &Ranked<'_>, names: &[&String], tiles: Vec<Card>, room: usi
         groups.slot((value.is_none(), value.unwrap_or_default()), Vec::new).push((name, tile));
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
+    groups.order_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
     let most = (room / groups.len().max(1)).saturating_sub(2).clamp(4, CARDS);
     let pool = |((unknown, value), nodes): ((bool, String), Vec<(&str, Card)>)| {
         let id = PartId::Group { by: by.as_str().to_owned(), name: value.clone() };
@@ -45,7 +46,7 @@ pub fn pools(report: &Ranked<'_>, names: &[&String], tiles: Vec<Card>, room: usi
             card.health = card.health.max(Health::Look);
         }
         // Worst first: broken nodes, then those with most unhealthy pods.
-        cards.sort_by_key(|it| Reverse((it.health, it.objects.len())));
+        cards.order_by_key(|it| Reverse((it.health, it.objects.len())));
         let broken = cards.iter().filter(|it| it.health == Health::Broken).count();
         let more = PartId::Section { of: format!("{value}+"), section: Section::Workloads };
         Pool { card, ready, nodes: squares, ill: cards::cap_cards(cards, (broken + LOOK).min(most), more) }

@@ -1,5 +1,6 @@
 //! Routes edges horizontally and vertically through the gaps between columns, from border to border.
 
+use crate::base::order::SharedSort;
 use crate::layout::architecture::columns::{BETWEEN, Drawn};
 use crate::layout::canvas::Canvas;
 use crate::layout::geometry::{Point, Rect};
@@ -29,7 +30,7 @@ pub fn fan_out(canvas: &mut Canvas, endpoint: usize, rows: &[Vec<&Drawn>], bus: 
             }
         }
     }
-    targets.sort_by(|a, b| a.0.total_cmp(&b.0));
+    targets.order_by(|a, b| a.0.total_cmp(&b.0));
     let count = targets.len();
     let step = (from.rect.w / (count as f32 + 1.0)).min(16.0);
     let first = from.rect.center().x - step * (count.saturating_sub(1)) as f32 / 2.0;

@@ -1,6 +1,7 @@
 //! Functions and texts that the product no longer has, with their earlier signatures.
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::{Evidence, Step};
 use crate::diagnose::shell_quote::quote_name;
@@ -88,7 +89,7 @@ impl Question {
     pub fn new(id: &str, ask: Phrase, right: &Phrase, wrong: Vec<Phrase>, because: Phrase, evidence: Vec<Evidence>) -> Option<Self> {
         let mut texts = wrong;
         texts.push(right.clone());
-        texts.sort();
+        texts.order();
         texts.dedup();
         let correct = texts.iter().position(|it| it == right)?;
         let choices: Vec<_> = texts.into_iter().map(|text| Choice { text, why: Phrase::default(), parts: Vec::new() }).collect();

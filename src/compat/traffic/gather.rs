@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, is_serving, object_health, pod_health};
 use crate::layout::objects::{find_object, object_ref};
@@ -71,13 +72,13 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Paths<'a>> {
 
 /// Puts Services reachable from outside first, in the order of their ingresses, so that few lines cross.
 fn sort(paths: &mut Paths<'_>) {
-    paths.ways.sort_by_key(|it| !matches!(it.card.id, PartId::Pod(_)));
+    paths.ways.order_by_key(|it| !matches!(it.card.id, PartId::Pod(_)));
     let reached = first_places(paths.ways.iter().flat_map(|it| &it.to).map(|it| &it.service));
     let place = |id: &PartId| reached.get(id).copied().unwrap_or(usize::MAX);
-    paths.rows.sort_by_key(|it| place(&it.service.id));
+    paths.rows.order_by_key(|it| place(&it.service.id));
     let rows = first_places(paths.rows.iter().map(|it| &it.service.id));
     let first = |it: &Way| it.to.iter().filter_map(|link| rows.get(&link.service).copied()).min().unwrap_or(usize::MAX);
-    paths.ways.sort_by_key(first);
+    paths.ways.order_by_key(first);
 }
 
 /// Where each part first occurs.

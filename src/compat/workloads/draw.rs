@@ -1,5 +1,6 @@
 //! Draws the trees of a namespace: owners on the left, their `ReplicaSets` with the pods beside them, autoscalers and budgets below.
 
+use crate::base::order::SharedSort;
 use crate::layout::architecture::flow::{HIGH, LOW, title_width, two_line_width};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -112,7 +113,7 @@ pub fn area(space: &Space, trees: Vec<Tree<'_>>, widths: Widths) -> Area {
     }
     let inner = Size { w: columns as f32 * (widths.half() + GAP) - GAP, h: bottoms.iter().fold(0.0, |a: f32, b| a.max(*b)) - HEAD - GAP };
     let (mut area, group) = open_namespace(space, Vec::new(), inner);
-    places.sort_by_key(|it| it.0);
+    places.order_by_key(|it| it.0);
     for (tree, (_, at)) in trees.into_iter().zip(places) {
         draw(&mut area.canvas, group, tree, at, widths);
     }

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
 use crate::layout::objects::{object_ref, pod_image, ready_health, template_image};
@@ -178,7 +179,7 @@ fn newest(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<String> {
         let age = it.listed.and_then(|it| report.cluster.age_of(it)).or_else(of_pods);
         known.push((Reverse(revision), revision.map_or(age?, |_| 0), name));
     }
-    known.sort();
+    known.order();
     match known.as_slice() {
         [first, second, ..] if (first.0, first.1) != (second.0, second.1) => Some(first.2.clone()),
         _ => None,

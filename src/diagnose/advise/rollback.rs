@@ -90,7 +90,7 @@ fn revisions<'a>(cluster: &'a Cluster, deployment: &Spec) -> Vec<(i64, &'a Spec)
             && set.root.select("metadata.ownerReferences.*.name").iter().any(|it| it.text() == Some(deployment.name()))
     };
     let mut all: Vec<(i64, &Spec)> = named.filter(is_owned).filter_map(|it| Some((it.annotation(REVISION)?.int()?, it))).collect();
-    all.sort_by_key(|(revision, _)| *revision);
+    all.order_by_key(|(revision, _)| *revision);
     all
 }
 

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::order::SharedSort;
 use crate::base::strings::truncate;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
@@ -49,7 +50,7 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     if groups.is_empty() && !ranked.candidates.iter().any(|it| it.is_alarm()) {
         groups.extend(unknown().filter(|it| it.speaker == Some(Speaker::Person)).last().map(|it| (it, 1)));
     }
-    groups.sort_by_key(|(Message { statement: it, .. }, count)| {
+    groups.order_by_key(|(Message { statement: it, .. }, count)| {
         (Reverse(it.level), it.carrier, !tells_of_failure(it.text), Reverse(*count), it.span)
     });
     groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| ErrorGroup { message, count }).collect()
@@ -60,7 +61,7 @@ pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let is_error =
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
     let mut groups = by_shape(unquoted(ranked).filter(|it| !it.is_open() && is_error(it)));
-    groups.sort_by_key(|(it, count)| (Reverse(*count), it.statement.text));
+    groups.order_by_key(|(it, count)| (Reverse(*count), it.statement.text));
     groups.into_iter().map(|(message, count)| ErrorGroup { message, count }).collect()
 }
 

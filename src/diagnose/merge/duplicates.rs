@@ -20,7 +20,7 @@ pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate
         let statement = &input.message(*it.messages.first()?)?.statement;
         Some((Reverse(it.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), statement.span))
     };
-    candidates.sort_by_key(clarity);
+    candidates.order_by_key(clarity);
     // A summary of a message lacks its values, and adds nothing if the message itself is there.
     let has_values = |it: &Candidate| it.chain().is_some_and(|chain| !chain.outer.slots.is_empty() || chain.inner.is_some());
     let with_values: BTreeSet<&str> = candidates.iter().filter(|it| has_values(it)).map(|it| it.id).collect();

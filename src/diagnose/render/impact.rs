@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
+use crate::base::order::SharedSort;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
@@ -106,13 +107,13 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
         return all;
     }
     let mut workloads = replicas.workloads_of(&down);
-    workloads.sort_by_key(tier_of);
+    workloads.order_by_key(tier_of);
     // The finding itself names a single pod.
     if down.len() > 1 {
         all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
     }
     all.extend(of_workloads(&workloads, &down));
-    services.sort_by_key(|it| tier_of(it));
+    services.order_by_key(|it| tier_of(it));
     for service in services.into_iter().take(MAX_NAMED) {
         let name = &service.name;
         let phrase = phrase!("Service {name} is down: it has no ready pods.", "Service {name} 不可用：后端没有就绪的 Pod。", name = name);
@@ -159,7 +160,7 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
         by_namespace.clear();
     }
     let mut counts: Vec<(&str, usize)> = by_namespace.into_iter().collect();
-    counts.sort_by_key(|(namespace, _)| is_system(namespace));
+    counts.order_by_key(|(namespace, _)| is_system(namespace));
     let (pods, known) = (down.len(), cluster.pods.len());
     match (counts.as_slice(), workloads) {
         ([], _) => phrase!(

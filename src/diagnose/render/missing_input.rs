@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::can_be_described;
@@ -95,7 +96,7 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
     let mut objects: Vec<&Other> = cluster.others.values().filter(|it| can_be_described(&it.id)).filter(lacks_events).collect();
     objects.dedup_by_key(|it| &it.id.kind);
     // These show their own faults; those of a workload show in its pods.
-    objects.sort_by_key(|it| !matches!(it.id.kind, Kind::PersistentVolumeClaim | Kind::Service | Kind::Ingress | Kind::Other(_)));
+    objects.order_by_key(|it| !matches!(it.id.kind, Kind::PersistentVolumeClaim | Kind::Service | Kind::Ingress | Kind::Other(_)));
     let shows_status = |it: &Other| it.fields.keys().any(|key| key.starts_with("status.") && key != "status.loadBalancer");
     let describe = |it: &Other| Gap {
         what: if shows_status(it) {

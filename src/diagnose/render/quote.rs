@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use crate::base::order::SharedSort;
 use crate::base::strings::contains_word;
 use crate::catalogue::fixed_words;
 use crate::catalogue::schema::Role;
@@ -96,7 +97,7 @@ pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
     let weights = weights(&line, &clauses);
     // Of two errors, the later one is closer to the cause. Plain text is kept from the beginning.
     let mut by_weight: Vec<(Weight, usize)> = weights.into_iter().zip(0..).filter(|(weight, _)| *weight > Weight::Boilerplate).collect();
-    by_weight.sort_by_key(|&(weight, at)| (Reverse(weight), if weight == Weight::Other { at } else { usize::MAX - at }));
+    by_weight.order_by_key(|&(weight, at)| (Reverse(weight), if weight == Weight::Other { at } else { usize::MAX - at }));
     let mut kept = vec![false; clauses.len()];
     let mut length = GAP.len();
     for (_, at) in by_weight {

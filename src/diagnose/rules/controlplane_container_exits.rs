@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut facts: Vec<_> = input.logs_meaning("controlplane-container-exits").collect();
     // Without etcd the API server cannot start, and without that the others cannot either.
-    facts.sort_by_key(|it| {
+    facts.order_by_key(|it| {
         let names = ["etcd", "kube-apiserver"];
         names.iter().position(|name| part(it) == *name).unwrap_or(names.len())
     });

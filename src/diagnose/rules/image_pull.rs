@@ -27,7 +27,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
     for group in groups_by(input.noteworthy_pods().filter(waiting).collect(), alike) {
         let mut pods: Vec<&Pod> = group.pods().collect();
-        pods.sort_by_key(|pod| pod.age_secs.as_ref().map_or(i64::MAX, |it| it.value));
+        pods.order_by_key(|pod| pod.age_secs.as_ref().map_or(i64::MAX, |it| it.value));
         // A pod that only a list shows has the image of the newest pod that is described.
         let newest = pods.iter().find_map(|pod| waiting_image(pod)).unwrap_or_default();
         let by_image = groups_with(group.pods().collect(), |pod| waiting_image(pod).unwrap_or(newest));

@@ -42,7 +42,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let often =
         |pod: &&Pod| daily(pod).is_some_and(|rate| rate >= DAILY) && !pod.status.as_ref().is_some_and(|it| it.value.contains("BackOff"));
     let mut churning: Vec<&Pod> = elected().filter(often).collect();
-    churning.sort_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
+    churning.order_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
     let lost = lost(input);
     // kube-proxy has no lease. If it restarts as often, the cause is the node or its runtime.
     if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| often(&pod)) {

@@ -32,7 +32,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         // Only other leases of the same output show when it was printed.
         let mut others: Vec<(Stamp, Span)> =
             leases().filter(|it| it.id != lease.id).filter_map(self::renewed).filter(|(_, at)| at.source == span.source).collect();
-        others.sort();
+        others.order();
         // The newest may come from a node whose clock is ahead, so the second newest counts.
         let Some((newest, newest_at)) = others.iter().rev().nth(1).copied() else { continue };
         let behind = newest.0.saturating_sub(renewed.0);

@@ -64,7 +64,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
     let by_labels = selected.iter().filter_map(|id| cluster.pods.get(*id)).filter(|pod| pod.id.namespace.as_deref() == namespace);
     let mut pods: Vec<&Pod> =
         cluster.pods_related(namespace, name).chain(by_labels).filter(|pod| !pod.has_finished()).filter(behind).collect();
-    pods.sort_by(|a, b| a.id.cmp(&b.id));
+    pods.order_by(|a, b| a.id.cmp(&b.id));
     pods.dedup_by(|a, b| a.id == b.id);
     let selects_nothing = || cluster.graph.selection(target).filter(|it| it.broken().is_some()).map(|it| it.field.span);
     let empty = cluster.no_endpoints(service).or_else(selects_nothing);

@@ -32,7 +32,7 @@ fn findings(spec: &Spec) -> Vec<Candidate> {
     let finding = |it: &Mismatch<'_>| it.expected.map_or_else(|| unknown(spec, it), |shape| wrong_type(spec, it, shape));
     let mut found: Vec<Candidate> = mismatches(&spec.root, root).iter().map(finding).collect();
     found.dedup_by(|a, b| a.fix == b.fix);
-    found.sort_by_key(|it| it.severity == Severity::Info);
+    found.order_by_key(|it| it.severity == Severity::Info);
     found.truncate(MAX_FINDINGS);
     found
 }

@@ -32,7 +32,7 @@ fn not_rendered(cluster: &Cluster, renderer: Renderer) -> Option<Candidate> {
     // A subchart is rendered with its parent.
     let is_inside = |it: &Unrendered| folders_of(&it.folder).any(|it| folders.contains(it));
     let mut roots: Vec<&Unrendered> = all().filter(|it| renderer == Renderer::Kustomize || !is_inside(it)).collect();
-    roots.sort_by_key(|it| (!it.folder.contains("overlays/"), it.folder.matches('/').count(), &it.folder));
+    roots.order_by_key(|it| (!it.folder.contains("overlays/"), it.folder.matches('/').count(), &it.folder));
     let (first, n) = (roots.first()?, roots.len());
     let render = |it: &&Unrendered| {
         let (opened, below) = it.folder.split_once('/').unwrap_or((&it.folder, ""));

@@ -22,7 +22,7 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
     let day = day(cluster.now.as_ref().map(|it| it.value));
     let end = |node: &Node| containerd_end_of_life(&node.runtime.as_ref()?.value).filter(|end| *end < day.as_str());
     let mut nodes: Vec<(&Node, &str)> = cluster.nodes.values().filter_map(|node| Some((node, end(node)?))).collect();
-    nodes.sort_by_key(|(node, end)| (*end, node.runtime.as_ref().map(|it| it.value.clone())));
+    nodes.order_by_key(|(node, end)| (*end, node.runtime.as_ref().map(|it| it.value.clone())));
     // One entry and one line for each release.
     let release = |node: &Node| node.runtime.as_ref().map(|it| it.value.replace("://", " "));
     let mut releases: Vec<String> = Vec::new();

@@ -34,7 +34,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         blocking.extend(others.extract_if(.., |node| is_blocking(node)));
         waiting.extend(Some(pod).filter(|_| blocking.iter().copied().any(is_blocking)));
     }
-    blocking.sort_by_key(|node| &node.id);
+    blocking.order_by_key(|node| &node.id);
     finding(&blocking, &waiting).into_iter().chain(finding(&others, &[])).collect()
 }
 

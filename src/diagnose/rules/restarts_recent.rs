@@ -56,7 +56,7 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let recent = |pod: &Pod| restarts(input, pod).filter(|(_, ago)| !is_old(*ago));
     let mut restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
-    restarted.sort_by_key(|(ago, _)| *ago);
+    restarted.order_by_key(|(ago, _)| *ago);
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b);

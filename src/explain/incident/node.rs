@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::of_stateful_set;
@@ -59,7 +60,7 @@ pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectR
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
     let folds = nodes.len() > MAX_ITEMS;
     if folds {
-        nodes.sort_by_key(|node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
+        nodes.order_by_key(|node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
     }
     let rest = nodes.split_off(if folds { MAX_ITEMS - 1 } else { nodes.len() });
     let mut items: Vec<Item> = nodes
@@ -135,7 +136,7 @@ fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
     let mut taken: Vec<&ObjectRef> = Vec::new();
     let one = |pod: &&Pod| if silent || is_stuck(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
     let mut items: Vec<Item> = pods.iter().map(one).collect();
-    items.sort_by_key(|item| (item.state != State::Failed, item.then.iter().any(|it| it.state == State::Done)));
+    items.order_by_key(|item| (item.state != State::Failed, item.then.iter().any(|it| it.state == State::Done)));
     let more = items.len().saturating_sub(MAX_ITEMS);
     items.truncate(MAX_ITEMS);
     if more > 0 {

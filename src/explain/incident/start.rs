@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 
 use crate::base::i18n::{Phrase, Text, thousands};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::standing::is_old;
@@ -187,7 +188,7 @@ fn progress(pod: &Pod, fails: Option<Stage>) -> Option<Progress> {
 pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
     let mut statements = statements_about(cluster, id);
     // Newest first. For equal ages, later in the text comes first.
-    statements.sort_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
+    statements.order_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
     let of_event = |span: &Span| statements.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
     // An event proves only its own stage, so ignore a pod that is known from events alone.
     let pod = cluster.pods.get(id).filter(|pod| pod.sightings.iter().any(|it| !of_event(it)));

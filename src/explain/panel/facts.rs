@@ -10,6 +10,7 @@ mod relations;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::sentences;
@@ -28,7 +29,7 @@ const MAX_ITEMS: usize = 60;
 /// A list under a heading, the worst first.
 pub fn list(title: impl Into<Phrase>, items: impl IntoIterator<Item = Value>) -> FactSection {
     let mut items: Vec<Value> = items.into_iter().collect();
-    items.sort_by_key(|it| it.tone);
+    items.order_by_key(|it| it.tone);
     let more = items.len().saturating_sub(MAX_ITEMS);
     items.truncate(MAX_ITEMS);
     if more > 0 {

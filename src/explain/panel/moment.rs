@@ -2,6 +2,7 @@
 
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
@@ -20,7 +21,7 @@ pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp),
     let cluster = draft.cluster();
     let within = |it: &Moment| from <= it.from && it.to <= to && (!lasting || it.from < it.to);
     let mut moments: Vec<Moment> = moments_of(cluster, id).into_iter().filter(within).collect();
-    moments.sort_by_key(|moment| std::cmp::Reverse(moment.grade));
+    moments.order_by_key(|moment| std::cmp::Reverse(moment.grade));
     let Some(first) = moments.first() else { return unknown(draft, &id.name) };
     let what = happened(&first.what);
     let name = id.name.as_str();

@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use crate::base::order::SharedSort;
 use crate::explain::reference::{Group, topics};
 
 /// Entries whose names are everyday words, which usually mean something else in a sentence.
@@ -20,7 +21,7 @@ fn terms() -> &'static [(&'static str, &'static str)] {
             .filter(|(it, name)| matches!(it.group, Group::Parts | Group::Objects) || is_camel_case(name))
             .map(|(it, name)| (name.as_str(), it.id.as_str()))
             .collect();
-        terms.sort_by_key(|(name, _)| usize::MAX - name.len());
+        terms.order_by_key(|(name, _)| usize::MAX - name.len());
         terms
     })
 }

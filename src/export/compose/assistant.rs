@@ -1,6 +1,7 @@
 //! The report as a text for an AI assistant: the most important parts that fit into a given size, with quoted text marked as data.
 
 use crate::base::i18n::{Lang, Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::chain_steps;
 use crate::diagnose::diagnosis::Diagnosis;
@@ -111,7 +112,7 @@ fn closing(left_out: usize, report: &Report) -> Phrase {
 /// The pieces that fit, in their order, and the number of those that do not.
 fn fitted(pieces: &[Piece], mut room: usize) -> (String, usize) {
     let mut by_rank: Vec<(usize, &Piece)> = pieces.iter().enumerate().collect();
-    by_rank.sort_by_key(|(_, it)| it.rank);
+    by_rank.order_by_key(|(_, it)| it.rank);
     let mut kept = std::collections::BTreeMap::new();
     for (at, piece) in by_rank {
         let follows_kept = piece.begins_section || at.checked_sub(1).is_some_and(|before| kept.contains_key(&before));

@@ -3,13 +3,14 @@
 use serde_json::{Value, json};
 
 use crate::base::i18n::{Lang, Phrase};
+use crate::base::order::SharedSort;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{entry, needs};
 
 /// Every rule, by id.
 pub fn rules_json(lang: Lang) -> Value {
     let mut rules: Vec<_> = RULES.iter().collect();
-    rules.sort_by_key(|rule| rule.id);
+    rules.order_by_key(|rule| rule.id);
     let rules = rules.into_iter().map(|it| json!({ "id": it.id, "summary": it.summary.get(lang), "needs": needs(it).get(lang) }));
     json!({ "schema": 1, "rules": rules.collect::<Vec<_>>() })
 }

@@ -1,6 +1,7 @@
 //! Paints the etcd ring: its members, the quorum, and how many more members may fail.
 
 use crate::base::i18n::Lang;
+use crate::base::order::SharedSort;
 use crate::export::captions;
 use crate::export::svg::chip::fit;
 use crate::export::svg::shapes::{circle, n, path, rect, text};
@@ -45,7 +46,7 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
         .filter(|it| it.to == PartId::Quorum)
         .filter_map(|it| Some((*it.points.last()?, member(it.health, counts))))
         .collect();
-    members.sort_by(|a, b| a.0.x.total_cmp(&b.0.x));
+    members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
     let (alive, needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
     let (alive, needed) = (alive.get(lang), needed.get(lang));
     let bar = bar_width(counts.0);

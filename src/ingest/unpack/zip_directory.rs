@@ -4,6 +4,7 @@ use super::guard::Meter;
 use super::stream::little_endian;
 use super::tap::{Tap, read_at};
 use super::zip_record::{CENTRAL, LOCAL, Record};
+use crate::base::order::SharedSort;
 use crate::ingest::origin::Origin;
 
 /// The position of the central directory.
@@ -98,7 +99,7 @@ impl Directory {
             return None;
         }
         let mut shared = vec![false; spans.len()];
-        spans.sort_by_key(|it| *it);
+        spans.order_by_key(|it| *it);
         let mut reach = 0;
         for (from, index, until) in spans {
             if let Some(shared) = shared.get_mut(index).filter(|_| from < reach) {

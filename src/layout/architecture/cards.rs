@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving, pod_health, pods_ready};
 use crate::layout::scene::{Caption, Drawn, Health};
@@ -80,7 +81,7 @@ pub fn cap_cards(mut cards: Vec<Card>, cap: usize, more: PartId) -> Vec<Card> {
     if cards.len() <= cap {
         return cards;
     }
-    cards.sort_by_key(|card| Reverse(card.health));
+    cards.order_by_key(|card| Reverse(card.health));
     let left = cards.split_off(cap.saturating_sub(1));
     let caption = Caption::More(u32::try_from(left.len()).unwrap_or(u32::MAX));
     let health = left.iter().map(|card| card.health).max().unwrap_or_default();

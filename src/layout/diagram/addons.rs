@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use crate::base::order::SharedSort;
 use crate::layout::architecture::cards::{Detail, group_card};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -74,7 +75,7 @@ impl AddOns {
             Some((focus.rank(&card).or((is_lit || is_target).then_some(focus.objects.len())), card))
         };
         let mut cards: Vec<(Option<usize>, Card)> = products.into_iter().filter_map(card).collect();
-        cards.sort_by_key(|(rank, card)| (rank.unwrap_or(usize::MAX), Reverse(card.health.max(Health::Unknown))));
+        cards.order_by_key(|(rank, card)| (rank.unwrap_or(usize::MAX), Reverse(card.health.max(Health::Unknown))));
         let max_level = cards.len().div_ceil(4).min(MAX_ROWS);
         let touched = cards.iter().filter(|(rank, _)| rank.is_some()).count();
         let wants = Wants {

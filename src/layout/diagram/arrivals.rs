@@ -1,6 +1,7 @@
 //! The pods that could start on a node after a failure, as chips inside that node. The scheduler chooses the real node, so the chips have
 //! no state.
 
+use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, merged, per_row, words};
@@ -24,7 +25,7 @@ pub(crate) fn is_arrival(part: &Part) -> bool {
 /// A chip for each pod that the request moves to a node, first those that users need.
 pub(super) fn cards(focus: &Focus<'_>, node: &str) -> Vec<Card> {
     let mut pods: Vec<&ObjectRef> = focus.request.moves.iter().filter(|(_, to)| to == node).map(|(pod, _)| pod).collect();
-    pods.sort_by_key(|pod| (!focus.has(pod), pod.namespace.as_deref() == Some("kube-system")));
+    pods.order_by_key(|pod| (!focus.has(pod), pod.namespace.as_deref() == Some("kube-system")));
     pods.into_iter().map(card).collect()
 }
 

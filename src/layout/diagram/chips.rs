@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::{Point, Rect};
@@ -74,7 +75,7 @@ pub(super) fn limited(cards: &[Card], limit: usize, fold: impl FnOnce(&[Card]) -
 /// A chip that stands for folded cards, with the worst health among them. A click on it opens them.
 pub(super) fn folded<'a>(id: PartId, title: Phrase, cards: impl IntoIterator<Item = &'a Card>) -> Card {
     let mut cards: Vec<&Card> = cards.into_iter().collect();
-    cards.sort_by_key(|it| Reverse(it.health));
+    cards.order_by_key(|it| Reverse(it.health));
     let faulty = cards.iter().filter(|it| it.health >= Health::Look).count();
     let mut card = merged(id, words(title), &cards);
     if faulty > 0 {

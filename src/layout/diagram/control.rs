@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Text;
+use crate::base::order::SharedSort;
 use crate::layout::architecture::gather::{entry, etcd_address, quorum};
 use crate::layout::architecture::plan::Entry;
 use crate::layout::architecture::talks::set_edge_purposes;
@@ -63,7 +64,7 @@ impl ControlPlane {
         let cluster = &report.cluster;
         let topology = &cluster.topology;
         let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| on_nodes.machine(report, focus, &it.node)).collect();
-        members.sort_by(|a, b| compare_names(&a.column.name, &b.column.name));
+        members.order_by(|a, b| compare_names(&a.column.name, &b.column.name));
         let is_live = !members.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|it| it.status.is_some());
         let entry = entry(report, is_live);
         let quorum = topology.quorum.map(|it| (quorum(report), it));
@@ -141,7 +142,7 @@ impl ControlPlane {
         let room = per_row(width, MIN_COLUMN);
         let mut shown: Vec<&Machine> = self.members.iter().collect();
         if shown.len() > room {
-            shown.sort_by_key(|it| (it.rank.unwrap_or(usize::MAX), Reverse(it.worst())));
+            shown.order_by_key(|it| (it.rank.unwrap_or(usize::MAX), Reverse(it.worst())));
         }
         let count = if width < NARROW && shown.len() > room { 1 } else { room.min(shown.len()) };
         let rest: Vec<Card> = shown.split_off(count).into_iter().map(Machine::summary).collect();

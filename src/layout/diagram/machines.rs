@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::thousands;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::order::{self, Set};
 use crate::layout::architecture::nodes::{column, heading};
 use crate::layout::architecture::placement::{Placed, node_of, place_some};
@@ -70,7 +71,7 @@ impl<'a> OnNodes<'a> {
         // Only these nodes show their pods as cards.
         pods.extend(names.iter().filter(|it| is_detailed(it)).flat_map(|name| cluster.pods_on(name)));
         pods.retain(|it| !core.contains(&&it.id));
-        pods.sort_by(|a, b| a.id.cmp(&b.id));
+        pods.order_by(|a, b| a.id.cmp(&b.id));
         let placed = place_some(report, &mut pods.into_iter(), names, &order::set(names.iter().filter(|it| !is_detailed(it))));
         Self { cluster, by_name, core, placed }
     }
@@ -79,7 +80,7 @@ impl<'a> OnNodes<'a> {
         let mut column = column(report, name, &mut self.placed);
         let mut pods: Vec<&Pod> = self.cluster.pods_on(name).chain(self.by_name.remove(name).unwrap_or_default()).collect();
         pods.retain(|it| !it.has_finished() && !self.core.contains(&&it.id));
-        pods.sort_by(|a, b| a.id.cmp(&b.id));
+        pods.order_by(|a, b| a.id.cmp(&b.id));
         let is_member = !column.control_plane.is_empty();
         for caption in &mut column.node.captions {
             // The band says what the role is, and the inspector has the address.
@@ -95,12 +96,12 @@ impl<'a> OnNodes<'a> {
         }
         column
             .every_node
-            .sort_by_key(|it| (!is_kubelet(it), focus.rank(it).unwrap_or(usize::MAX), Reverse(it.health.max(Health::Unknown))));
+            .order_by_key(|it| (!is_kubelet(it), focus.rank(it).unwrap_or(usize::MAX), Reverse(it.health.max(Health::Unknown))));
         let cards = column.control_plane.iter().map(|(_, card)| card).chain([&column.node]);
         let lit = column.every_node.iter().filter(|it| focus.request.parts.contains(&it.id));
         let rank = cards.chain(lit).filter_map(|it| focus.rank(it)).min();
         let mut pods: Vec<_> = pods.into_iter().map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
-        pods.sort_by_key(|(_, health)| Reverse(*health));
+        pods.order_by_key(|(_, health)| Reverse(*health));
         pods.truncate(MAX_SQUARES);
         Machine { column, pods, arrivals: arrivals::cards(focus, name), rank }
     }
@@ -164,7 +165,7 @@ pub(super) fn workers(report: &Ranked<'_>, names: &Set<String>) -> Vec<(String, 
     let members = &report.cluster.topology.control_plane;
     let workers = names.iter().filter(|name| members.iter().all(|it| it.node != **name));
     let mut cards: Vec<(String, Card)> = workers.map(|name| (name.clone(), heading(report, name))).collect();
-    cards.sort_by(|a, b| compare_names(&a.0, &b.0));
+    cards.order_by(|a, b| compare_names(&a.0, &b.0));
     cards
 }
 

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
+use crate::base::order::SharedSort;
 use crate::layout::geometry::{Point, Rect, Size};
 
 /// Lines run this far from a rectangle: in the middle of the narrowest gap, of the gap between rows, or beside its band.
@@ -116,7 +117,7 @@ fn ports(it: Rect) -> Vec<Point> {
 
 fn axis(values: impl Iterator<Item = f32>, min: f32, max: f32) -> Vec<f32> {
     let mut all: Vec<f32> = values.filter(|it| (min..=max).contains(it)).collect();
-    all.sort_by(f32::total_cmp);
+    all.order_by(f32::total_cmp);
     all.dedup();
     all
 }

@@ -1,5 +1,6 @@
 //! Turns the wanted connections into lines, and finds room for their labels.
 
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{SMALL, group, heading_rect};
 use crate::layout::diagram::router::Router;
@@ -117,7 +118,7 @@ fn fan_out(endpoint: Rect, api_server: Rect) -> Vec<Point> {
 fn stretches(points: &[Point]) -> Vec<(Point, Point)> {
     let mut all: Vec<(Point, Point)> = points.iter().copied().zip(points.iter().copied().skip(1)).collect();
     let length = |(a, b): &(Point, Point)| (a.x - b.x).abs() + (a.y - b.y).abs();
-    all.sort_by(|a, b| length(b).total_cmp(&length(a)));
+    all.order_by(|a, b| length(b).total_cmp(&length(a)));
     all
 }
 

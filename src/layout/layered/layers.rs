@@ -1,5 +1,6 @@
 //! Breaks the cycles of a graph, and assigns each node to a layer.
 
+use crate::base::order::SharedSort;
 use crate::layout::geometry::Size;
 use crate::layout::layered::{Edge, Node};
 
@@ -46,7 +47,7 @@ impl Layering {
         let mut is_leaf = vec![true; sizes.len()];
         self.before.iter().flatten().for_each(|it| is_leaf[*it] = false);
         let mut turns = self.sorted.clone();
-        turns.sort_by_key(|it| (self.of_node[*it], is_leaf[*it], *it));
+        turns.order_by_key(|it| (self.of_node[*it], is_leaf[*it], *it));
         let (mut of_node, mut used) = (self.of_node.clone(), vec![0.0; sizes.len() + self.count()]);
         for node in turns {
             let first = self.before[node].iter().map(|it| of_node[*it] + 1).fold(of_node[node], usize::max);
@@ -66,7 +67,7 @@ fn sorted(nodes: &[Node], edges: &[Edge]) -> Vec<usize> {
         incoming[edge.to] += 1;
     }
     let mut roots: Vec<usize> = (0..nodes.len()).collect();
-    roots.sort_by_key(|it| (!nodes[*it].is_entry, incoming[*it], std::cmp::Reverse(targets[*it].len())));
+    roots.order_by_key(|it| (!nodes[*it].is_entry, incoming[*it], std::cmp::Reverse(targets[*it].len())));
     let (mut is_seen, mut finished) = (vec![false; nodes.len()], Vec::new());
     for root in roots {
         if std::mem::replace(&mut is_seen[root], true) {

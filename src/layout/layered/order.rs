@@ -1,5 +1,6 @@
 //! Orders the slots of each layer so that few edges cross: sweeps by barycentre, then sifting, from several fixed starts.
 
+use crate::base::order::SharedSort;
 use crate::layout::layered::slots::Slots;
 
 /// The number of starts times the number of slots. Small graphs get many starts, and large ones a single one.
@@ -45,7 +46,7 @@ impl<'a> Order<'a> {
         let mut order = Self { sides: &slots.sides, layers: slots.layers.clone(), place: vec![0; slots.count()] };
         for layer in 0..order.layers.len() {
             if start > 0 {
-                order.layers[layer].sort_by_key(|slot| {
+                order.layers[layer].order_by_key(|slot| {
                     let mixed = (*slot as u64 + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ (start as u64).wrapping_mul(0xbf58_476d_1ce4_e5b9);
                     (mixed ^ mixed >> 31).wrapping_mul(0x94d0_49bb_1331_11eb)
                 });
@@ -70,7 +71,7 @@ impl<'a> Order<'a> {
                 [] => place[slot] as f32,
                 all => all.iter().map(|it| place[*it]).sum::<usize>() as f32 / all.len() as f32,
             };
-            self.layers[layer].sort_by(|a, b| mean(*a).total_cmp(&mean(*b)));
+            self.layers[layer].order_by(|a, b| mean(*a).total_cmp(&mean(*b)));
             self.number(layer);
         }
     }

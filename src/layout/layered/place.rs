@@ -1,5 +1,6 @@
 //! The coordinates of ordered slots, and the lines through them. It works from left to right; a downward drawing is its mirror image.
 
+use crate::base::order::SharedSort;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::layered::slots::Slots;
 use crate::layout::layered::{Drawing, Spacing};
@@ -92,7 +93,7 @@ fn ports(slots: &Slots, boxes: &[Rect], at_last: bool) -> Vec<f32> {
     }
     let mut ports = vec![0.0; slots.routes.len()];
     for (card, mut lines) in boxes.iter().zip(at_card) {
-        lines.sort_by(|a, b| a.0.total_cmp(&b.0));
+        lines.order_by(|a, b| a.0.total_cmp(&b.0));
         // The lines of a bundle share a port.
         let bundles: Vec<_> = lines.chunk_by(|a, b| a.1 == b.1 && !slots.is_node(a.1)).collect();
         let gaps = bundles.len().saturating_sub(1) as f32;
@@ -159,7 +160,7 @@ fn middles(slots: &Slots, sizes: &[Size], within: f32, max_height: f32) -> (Vec<
 
 fn median(values: impl Iterator<Item = f32>) -> Option<f32> {
     let mut all: Vec<f32> = values.collect();
-    all.sort_by(f32::total_cmp);
+    all.order_by(f32::total_cmp);
     Some(f32::midpoint(*all.get(all.len() / 2)?, all[(all.len() - 1) / 2]))
 }
 

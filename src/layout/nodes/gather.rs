@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::order::SharedSort;
 use crate::diagnose::pod_placement::{Placing, place_pods};
 use crate::layout::card::Card;
 use crate::layout::health::Ranked;
@@ -58,20 +59,20 @@ pub fn plan(report: &Report, request: &LayoutRequest) -> Plan {
     waiting.retain(|pod| is_shown(pod));
     unplaced.retain(|pod| is_shown(pod));
     let rich = Level::for_nodes(names.len()).is_rich();
-    names.sort_by(|a, b| compare_names(a, b));
+    names.order_by(|a, b| compare_names(a, b));
     let mut groups: BTreeMap<(Rank, String), Vec<&str>> = BTreeMap::new();
     for name in names {
         let value = cluster.nodes.get(name).and_then(|it| node_group::value(it, request.grouping.as_str()));
         groups.entry(rank(request.grouping, value)).or_default().push(name);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
+    groups.order_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
     let folds = groups.len() > OPEN_GROUPS;
     let tile = |name: &str| {
         let mut pods: Vec<&Pod> = cluster.pods_on(name).chain(by_name.get(name).into_iter().flatten().copied()).collect();
         pods.retain(|pod| is_shown(pod));
         if by_name.contains_key(name) {
-            pods.sort_by(|a, b| a.id.cmp(&b.id));
+            pods.order_by(|a, b| a.id.cmp(&b.id));
         }
         tile::node_tile(report, name, &pods, rich)
     };

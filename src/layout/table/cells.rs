@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;
@@ -106,7 +107,7 @@ fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
     names.sort_unstable();
     names.truncate(MAX_COLUMNS);
     // AGE comes last, as in kubectl.
-    names.sort_by_key(|(_, name)| *name == "AGE");
+    names.order_by_key(|(_, name)| *name == "AGE");
     ["NAMESPACE", "NAME"].into_iter().chain(names.into_iter().map(|(_, name)| name)).map(str::to_owned).collect()
 }
 

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use crate::base::order::SharedSort;
 use crate::base::time::parse_age;
 use crate::model::quantity::milli;
 
@@ -45,7 +46,7 @@ fn amount(word: &str) -> Option<i64> {
 
 /// Sorts by key and returns the indices.
 pub fn sorted(mut keyed: Vec<(Key, usize)>, descending: bool) -> Vec<usize> {
-    keyed.sort_by(|(a, _), (b, _)| match (a, b) {
+    keyed.order_by(|(a, _), (b, _)| match (a, b) {
         (Key::Nothing, _) | (_, Key::Nothing) => (*a == Key::Nothing).cmp(&(*b == Key::Nothing)),
         _ if descending => compare(b, a),
         _ => compare(a, b),

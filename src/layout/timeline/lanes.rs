@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Finding;
 use crate::layout::card::Card;
@@ -72,7 +73,7 @@ pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
             ((place, u64::MAX - bad, u64::MAX - moments.len() as u64), Lane { id, moments })
         })
         .collect();
-    ranked.sort_by_key(|it| it.0);
+    ranked.order_by_key(|it| it.0);
     let more = ranked.len().saturating_sub(MAX_LANES);
     ranked.truncate(MAX_LANES);
     (ranked.into_iter().map(|(_, lane)| lane).collect(), u32::try_from(more).unwrap_or(u32::MAX))

@@ -1,5 +1,6 @@
 //! The marks in an object's lane. Points that are too close together are merged; time spans are drawn below them.
 
+use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Health};
@@ -48,7 +49,7 @@ pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) ->
     let place = |at: Stamp| axis.x(end.0 - at.0);
     let long = |it: &&Moment| place(it.to) - place(it.from) >= MIN_SPAN_WIDTH;
     let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = moments.iter().partition(long);
-    points.sort_by_key(|it| it.to);
+    points.order_by_key(|it| it.to);
     let mut heaps: Vec<Group<'_>> = Vec::new();
     for moment in points {
         let x = place(moment.to);
@@ -88,7 +89,7 @@ pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) ->
             true
         }
     });
-    marks.sort_by(|a, b| a.x.total_cmp(&b.x));
+    marks.order_by(|a, b| a.x.total_cmp(&b.x));
     marks
 }
 

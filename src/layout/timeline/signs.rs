@@ -1,6 +1,7 @@
 //! The first sign of each incident: the earliest warning or failure of any object that its findings are about.
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Severity;
 use crate::layout::canvas::Canvas;
@@ -38,7 +39,7 @@ pub fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
         signs.push(Sign { incident, at, headline: details.headline.clone(), health });
     }
     signs.truncate(MAX_SIGNS);
-    signs.sort_by_key(|it| it.at);
+    signs.order_by_key(|it| it.at);
     signs
 }
 

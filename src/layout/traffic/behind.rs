@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
 use crate::model::pod::Pod;
@@ -76,7 +77,7 @@ impl<'a> Index<'a> {
         let by_address = self.by_address.get_or_init(|| {
             let running = self.report.cluster.pods.values().enumerate().filter(|(_, pod)| !pod.has_finished());
             let mut all: Vec<_> = running.filter_map(|(at, pod)| Some((pod.ip.as_ref()?.value.clone(), at))).collect();
-            all.sort_by(|a, b| a.0.cmp(&b.0));
+            all.order_by(|a, b| a.0.cmp(&b.0));
             all
         });
         let mut pods = Vec::new();

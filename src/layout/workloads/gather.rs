@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
@@ -62,7 +63,7 @@ pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'
         cluster.pods.part(&by_namespace).map(|(id, pod)| (id.namespace.as_deref(), owner_set(pod), pod)).collect();
     // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
     let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
-    runs.sort_by_key(|run| run.first().map(|it| (it.0, it.1)));
+    runs.order_by_key(|run| run.first().map(|it| (it.0, it.1)));
     for same in runs {
         let Some((namespace, set, _)) = same.first() else { continue };
         let place = find_workload(report, *namespace, *set);

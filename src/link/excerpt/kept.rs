@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
@@ -83,6 +84,6 @@ pub(crate) fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)>
             hosts.push(((origin.start.source.0, origin.start.line), host.map(str::to_owned)));
         }
     }
-    hosts.sort_by_key(|it| it.0);
+    hosts.order_by_key(|it| it.0);
     hosts
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::strings::{is_generated, without_generated};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
@@ -21,7 +22,7 @@ pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
         return;
     }
     let mut pods: Vec<ObjectRef> = seen.iter().filter_map(|it| it.what.object()).filter(|id| id.kind == Kind::Pod).cloned().collect();
-    pods.sort_by(|a, b| a.name.cmp(&b.name).then_with(|| b.namespace.cmp(&a.namespace)));
+    pods.order_by(|a, b| a.name.cmp(&b.name).then_with(|| b.namespace.cmp(&a.namespace)));
     pods.dedup();
     let of_pods = seen.iter().filter(|it| it.what.object().is_some_and(|id| id.kind == Kind::Pod));
     let mut listings: Vec<&str> = of_pods.filter_map(|it| parts.get(it.part)).map(|part| &*part.context.path).collect();

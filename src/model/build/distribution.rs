@@ -1,6 +1,7 @@
 //! Detects the distribution that installed the cluster, from the traces that each one leaves.
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Placement, Role};
@@ -221,7 +222,7 @@ fn by_kinds(cluster: &Cluster) -> Option<Inference> {
 /// From the programs in the text, typed or recognised by their output.
 fn by_programs(cluster: &Cluster) -> Option<Inference> {
     let mut programs: Vec<(&str, Span)> = cluster.programs.iter().map(|it| (it.value.as_str(), it.span)).collect();
-    programs.sort();
+    programs.order();
     programs.into_iter().find_map(|(program, span)| {
         let (_, id) = PROGRAMS.iter().find(|(name, _)| *name == program)?;
         let sign = phrase!("the input runs its `{program}` command", "运行了属于它的程序 `{program}`", program = program);

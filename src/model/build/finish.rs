@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::model::application;
@@ -75,7 +76,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
-    clusters.sort_by_key(|cluster| std::cmp::Reverse(size(cluster)));
+    clusters.order_by_key(|cluster| std::cmp::Reverse(size(cluster)));
     clusters
 }
 
@@ -156,7 +157,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     }
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());
     let mut newest: Vec<_> = newest.collect();
-    newest.sort();
+    newest.order();
     cluster.now = newest.into_iter().max_by_key(|it| it.value);
     complete(&mut cluster);
     cluster
@@ -173,7 +174,7 @@ fn access(parts: &Parts, at: usize) -> Vec<(String, String)> {
 /// Where dumps begin: the first part of each source that belongs to one.
 fn dumps(parts: &Parts, at: usize) -> Vec<Span> {
     let mut found: Vec<Span> = parts.all.iter().filter(|part| part.cluster == at && part.is_of_dump()).map(|part| part.first).collect();
-    found.sort();
+    found.order();
     found.dedup_by_key(|span| span.source);
     found
 }
@@ -215,7 +216,7 @@ fn complete(cluster: &mut Cluster) {
         .enumerate()
         .filter_map(|(at, event)| Some((event.object.clone().filter(|id| id.kind == Kind::Pod)?, at)))
         .collect();
-    about.sort();
+    about.order();
     for (id, at) in about {
         by_pod.slot(id, Vec::new).push(at);
     }
@@ -229,17 +230,17 @@ fn complete(cluster: &mut Cluster) {
         if let Some(now) = &cluster.now {
             count_from(pod, now.value);
         }
-        pod.sightings.sort();
+        pod.sightings.order();
         pod.sightings.dedup();
         if let Some(events) = by_pod.get(&pod.id) {
             pod.events.extend(events.iter().filter_map(|at| cluster.events.get(*at)).cloned());
         }
     }
-    cluster.endpoints.sort();
+    cluster.endpoints.order();
     cluster.endpoints.dedup_by(|a, b| a.value == b.value);
     // "Kubernetes control plane" (formerly "Kubernetes master") comes first, then the add-ons.
-    cluster.endpoints.sort_by_key(|it| !it.value.what.starts_with("Kubernetes"));
-    cluster.scope.listings.sort();
+    cluster.endpoints.order_by_key(|it| !it.value.what.starts_with("Kubernetes"));
+    cluster.scope.listings.order();
     application::correct_signatures(cluster);
     cluster.index();
     cluster.topology = topology::topology(cluster);

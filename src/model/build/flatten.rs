@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::base::tree::{Sort, Value};
 use crate::parse::record::{Object, Places};
@@ -40,7 +41,7 @@ pub(super) fn flatten_at(value: Value<'_>, places: &dyn Places, skip: &[&str]) -
 fn smallest_first(map: Value<'_>) -> impl Iterator<Item = Value<'_>> {
     let mut entries: Vec<Value<'_>> = map.children().collect();
     if map.size() > MAX_FIELDS {
-        entries.sort_by_key(|it| it.size());
+        entries.order_by_key(|it| it.size());
     }
     entries.into_iter()
 }

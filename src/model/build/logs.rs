@@ -2,6 +2,7 @@
 
 use core::net::IpAddr;
 
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::base::strings::{contains_word, same_but_for_digits};
 use crate::base::time::Clock;
@@ -210,7 +211,7 @@ impl Logs {
             last => last.since(group.since?),
         };
         let mut all: Vec<Series> = self.facts.iter().map(|group| Series { lasted_secs: lasted(group), ..group.series.clone() }).collect();
-        all.sort_by_key(|series| series.first);
+        all.order_by_key(|series| series.first);
         all
     }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::object_ref::ObjectRef;
 use crate::model::scope::Reach;
@@ -39,7 +40,7 @@ impl Namespaces {
     /// The namespace of each part that does not print one: the one on which all its known objects agree, or kube-system if it shows
     /// static pods of the control plane.
     pub(super) fn resolve(mut self) -> BTreeMap<u32, String> {
-        self.known.sort();
+        self.known.order();
         self.known.dedup();
         let mut res = BTreeMap::new();
         for (part, objects) in &self.open {

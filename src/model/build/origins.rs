@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::order::SharedSort;
 use crate::base::strings::folders_of;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
@@ -22,7 +23,7 @@ pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
         own.iter().filter(|part| !part.context.command_seen && test(part)).map(|part| part.first.source).collect()
     };
     let dumps = &sources(|part| part.lists_nodes) & &sources(|part| part.has_labelled_log);
-    own.sort_by_key(|part| part.first);
+    own.order_by_key(|part| part.first);
     own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump()));
     let bundles = bundles(parts);
     let in_bundle = |part: &Part| root(&part.context.path).is_some_and(|root| bundles.contains(root));

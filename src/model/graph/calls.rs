@@ -6,6 +6,7 @@ mod configured;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::{Address, words};
@@ -90,7 +91,7 @@ pub(super) fn declared(graph: &Graph) -> Vec<Link> {
     }
     links.extend(configured::calls(graph).filter_map(|(caller, (field, address))| link(graph, caller, field, &address)));
     let port = |it: &Link| it.port.as_ref().and_then(Node::int);
-    links.sort_by(|a, b| (&a.from, &a.wanted, port(a)).cmp(&(&b.from, &b.wanted, port(b))));
+    links.order_by(|a, b| (&a.from, &a.wanted, port(a)).cmp(&(&b.from, &b.wanted, port(b))));
     links.dedup_by(|a, b| a.from == b.from && a.wanted == b.wanted && port(a) == port(b));
     links
 }

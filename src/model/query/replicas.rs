@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::order::{Map, Set};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -73,7 +74,7 @@ impl<'a> Replicas<'a> {
             pairs.extend(pods.iter().map(|pod| (&pod.id, res.services.len())));
             res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods });
         }
-        pairs.sort();
+        pairs.order();
         for (pod, service) in pairs {
             res.services_of.slot(pod, Vec::new).push(service);
         }

@@ -1,6 +1,7 @@
 //! The selector of a Service, its pods and workloads.
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
@@ -30,7 +31,7 @@ pub fn pods_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterato
 /// Workloads in its namespace.
 pub fn workloads_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterator<Item = &'a Other> {
     let mut kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicationController];
-    kinds.sort();
+    kinds.order();
     let of_kind = |kind: Kind| cluster.others.part(&|id| (&id.kind, &id.namespace).cmp(&(&kind, &service.id.namespace)));
     kinds.into_iter().flat_map(of_kind).map(|(_, it)| it)
 }

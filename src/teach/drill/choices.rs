@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::catalogue::entries::{entries, entry};
 use crate::catalogue::entry::Entry;
 use crate::catalogue::schema::Role;
@@ -88,7 +89,7 @@ pub(super) fn choices(facts: &Facts<'_>, common: &[&'static str]) -> Vec<Choice>
     let is_false = |id: &str| facts.findings.iter().all(|it| it.rule != id) && OVERLAPS.iter().all(|it| it.0 != cause || it.1 != id);
     let shuffled = |mut ids: Vec<&'static str>| {
         ids.retain(|id| is_false(id));
-        ids.sort_by_key(|id| fnv_1a(facts.seed.to_le_bytes().into_iter().take(4).chain(id.bytes())));
+        ids.order_by_key(|id| fnv_1a(facts.seed.to_le_bytes().into_iter().take(4).chain(id.bytes())));
         ids.into_iter().filter_map(summary)
     };
     let effect = facts.effects.iter().find_map(|it| summary(&it.rule));
@@ -99,7 +100,7 @@ pub(super) fn choices(facts: &Facts<'_>, common: &[&'static str]) -> Vec<Choice>
             all.push(it);
         }
     }
-    all.sort_by(|a, b| a.1.en.cmp(&b.1.en));
+    all.order_by(|a, b| a.1.en.cmp(&b.1.en));
     all
 }
 
@@ -127,7 +128,7 @@ fn siblings(id: &str) -> Vec<&'static Entry> {
     let Some(own) = entries().iter().position(|it| it.id == id).filter(|_| summary(id).is_none()) else { return Vec::new() };
     let is_sibling = |it: &Entry| first_word(it.id) == first_word(id) && it.role() == Role::Cause && !it.en.title.is_empty();
     let mut all: Vec<(usize, &'static Entry)> = entries().iter().enumerate().filter(|(at, it)| *at != own && is_sibling(it)).collect();
-    all.sort_by_key(|(at, _)| at.abs_diff(own));
+    all.order_by_key(|(at, _)| at.abs_diff(own));
     all.into_iter().map(|(_, it)| it).collect()
 }
 

@@ -24,6 +24,7 @@ mod warning;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -66,7 +67,7 @@ impl Kubectl {
         let pasted = Pasted::read(&texts);
         let home = home(&pasted.sightings);
         let mut ids: Vec<(ObjectRef, usize)> = (0..).zip(&pasted.sightings).map(|(at, it)| (id_of(it, &home), at)).collect();
-        ids.sort();
+        ids.order();
         let mut objects: Map<ObjectRef, Vec<usize>> = Map::new();
         for (id, at) in ids {
             objects.slot(id, Vec::new).push(at);
@@ -149,7 +150,7 @@ impl Kubectl {
                 of_namespace = targets.iter().any(|it| it.kind.namespaced() != Some(false));
                 let mut all: Vec<String> =
                     targets.iter().map(|it| format!("{}/{}", it.kind.plural(), it.name.as_deref().unwrap_or_default())).collect();
-                all.sort();
+                all.order();
                 parts.append(&mut all);
             }
             ("logs", _) => parts.extend(typed.args.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned())),

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::query::workload::workload_name;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Briefing, Exercise, Judgement, Solution};
@@ -62,7 +63,7 @@ impl Exercise {
         let is_name = |it: &String| both.contains(it) && it.chars().any(|c| c.is_ascii_lowercase()) && *it == it.to_lowercase();
         let titled = words(&root.title.en).into_iter().filter(is_name);
         let mut all: Vec<String> = objects.map(|it| it.name.as_str()).chain(workloads).map(str::to_lowercase).chain(titled).collect();
-        all.sort();
+        all.order();
         all.dedup();
         // Do not ask for a name that the briefing already gives away.
         let revealed = words(&self.briefing().situation.en);

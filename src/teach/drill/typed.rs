@@ -1,5 +1,6 @@
 //! Parses a typed command into its verb, arguments and flags, or into kubectl's usage error.
 
+use crate::base::order::SharedSort;
 use crate::base::shell;
 use crate::base::span::Span;
 use crate::ingest::command::{Command, is_tool, is_wrapper};
@@ -178,7 +179,7 @@ impl Typed {
         let matters =
             |(name, value): &&(&str, String)| !IGNORED_FLAGS.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();
-        flags.sort();
+        flags.order();
         flags
     }
 }

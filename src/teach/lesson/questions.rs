@@ -15,6 +15,7 @@ pub mod services;
 mod store;
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input, Values, seeded_hash};
 use crate::teach::lesson::parts::parts;
@@ -153,7 +154,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
     for (_, _, at) in rounds.into_iter().take(MAX_QUESTIONS) {
         taken.extend(all.get(at).map(|(.., question)| question.clone()));
     }
-    taken.sort_by_key(|it| (it.chapter, it.level));
+    taken.order_by_key(|it| (it.chapter, it.level));
     taken
 }
 
@@ -176,7 +177,7 @@ fn build_question(input: &Input<'_>, (kind, find): &(&'static str, FindCase)) ->
             choices.push(choice((text, why)));
         }
     }
-    choices.sort_by(|a, b| a.text.cmp(&b.text));
+    choices.order_by(|a, b| a.text.cmp(&b.text));
     let question = Question {
         id: if case.of.is_empty() { (*kind).to_owned() } else { format!("{kind}/{}", case.of) },
         chapter: texts.chapter,

@@ -1,6 +1,7 @@
 //! The marks that a comparison or a what-if puts on the parts of a scene.
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
@@ -25,7 +26,7 @@ impl Marks {
     pub fn new(differences: &[Difference], ahead: bool) -> Self {
         let objects = |it: &Difference| it.objects.iter().map(|id| (id.clone(), it.trend, it.fate)).collect::<Vec<_>>();
         let mut all: Vec<_> = differences.iter().flat_map(objects).collect();
-        all.sort();
+        all.order();
         all.dedup_by(|a, b| a.0 == b.0);
         Self { of: all, ahead, fates: Fates::default() }
     }
@@ -67,7 +68,7 @@ impl Marks {
         }
         let of_cells = part.cells.iter().flat_map(|cells| &cells.of).map(|(object, _)| object);
         let mut found: Vec<(Trend, ObjectChange)> = part.objects.iter().chain(of_cells).filter_map(|object| self.find(object)).collect();
-        found.sort();
+        found.order();
         let (trend, fate) = *found.first()?;
         let same = || found.iter().filter(|it| it.0 == trend);
         let (count, fate) = (same().count(), if same().all(|it| it.1 == fate) { fate } else { ObjectChange::Changed });

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::order::SharedSort;
 use crate::compare::comparison::Trend;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
@@ -136,7 +137,7 @@ fn members(part: &Part) -> Vec<ObjectRef> {
     let is_of_nodes = matches!(&part.id, PartId::Group { by, .. } if by == "nodes") || all().all(|id| id.kind != Kind::Pod);
     let kind = if is_of_nodes { Kind::Node } else { Kind::Pod };
     let mut members: Vec<ObjectRef> = all().filter(|id| id.kind == kind).cloned().collect();
-    members.sort();
+    members.order();
     members.dedup();
     members
 }

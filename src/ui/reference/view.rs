@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
+use crate::base::order::SharedSort;
 use crate::base::visible::reveal_for_page;
 use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
 use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
@@ -178,7 +179,7 @@ fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
     if parts.is_empty() {
         return Html::default();
     }
-    parts.sort_by_key(|it| Reverse(it.health));
+    parts.order_by_key(|it| Reverse(it.health));
     let item = |part: &&Part| {
         let (sender, id) = (app.clone(), part.id.clone());
         let show = Callback::from(move |_: MouseEvent| {

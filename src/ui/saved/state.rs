@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::i18n::{Phrase, Text};
+use crate::base::order::SharedSort;
 use crate::ui::input::Input;
 use crate::ui::lines::Lines;
 use crate::ui::saved::session_file;
@@ -113,7 +114,7 @@ impl AppState {
             if replaced {
                 self.wish.dismissals.extend(before.wish.dismissals.iter().cloned());
             }
-            self.inputs.sort_by_key(|input| input.id);
+            self.inputs.order_by_key(|input| input.id);
             self.before = before.before.clone();
         }
         self.restart(before.can_undo());

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::order::Set;
+use crate::base::order::SharedSort;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;
@@ -30,7 +31,7 @@ pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
             down.push(Workload::new(workload, !returns));
         }
     }
-    down.sort_by_key(|it| it.tier);
+    down.order_by_key(|it| it.tier);
     let users = impact(cluster, &down, &ids);
     for sentence in &users.sentences {
         append(course, sentence);

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
@@ -125,7 +126,7 @@ impl<'a> Plan<'a> {
                 && (candidates.len() > budget.allowed.unwrap_or(0) || candidates.iter().any(|it| it.possible.len() + it.budgets.len() > 1))
         };
         let mut risky: Vec<&Budget<'_>> = self.budgets.iter().enumerate().filter(|(at, it)| is_risky(*at, it)).map(|(_, it)| it).collect();
-        risky.sort_by_key(|it| it.allowed);
+        risky.order_by_key(|it| it.allowed);
         let all = abbreviated(&risky.iter().map(|it| it.id.name.as_str()).collect::<Vec<_>>());
         (!risky.is_empty()).then(|| Doubt {
             reason: if risky.len() == 1 {

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::order::SharedSort;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -55,7 +56,7 @@ pub fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'
     // In the best case, pods under a budget get the free capacity first, and those that fit are evicted first.
     let hopeless: BTreeSet<_> =
         waiting.iter().filter(|it| it.likely.is_some() && room.find(it.pod).node.is_err()).map(|it| &it.pod.id).collect();
-    waiting.sort_by_key(|it| (it.likely.is_some() != is_best, hopeless.contains(&&it.pod.id) == is_best));
+    waiting.order_by_key(|it| (it.likely.is_some() != is_best, hopeless.contains(&&it.pod.id) == is_best));
     let mut evicted: Vec<Eviction<'a>> = Vec::new();
     let mut failing: Vec<(&'a Pod, usize)> = Vec::new();
     loop {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
@@ -38,7 +39,7 @@ fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
     let own = cluster.events.iter().filter(|it| it.object.as_ref() == Some(id));
     let mut seen = BTreeSet::new();
     let mut all: Vec<&Event> = own.chain(pods.iter().flat_map(|it| &it.events)).filter(|it| seen.insert(it.span)).collect();
-    all.sort_by_key(|it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
+    all.order_by_key(|it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
     let row = |event: &Event| {
         let count = event.count.filter(|it| *it > 1).map(|it| format!("×{}", thousands(it)));
         let object = event.object.as_ref().filter(|it| *it != id).map(|it| it.name.clone());

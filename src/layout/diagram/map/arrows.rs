@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::finding::Severity;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
@@ -48,7 +49,7 @@ pub(super) fn add<'r>(all: &mut Inventory, report: &Ranked<'r>, focus: &Focus<'r
     for _ in 0..2 {
         rest.retain(|link| !builder.add_link(link));
     }
-    all.arrows.sort_by_key(|it| (it.from, it.to, std::cmp::Reverse(it.health >= Health::Look)));
+    all.arrows.order_by_key(|it| (it.from, it.to, std::cmp::Reverse(it.health >= Health::Look)));
     all.arrows.dedup_by_key(|it| (it.from, it.to));
 }
 
@@ -67,7 +68,7 @@ impl Builder<'_, '_> {
         // A quota also blocks workloads for other reasons, which are other incidents.
         let is_shown = |it: &&Link| quoted.contains(&it.field.span) || it.wanted.namespace.is_none() && blockers.contains(&it.wanted);
         let mut shown: Vec<&Link> = blocked().filter(is_shown).collect();
-        shown.sort_by_key(|it| blockers.contains(&it.from));
+        shown.order_by_key(|it| blockers.contains(&it.from));
         for link in shown {
             let from = self.card_of(&link.from, None);
             let to = self.card_of(&link.wanted, Some(from));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
@@ -80,7 +81,7 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     add_unreferenced(all, report, focus, cause);
     colour_arrows(all, focus, &is_affected, cause);
     let mut ranked: Vec<_> = all.items.iter_mut().filter(|it| it.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
-    ranked.sort_by_key(|it| it.rank);
+    ranked.order_by_key(|it| it.rank);
     for item in ranked.into_iter().take(MAX_CALLOUTS) {
         item.callout = callout(&report.cluster, focus, item.holders());
     }

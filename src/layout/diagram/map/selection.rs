@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{group, merged, words};
 use crate::layout::diagram::focus::Focus;
@@ -79,7 +80,7 @@ impl Selection {
         let mut arrows: Vec<Arrow> =
             self.arrows.iter().map(|it| Arrow { from: joined(it.from), to: joined(it.to), ..it.clone() }).collect();
         arrows.retain(|it| it.from != it.to);
-        arrows.sort_by_key(|it| (it.from, it.to, Reverse(it.health)));
+        arrows.order_by_key(|it| (it.from, it.to, Reverse(it.health)));
         arrows.dedup_by_key(|it| (it.from, it.to));
         self.arrows = arrows;
         self.items.push(Shared::new(item));

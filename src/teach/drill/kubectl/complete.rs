@@ -1,6 +1,7 @@
 //! Tab completion of verbs, kinds, names, namespaces and flags.
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::typed::{Reading, Typed};
 
@@ -76,7 +77,7 @@ impl Kubectl {
 /// The candidates with the given prefix, sorted and deduplicated.
 fn matching(all: impl IntoIterator<Item = String>, prefix: &str) -> Vec<String> {
     let mut all: Vec<String> = all.into_iter().filter(|it| it.starts_with(prefix)).collect();
-    all.sort();
+    all.order();
     all.dedup();
     all
 }

@@ -1,6 +1,7 @@
 //! Events, taken from pasted lists or else from the end of descriptions.
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::time::parse_age;
 use crate::model::event::Event;
 use crate::teach::drill::answer::{Answer, Line, Lines};
@@ -34,7 +35,7 @@ impl Kubectl {
         if let Some(types) = typed.flag("types") {
             all.retain(|it| types.split(',').any(|kind| kind.eq_ignore_ascii_case(&it.cells[1])));
         }
-        all.sort_by_key(|it| std::cmp::Reverse(parse_age(it.cells[0].split(' ').next().unwrap_or_default())));
+        all.order_by_key(|it| std::cmp::Reverse(parse_age(it.cells[0].split(' ').next().unwrap_or_default())));
         let events: Vec<[String; 3]> = all.iter().map(|it| [it.cells[0].clone(), it.cells[3].clone(), it.cells[2].clone()]).collect();
         sort::in_start_order(&mut all, &events);
         for it in &mut all {

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
@@ -118,7 +119,7 @@ impl Kubectl {
         if !ANSWERED.contains(&typed.verb.as_str()) {
             all.retain(|it| it.starts_with("kubectl get "));
         }
-        all.sort_by_key(|it| alike(it));
+        all.order_by_key(|it| alike(it));
         all
     }
 

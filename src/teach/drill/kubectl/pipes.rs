@@ -1,5 +1,6 @@
 //! The commands that output can be piped through: `grep`, `head`, `tail`, `wc` and `sort`.
 
+use crate::base::order::SharedSort;
 use crate::base::shell;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
@@ -37,7 +38,7 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
                 answer.lines = vec![Line { text: totals, at: None }];
             }
             "sort" => {
-                answer.lines.sort_by(|a, b| a.text.cmp(&b.text));
+                answer.lines.order_by(|a, b| a.text.cmp(&b.text));
                 if rest.iter().any(|it| it.contains('r')) {
                     answer.lines.reverse();
                 }

@@ -1,5 +1,6 @@
 //! A tree as kubectl prints it with `-o yaml` and `-o json`: keys sorted, null values left out.
 
+use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::model::spec::{Content, Node};
 use crate::teach::drill::answer::{Line, Lines};
@@ -69,7 +70,7 @@ pub(super) fn json(root: &Node) -> Vec<Line> {
 fn children(node: &Node) -> Vec<&Node> {
     let mut all: Vec<&Node> = node.children().iter().filter(|it| it.content != Content::Null).collect();
     if matches!(node.content, Content::Map(_)) {
-        all.sort_by(|a, b| a.key.cmp(&b.key));
+        all.order_by(|a, b| a.key.cmp(&b.key));
     }
     all
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::order::SharedSort;
 use crate::base::time::parse_age;
 use crate::teach::drill::pasted::Sighting;
 
@@ -30,7 +31,7 @@ pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &st
     let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
     let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);
     let column = if of_event && *column == "AGE" { "LAST SEEN" } else { column };
-    all.sort_by_key(|sighting| {
+    all.order_by_key(|sighting| {
         let text = cell(sighting, column).unwrap_or_default();
         let number = number(&text).map(|it| if *back { -it } else { it });
         (number, text)

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::pod::Pod;
@@ -68,7 +69,7 @@ pub fn what_is_broken(input: &Input<'_>) -> Option<Case> {
     // Tempting wrong answers: pods with many restarts that are ready, one of each component.
     let mut tempting: Vec<&Pod> = Vec::new();
     let mut sound: Vec<&Pod> = parts.iter().copied().filter(|pod| pod.is_ready() == Some(true)).collect();
-    sound.sort_by_key(|pod| (std::cmp::Reverse(restarts(pod)), &pod.id));
+    sound.order_by_key(|pod| (std::cmp::Reverse(restarts(pod)), &pod.id));
     for pod in sound {
         let product = |pod: &Pod| pod.component.as_ref().map(|it| it.product.clone());
         if tempting.iter().all(|it| product(it) != product(pod)) {

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -138,7 +139,7 @@ pub fn room(input: &Input<'_>) -> Option<Case> {
     };
     let mut nodes: Vec<(i64, &Node)> = input.cluster.nodes.values().filter_map(|it| Some((-free(it)?, it))).collect();
     (nodes.len() == input.cluster.nodes.len()).then_some(())?;
-    nodes.sort_by_key(|(free, _)| *free);
+    nodes.order_by_key(|(free, _)| *free);
     let ((most, node), rest) = nodes.split_first()?;
     // Free capacity does not count if the node is tainted or cordoned.
     let open = node.taints.as_ref().is_some_and(|taints| taints.iter().all(|it| it.value.ends_with(":PreferNoSchedule")));

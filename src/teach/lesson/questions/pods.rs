@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::namespace_flag;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::span_of;
@@ -56,7 +57,7 @@ pub fn not_ready(input: &Input<'_>) -> Option<Case> {
 /// Which pod has restarted most?
 pub fn most_restarts(input: &Input<'_>) -> Option<Case> {
     let mut pods: Vec<&Pod> = input.cluster.pods.values().filter(|pod| pod.restarts.is_some()).collect();
-    pods.sort_by_key(|pod| std::cmp::Reverse(restarts(pod)));
+    pods.order_by_key(|pod| std::cmp::Reverse(restarts(pod)));
     let (most, rest) = pods.split_first()?;
     (restarts(most) > restarts(rest.first()?)).then_some(())?;
     let cell = most.restarts.as_ref()?;
@@ -159,7 +160,7 @@ pub fn completed(input: &Input<'_>) -> Option<Case> {
 /// Which pod is the youngest?
 pub fn youngest(input: &Input<'_>) -> Option<Case> {
     let mut pods: Vec<(i64, &Pod)> = input.cluster.pods.values().filter_map(|pod| Some((pod.age_secs.as_ref()?.value, pod))).collect();
-    pods.sort_by_key(|(age, _)| *age);
+    pods.order_by_key(|(age, _)| *age);
     let ((age, first), rest) = pods.split_first()?;
     (age * 3 / 2 < rest.first()?.0).then_some(())?;
     let case =

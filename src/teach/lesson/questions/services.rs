@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::cluster::Other;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -42,7 +43,7 @@ pub fn behind<'a>(input: &Input<'a>, service: &'a Other) -> Vec<&'a Pod> {
         // Host-network pods share the node's address, so it does not identify them.
         let own = |pod: &&Pod| pod.id.namespace == service.id.namespace && !pod.has_finished() && !of_node(input, pod);
         let mut pods: Vec<&Pod> = addresses.into_iter().flat_map(|ip| input.cluster.pods_with_ip(ip)).filter(own).collect();
-        pods.sort_by(|a, b| a.id.cmp(&b.id));
+        pods.order_by(|a, b| a.id.cmp(&b.id));
         return pods;
     }
     pods_behind(input.cluster, &service.id)

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
 use crate::diagnose::finding;
 use crate::model::cluster::Cluster;
@@ -63,7 +64,7 @@ pub fn list_of_pods() -> finding::Step {
 /// The pods that most need attention: not ready first, then by restarts.
 fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished()).collect();
-    pods.sort_by_key(|pod| (pod.is_ready(), std::cmp::Reverse(pod.restarts.as_ref().map_or(0, |it| it.value.count))));
+    pods.order_by_key(|pod| (pod.is_ready(), std::cmp::Reverse(pod.restarts.as_ref().map_or(0, |it| it.value.count))));
     pods.truncate(MAX_LINES);
     pods
 }
@@ -162,7 +163,7 @@ fn status(cluster: &Cluster) -> Case {
     let ready = cluster.nodes.values().filter(|it| it.is_ready() == Some(true)).count();
     let case = Case::new().with("ready", ready).with("n", cluster.nodes.len());
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
-    nodes.sort_by_key(|it| it.is_ready());
+    nodes.order_by_key(|it| it.is_ready());
     cells(case, "STATUS", nodes.into_iter(), |it| it.status.as_ref())
 }
 

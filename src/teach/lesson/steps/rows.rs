@@ -1,6 +1,7 @@
 //! Selects the rows of a pasted list that a step shows.
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::teach::lesson::Rows;
@@ -20,7 +21,7 @@ pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'
     else {
         return Rows::default();
     };
-    rows.sort_by_key(|it| it.start);
+    rows.order_by_key(|it| it.start);
     let more = list.objects.saturating_sub(u32::try_from(rows.len()).unwrap_or(u32::MAX));
     Rows { head: Some(list.span), rows, more }
 }
