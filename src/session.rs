@@ -7,6 +7,7 @@ mod progress;
 mod quote;
 mod reading;
 mod selection;
+mod source_report;
 mod stop;
 mod text;
 mod walk;
@@ -34,14 +35,11 @@ use crate::model::cluster::Cluster;
 use crate::model::provenance::Unrendered;
 use crate::parse::correction::Correction;
 use crate::parse::issue::damage::unused_failure;
-use crate::parse::reader::Read as Block;
-use crate::parse::unrecognised::not_recognised;
-use crate::phrase;
 use crate::redact::hit::{Found, Tally, tally};
+use crate::redact::masked;
 use crate::redact::scan::Scan;
-use crate::redact::{self, masked};
 use crate::report::excerpt::Totals;
-use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices};
+use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
 use crate::session::selection::{Selection, renderer};
@@ -185,7 +183,7 @@ impl Session {
             judged.push((cluster, diagnosis));
         }
         if has_roots {
-            judged.order_by_key(|(_, diagnosis)| diagnosis.incidents.is_empty());
+            judged.order_by_key(|(_, diagnosis)| std::cmp::Reverse(diagnosis.incidents.first().map(|incident| incident.severity)));
         }
         let mut clusters = judged.into_iter();
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
@@ -350,70 +348,6 @@ pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
     let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
     formats.clone().any(|format| format == UNRENDERED)
         && formats.all(|format| matches!(format, UNRENDERED | text::KUSTOMIZATION | "unknown"))
-}
-
-fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {
-    let blocks: Vec<BlockReport> = read.into_iter().map(block_report).collect();
-    let problem = source.problem.clone().or_else(|| blocks.is_empty().then(empty)).or_else(|| nothing_known(&blocks, source.lines));
-    SourceReport { input: source.input, name: source.name.clone(), bytes: source.bytes, lines: source.lines, blocks, problem }
-}
-
-fn block_report(read: Block) -> BlockReport {
-    let mut part = read.part;
-    let command = read.command.map(|typed| {
-        let shown = redact::value("", &typed).into_owned();
-        // An issue's message may quote the command.
-        for issue in part.issues.iter_mut().filter(|_| shown != typed) {
-            for text in [&mut issue.message.en, &mut issue.message.zh] {
-                *text = text.replace(&typed, &shown);
-            }
-        }
-        shown
-    });
-    BlockReport {
-        format: part.format.to_owned(),
-        resource: part.resource,
-        command,
-        whole: read.whole.map(|it| redact::value("", &it).into_owned()),
-        namespace: part.namespace,
-        lines: read.lines,
-        rows: part.rows,
-        taken_for: part.taken_for,
-        sure: part.sure,
-        issues: part.issues.into_iter().map(|issue| IssueReport { line: issue.span.line, message: issue.message }).collect(),
-    }
-}
-
-fn empty() -> Phrase {
-    phrase!(
-        "The input is empty. Run `kubectl get pods -A -o wide` and paste the output.",
-        "里面没有文字。请运行 `kubectl get pods -A -o wide`，再粘贴它的输出。",
-    )
-}
-
-/// If no block was recognised, the most specific reason, or else advice on what to run.
-fn nothing_known(blocks: &[BlockReport], lines: u32) -> Option<Phrase> {
-    if blocks.iter().any(|block| block.format != "unknown") {
-        return None;
-    }
-    let generic = not_recognised();
-    let better = blocks.iter().flat_map(|block| &block.issues).map(|issue| &issue.message).find(|message| **message != generic);
-    Some(better.cloned().unwrap_or_else(|| {
-        let saw = if lines == 1 {
-            phrase!("The only line was not recognised as kubectl output.", "唯一的一行没有识别为 kubectl 的输出。")
-        } else {
-            phrase!(
-                "None of the {lines} lines were recognised as kubectl output.",
-                "这 {lines} 行都没有识别为 kubectl 的输出。",
-                lines = lines
-            )
-        };
-        let run = phrase!(
-            "Run `kubectl get pods -A -o wide` and paste the whole output, including the header line.",
-            "请运行 `kubectl get pods -A -o wide`，粘贴它打印的全部内容，包括表头。",
-        );
-        Phrase { en: format!("{} {}", saw.en, run.en), zh: format!("{}{}", saw.zh, run.zh) }
-    }))
 }
 
 #[cfg(test)]

@@ -113,8 +113,8 @@ pub fn clusters(count: usize) -> Phrase {
 /// Before the results for the roots of Kustomizations.
 pub(super) fn kustomizations(count: usize) -> Phrase {
     phrase!(
-        "{count} ‹Kustomization was|Kustomizations were› checked separately. Any that is not shown has no fault.",
-        "已分别检查 {count} 个 Kustomization，未列出的没有故障。",
+        "{count} ‹Kustomization was|Kustomizations were› checked separately. Those without an incident are left out.",
+        "已分别检查 {count} 个 Kustomization，未发现故障的不再列出。",
         count = count
     )
 }

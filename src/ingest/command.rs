@@ -116,6 +116,7 @@ pub fn is_tool_command(typed: &str) -> bool {
 fn is_tool_and_verb(typed: &str) -> bool {
     let mut words = typed.split_whitespace().peekable();
     let mut wrapped = false;
+    words.next_if(|word| word.starts_with("KUBECONFIG="));
     // `watch -n 2 kubectl get pods`
     while words.next_if(|word| is_wrapper(word) || wrapped && word.starts_with(|c: char| c.is_ascii_digit())).is_some() {
         wrapped = true;

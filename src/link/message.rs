@@ -1,7 +1,7 @@
 //! Finds a link inside a chat message or a mail, which may have wrapped, quoted or escaped it.
 
 use crate::ingest::link_format::wrapped::declared_length;
-use crate::session::preview::begins_like_output;
+use crate::session::preview::{Output, begins_like_output};
 
 const IN_LINK: &str = "#d=";
 
@@ -36,7 +36,7 @@ pub fn find_link(text: &str) -> Option<FoundLink> {
         (route, after) = joined(rest, is_of_route, is_whole);
     }
     let other_text = [before, after].concat();
-    let output = begins_like_output(other_text.as_bytes()).then_some(other_text);
+    let output = begins_like_output(other_text.as_bytes(), Output::Message).then_some(other_text);
     Some(FoundLink { payload, route: route.replace("&amp;", "&").trim_end_matches(['.', ',']).to_owned(), output })
 }
 

@@ -178,6 +178,7 @@ impl Cluster {
             return Phrase::untranslated(name);
         }
         match (self.nodes.keys().next(), self.nodes.len()) {
+            (None, _) if self.provenance.is_beside_kustomizations => phrase!("other files", "其他文件"),
             (None, _) => phrase!("a cluster with no nodes listed", "一个文本中没有列出节点的集群"),
             (Some(node), 1) => phrase!("the cluster containing {node}", "{node} 所在的集群", node = node),
             (Some(node), n) => {

@@ -21,6 +21,8 @@ pub struct Provenance {
     pub(crate) unrendered: Vec<Unrendered>,
     /// Whether the cluster is what one root of a Kustomization declares.
     pub(crate) is_kustomization: bool,
+    /// Whether the cluster is the rest of an input that has such roots.
+    pub(crate) is_beside_kustomizations: bool,
 }
 
 /// A folder whose files become objects only when a program renders them.

@@ -8,15 +8,38 @@ use crate::session::text::{Content, File, Role, Settings, read_text};
 
 /// A text shows what it is within this many bytes.
 pub(super) const HEAD_LEN: usize = 64 * 1024;
+/// Output may follow a heading and a blank line.
+const TOP_LINES: u32 = 3;
 
-/// Whether a text begins like kubectl output. A manifest does not, because it is kubectl's input.
-pub(crate) fn begins_like_output(text: &[u8]) -> bool {
+/// What kubectl may have printed, from the weakest sign to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Output {
+    /// An error in plain words, which a person could have written too.
+    Sentence,
+    /// A log line or an error of kubectl.
+    Message,
+    /// Objects, a table, a description, or anything below its command.
+    Structured,
+}
+
+/// Whether a text begins like kubectl output of at least this kind. A manifest does not, because it is kubectl's input.
+pub(crate) fn begins_like_output(text: &[u8], weakest: Output) -> bool {
     let mut head = text.get(..HEAD_LEN).unwrap_or(text);
     let file = File { id: SourceId::default(), input: 0, name: String::new(), role: Role::Text };
     let content = Content { bytes: &mut head, is_cut: &|| false };
     let (_, outcome) = read_text(Settings::default(), file, content, Amounts::default(), 0);
     let has_live_objects = outcome.used.of(Resource::Objects) > 0 && outcome.used.of(Resource::Manifests) == 0;
-    outcome.report.blocks.iter().any(|block| is_output(block, has_live_objects))
+    outcome.report.blocks.iter().any(|block| is_output(block, has_live_objects) && kind_of(block) >= weakest)
+}
+
+fn kind_of(block: &BlockReport) -> Output {
+    if block.command.is_some() || matches!(block.format.as_str(), "objects" | "table" | "describe") {
+        Output::Structured
+    } else if block.format == "log" && block.sure < MatchCertainty::Certain {
+        Output::Sentence
+    } else {
+        Output::Message
+    }
 }
 
 fn is_output(block: &BlockReport, has_live_objects: bool) -> bool {
@@ -24,15 +47,15 @@ fn is_output(block: &BlockReport, has_live_objects: bool) -> bool {
         "unknown" => false,
         "objects" => has_live_objects && block.resource.is_some() && block.sure == MatchCertainty::Certain || is_at_top(block),
         "table" | "describe" => block.resource.is_some() && block.rows > 0,
-        // Instructions quote commands and errors too, but do not begin with them.
+        // Instructions and settings have commands and errors too, but do not begin with them.
         "log" => block.sure > MatchCertainty::Guessed && block.lines.0 == 1 || is_at_top(block),
-        _ => block.sure > MatchCertainty::Guessed,
+        _ => block.sure > MatchCertainty::Guessed && (block.lines.0 <= TOP_LINES || block.command.is_some()),
     }
 }
 
 /// Whether a block is the output of a command on one of the first lines.
 fn is_at_top(block: &BlockReport) -> bool {
-    block.command.is_some() && block.lines.0 <= 3
+    block.command.is_some() && block.lines.0 <= TOP_LINES
 }
 
 /// Whether the beginning of a file has the fields of a Kubernetes object at its top level.

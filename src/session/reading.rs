@@ -13,12 +13,13 @@ use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::model::provenance::Renderer;
 use crate::report::{SourceReport, UNREAD_REST};
+use crate::session::Input;
 use crate::session::preview::HEAD_LEN;
 use crate::session::progress::Progress;
 use crate::session::selection::{Choice, Selection, Skip, is_wanted, renderer, summary};
+use crate::session::source_report::source_report;
 use crate::session::stop::{Stop, cancelled};
 use crate::session::text::{Content, File, Outcome, Role, Settings, read_text};
-use crate::session::{Input, source_report};
 
 /// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
 pub(super) const KEPT: usize = 64 * 1024 * 1024;

@@ -8,7 +8,7 @@ use crate::base::strings::folders_of;
 use crate::model::provenance::Renderer;
 use crate::phrase;
 use crate::session::kustomize::{Kustomization, Roots};
-use crate::session::preview::{begins_like_output, declares_objects, is_list};
+use crate::session::preview::{Output, begins_like_output, declares_objects, is_list};
 use crate::session::text::Role;
 
 const SOURCE_CODE: &str = "bash bat bazel bzl c cc cjs cpp cs css cue dart ex exs go gotmpl gradle groovy h hcl j2 java js jsonnet jsx kt kts \
@@ -112,7 +112,9 @@ pub(super) fn renderer(path: &str) -> Option<Renderer> {
 pub(super) fn is_wanted(skip: Skip, path: &str, head: &[u8]) -> bool {
     let is_manifest = skip == Skip::NoManifest && has_extension(path, MANIFESTS) && declares_objects(head);
     let is_template = skip == Skip::Unrendered && path.contains("/templates/");
-    is_manifest || !is_template && (is_list(head) || begins_like_output(head))
+    // In YAML, `error: …` is a setting.
+    let weakest = if has_extension(path, "yaml yml") { Output::Structured } else { Output::Sentence };
+    is_manifest || !is_template && (is_list(head) || begins_like_output(head, weakest))
 }
 
 /// How many files were skipped, and why.

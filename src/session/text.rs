@@ -14,7 +14,7 @@ use crate::parse::format::MatchCertainty;
 use crate::parse::reader::read;
 use crate::phrase;
 use crate::report::{BlockReport, SourceReport};
-use crate::session::source_report;
+use crate::session::source_report::source_report;
 use crate::session::stop::Stop;
 
 /// Lines count as short where their average length in bytes is below this. YAML, the narrowest output of kubectl, has about 30.

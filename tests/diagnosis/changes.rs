@@ -54,6 +54,16 @@ fn only_a_typo_in_a_name_gets_a_change() {
 }
 
 #[test]
+fn a_change_to_a_config_map_is_followed_by_a_restart() {
+    let mut settings = object("ConfigMap", "dock", json!({}));
+    settings["data"] = json!({"DB_HOST": "bertsh:5432"});
+    let caller = deployment("dock", json!({"envFrom": [{"configMapRef": {"name": "dock"}}]}));
+    let items = [settings, caller, service("berths", "berths", json!([{"port": 5432}]))];
+    let fix = finding(&listed("$ kubectl", &items), "call-target-broken").fix.en;
+    assert!(fix.contains("value: 'berths:5432'}]\"` (makes changes) and then `kubectl rollout restart deployment/dock"), "{fix}");
+}
+
+#[test]
 fn traffic_is_not_sent_to_a_port_with_another_purpose() {
     for (name, protocol, expected) in [("htpp", "TCP", true), ("jdwp", "TCP", false), ("htpp", "UDP", false)] {
         let server = deployment("dock", json!({"ports": [{"name": name, "containerPort": 5005, "protocol": protocol}]}));
@@ -136,7 +146,7 @@ fn a_rollback_goes_to_the_revision_that_serves_and_lists_what_it_reverts() {
         let sets = [("dock-5c9d5b6f48", 1, ready), ("dock-6c9d5b6f48", 2, 0), ("dock-7c9d5b6f48", 3, 0)];
         let mut items = sets.map(|(name, number, ready)| revision("ReplicaSet", name, number, ready)).to_vec();
         items.push(revision("Deployment", "dock", 3, 0));
-        let fix = finding(&(listed("$ kubectl", &items) + log), "call-target-broken").fix.en;
+        let fix = finding(&(listed("$ kubectl", &items) + log), "host-unknown").fix.en;
         for words in ["rollout undo", "--to-revision=1", "reverts `env.MAIL_HOST`, `image`", "migrated"] {
             assert_eq!(fix.contains(words), ready == 1, "{words}: {fix}");
         }

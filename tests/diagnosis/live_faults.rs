@@ -26,7 +26,6 @@ fn root(diagnosis: &Diagnosis) -> &Finding {
 fn a_fix_is_an_exact_command_and_its_callers_are_effects() {
     for (name, command) in [
         ("target-port", "}, {op: replace, path: /spec/ports/0/targetPort, value: 8080}]\"` (makes changes)"),
-        ("wrong-host", "path: /data/DB_HOST, value: 'db'}]\"` (makes changes) and then `kubectl rollout restart deployment/api"),
         ("loopback", "/value, value: '0.0.0.0'}]\"` (makes changes)"),
         ("bad-command", "--to-revision=1` (makes changes)"),
         ("stale-revision", " db-0` (makes changes)"),
@@ -39,7 +38,7 @@ fn a_fix_is_an_exact_command_and_its_callers_are_effects() {
 
 #[test]
 fn no_command_is_given_where_only_the_user_knows_the_value_or_the_revision_is_not_to_blame() {
-    for name in ["memory-limit", "rotated-password", "redis-password", "volume-owner"] {
+    for name in ["memory-limit", "rotated-password", "redis-password", "volume-owner", "wrong-host"] {
         let diagnosis = diagnose(recording(&format!("{name}.fault")));
         assert!(!root(&diagnosis).fix.en.contains("`kubectl"), "{name}: {}", root(&diagnosis).fix.en);
     }

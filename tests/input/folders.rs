@@ -91,6 +91,13 @@ fn output_is_read_beside_any_file() {
 }
 
 #[test]
+fn a_setting_that_looks_like_an_error_does_not_make_a_file_output() {
+    let values = "replicas: 1\nimage: ferry\nfaults:\n  delay: false\n  error: false\n";
+    let report = read(&[("Chart.yaml", "name: ferry\n"), ("values.yaml", values)]);
+    assert!(report.diagnosis.unexplained.is_empty());
+}
+
+#[test]
 fn each_root_of_plain_kustomizations_is_judged_in_its_namespace() {
     let (right, misspelt) = (service("dock"), service("dcok"));
     let files = [

@@ -29,7 +29,6 @@ fn in_link(scope: Scope) -> Vec<&'static str> {
 fn a_link_leaves_out_free_text() {
     let kept = [
         "an annotation in JSON on one line",
-        "an argument without a name",
         "a header of a gateway route",
         "a warning in a log",
         "a log without an error",

@@ -58,8 +58,9 @@ fn a_flood_of_events_hides_neither_a_later_node_nor_another_reason() {
 fn the_memory_limit_can_be_set() {
     let rows: String = (0..12_000).map(|n| format!("dock-{n:<7}1/1     Running   0          2h\n")).collect();
     let text = format!("NAME        READY   STATUS    RESTARTS   AGE\n{rows}");
-    for (limit, code) in [("16Mi", 1), ("1Gi", 0), ("many", 1)] {
+    for (limit, code) in [("16Mi", 1), ("1Gi", 0)] {
         let output = fed(&["--fail-on", "warning", "--max-memory", limit, "-"], text.as_bytes());
         assert_eq!((output.status.code(), out(&output).contains("10 MiB")), (Some(code), limit == "16Mi"), "{limit}");
     }
+    assert_eq!(fed(&["--max-memory", "many", "-"], b"").status.code(), Some(1));
 }

@@ -82,6 +82,9 @@ impl Sink for Builders {
 pub(super) fn clusters(mut builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let roots = std::mem::take(&mut builder.roots);
     let mut clusters = finish::finish(builder, digests);
+    for cluster in &mut clusters {
+        cluster.provenance.is_beside_kustomizations = !roots.is_empty();
+    }
     for (root, builder) in roots {
         for mut cluster in finish::finish(builder, digests) {
             cluster.name = Some(root.clone());
