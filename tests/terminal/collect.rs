@@ -94,7 +94,7 @@ fn the_namespace_comes_from_the_options_then_the_context() {
         let cluster = Cluster::new("collect-namespace", &format!("*' config view '*) echo '{context} prod' ;;"));
         cluster.collect(&arguments.split_whitespace().collect::<Vec<_>>());
         let calls = cluster.read("calls");
-        assert!(calls.contains(&format!("get services {expected} -o json\n")) && calls.contains("get nodes -o json\n"), "{calls}");
+        assert!(calls.contains(&format!("get services {expected} -o json ")) && calls.contains("get nodes -o json "), "{calls}");
         assert_eq!(calls.contains("logs -n shop"), expected != "-n billing", "{calls}");
     }
 }
@@ -129,7 +129,7 @@ fn a_log_that_times_out_makes_the_collection_incomplete() {
 fn a_list_that_times_out_is_fetched_as_a_table() {
     let cluster = Cluster::new("collect-table", "*' get pods -A -o json '*) exec sleep 600 ;;");
     let output = cluster.collect(&["--timeout", "5"]);
-    assert!(cluster.read("calls").contains("get pods -A -o wide\n") && out(&output).contains("db-table-missing"), "{}", err(&output));
+    assert!(cluster.read("calls").contains("get pods -A -o wide ") && out(&output).contains("db-table-missing"), "{}", err(&output));
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn the_client_and_its_options_are_chosen_and_credentials_stay_out_of_the_text() 
     assert!(calls.lines().count() > 5, "{}", err(&output));
     assert!(calls.lines().all(|it| it.starts_with("k3s-kubectl --as=anna --token=plain words --insecure-skip-tls-verify ")), "{calls}");
     let shown = cluster.read("a.txt") + &err(&output);
-    assert!(shown.contains("$ kubectl --as=anna get pods") && !shown.contains("--token"), "{shown}");
+    assert!(shown.contains("$ kubectl --as=anna --context=prod get pods") && !shown.contains("--token"), "{shown}");
 }
 
 #[test]

@@ -177,7 +177,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
     pub fn extend(&mut self, more: Vec<E>) {
         if !more.is_empty() {
             self.0.extend(more);
-            self.0.order_by(|a, b| a.pair().0.cmp(b.pair().0));
+            self.0.sort_by(|a, b| a.pair().0.cmp(b.pair().0));
         }
     }
 

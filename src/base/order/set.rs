@@ -1,6 +1,5 @@
 //! A set in a sorted vector, so that items have positions.
 
-use crate::base::order::SharedSort;
 use std::borrow::Borrow;
 
 /// Up to this size, inserting into the middle costs less than sorting.
@@ -113,7 +112,7 @@ impl<T: Ord> Set<T> {
     fn merge(&mut self, late: Vec<T>) {
         if !late.is_empty() {
             self.0.extend(late);
-            self.0.order();
+            self.0.sort();
             self.0.dedup();
         }
     }

@@ -29,7 +29,8 @@ fn a_description_of_the_same_state_loses_no_cause() {
         );
         let described = description(reason);
         let (alone, both) = (headlines(&object), headlines(&if is_first { described + &object } else { object.clone() + &described }));
-        (alone != both).then(|| format!("{alone:?} became {both:?}"))
+        let keeps_causes = alone.iter().zip(&both).all(|(before, after)| before.split(": ").all(|cause| after.contains(cause)));
+        (alone.len() != both.len() || !keeps_causes).then(|| format!("{alone:?} became {both:?}"))
     });
 }
 

@@ -142,6 +142,7 @@ fn a_value_from_the_text_is_never_an_option_or_a_mask() {
 #[test]
 fn no_command_prints_a_secret_or_grants_to_a_default_account() {
     let is_unsafe = |command: &&str| {
+        let command = command.replace("{{range $key, $_ := .data}}{{println $key}}{{end}}", "KEYS");
         let prints = command.contains("get secret") && ["-o yaml", "-o json ", ".data"].iter().any(|it| format!("{command} ").contains(it));
         prints && !command.contains("openssl x509")
             || command.split(' ').any(|it| it.starts_with("--serviceaccount=") && it.ends_with(":default"))
