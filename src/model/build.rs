@@ -229,7 +229,9 @@ impl Builder {
         let group = it.value.get("apiVersion").and_then(|it| it.str()?.split_once('/')).map_or("", |(group, _)| group);
         let own = is_foreign(group) && !matches!(Kind::parse(it.kind), Kind::Other(_));
         let whole = own.then(|| [it.kind, ".", group].concat());
-        let id = id(whole.as_deref().unwrap_or(it.kind), self.specs.namespace.as_deref().or(it.namespace), it.name);
+        let placed = self.specs.namespace.as_deref();
+        let name = placed.filter(|_| it.kind == "Namespace" && !own).unwrap_or(it.name);
+        let id = id(whole.as_deref().unwrap_or(it.kind), placed.or(it.namespace), name);
         let what = match id.kind {
             Kind::Node => {
                 part.node(it.name);

@@ -119,6 +119,15 @@ fn each_root_of_plain_kustomizations_is_judged_in_its_namespace() {
 }
 
 #[test]
+fn a_kustomization_renames_its_namespace() {
+    let namespace = ("namespace.yaml", "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: _\n");
+    for (setting, incidents) in [("namespace: quay", 0), ("", 1)] {
+        let report = read(&[namespace, ("kustomization.yaml", &format!("resources: [namespace.yaml]\n{setting}\n"))]);
+        assert_eq!(report.diagnosis.incidents.len(), incidents, "{setting}");
+    }
+}
+
+#[test]
 fn a_base_is_not_judged_if_an_overlay_changes_it_or_it_includes_itself() {
     let manifests = format!("{DOCK}---\n{}", service("dcok"));
     for (base, overlay) in

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::model::build::budget::Budget;
 use crate::model::build::{Builder, finish};
@@ -95,12 +96,22 @@ pub(super) fn clusters(mut builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     clusters
 }
 
-/// Moves the references that Kustomize may move. Whether it does depends on the other objects, so the spec counts as partial.
-pub(super) fn move_references(spec: &mut Spec, namespace: &str) {
+/// Sets the namespace where Kustomize does: in the object, as the name of a Namespace, and in some references.
+pub(super) fn move_to_namespace(spec: &mut Spec, namespace: &str) {
     if WITH_NAMESPACED_REFERENCES.contains(&spec.kind()) {
         set_namespaces(&mut spec.root, namespace);
+        // Whether Kustomize moves a reference depends on the other objects.
         spec.is_partial = true;
     }
+    let key = if spec.id.kind == Kind::Namespace { "name" } else { "namespace" };
+    if let Some(field) = child(&mut spec.root, "metadata").and_then(|metadata| child(metadata, key)) {
+        field.content = Content::Text(namespace.to_owned());
+    }
+}
+
+fn child<'a>(node: &'a mut Node, key: &str) -> Option<&'a mut Node> {
+    let Content::Map(children) = &mut node.content else { return None };
+    children.iter_mut().find(|child| child.key == key)
 }
 
 fn set_namespaces(node: &mut Node, namespace: &str) {

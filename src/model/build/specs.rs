@@ -70,7 +70,7 @@ impl Specs {
         let mut spec = object::spec(id, object);
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));
         if let Some(namespace) = &self.namespace {
-            roots::move_references(&mut spec, namespace);
+            roots::move_to_namespace(&mut spec, namespace);
         }
         self.add(spec);
     }
