@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::ui::context::{App, Store};
 use crate::ui::ids::CLASS;
 use crate::ui::lesson::class_state::ClassMsg;
+use crate::ui::shell::full_screen::filling;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
@@ -60,9 +61,8 @@ pub fn use_class(app: &App) {
             listen(&window, dispatcher)
         });
         move || {
-            if listener.is_some() {
-                // This is harmless if the page was not in full screen.
-                let _ = web_sys::window().and_then(|it| it.document()).map(|it| it.exit_fullscreen());
+            if let Some(document) = filling().filter(|_| listener.is_some()) {
+                document.exit_fullscreen();
             }
             drop(listener);
         }

@@ -52,6 +52,6 @@ fn document() -> Option<Document> {
 }
 
 /// The document, if it is in full screen.
-fn filling() -> Option<Document> {
+pub(crate) fn filling() -> Option<Document> {
     document().filter(|it| it.fullscreen_element().is_some())
 }
