@@ -1,7 +1,7 @@
 // Starts the browser for the benchmarks.
 import { chromium } from 'playwright-core';
+import { requireProgram } from '../scripts/programs.mjs';
 
-export const CHROMIUM = process.env.CHROMIUM ?? '/usr/bin/chromium';
 export const VIEWPORT = { width: 1920, height: 1080 };
 
 /**
@@ -10,7 +10,7 @@ export const VIEWPORT = { width: 1920, height: 1080 };
  * @param {(page: import('playwright-core').Page) => Promise<T>} use
  */
 export async function withPage(use) {
-  const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox', '--disable-background-networking'] });
+  const browser = await chromium.launch({ executablePath: requireProgram('chromium'), args: ['--no-sandbox', '--disable-background-networking'] });
   try {
     const page = await browser.newPage({ viewport: VIEWPORT, locale: 'en' });
     page.setDefaultTimeout(120_000);

@@ -11,7 +11,8 @@ const SMOKE_COUNT = 20;
 
 /** The elapsed seconds, or infinity if the program ends without a report. @param {string} program @param {string} path */
 function timeWithCap(program, path) {
-  const script = `ulimit -v ${MEMORY_KIB}; timeout ${MAX_SECONDS} "$@" || true`;
+  // macOS has no `timeout`, so the limit is on processor time.
+  const script = `ulimit -v ${MEMORY_KIB}; ulimit -t ${MAX_SECONDS}; "$@" || true`;
   const { output, elapsed } = timed('bash', ['-c', script, 'bash', program, 'diagnose', path]);
   return output.trim() ? elapsed : Number.POSITIVE_INFINITY;
 }

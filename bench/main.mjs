@@ -2,9 +2,10 @@
 // It fails if a run gives a wrong result, never because of a time.
 import { spawnSync } from 'node:child_process';
 import { arch, availableParallelism, cpus, totalmem, type } from 'node:os';
-import { CHROMIUM, VIEWPORT } from './chromium.mjs';
+import { VIEWPORT } from './chromium.mjs';
 import { parseOptions, USAGE } from './options.mjs';
 import { rows } from './rows.mjs';
+import { findProgram } from '../scripts/programs.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
 /** @typedef {import('./rows.mjs').Row} Row */
@@ -19,7 +20,7 @@ function report(error) {
 function conditions({ smoke, runs }) {
   if (smoke) return 'Smoke run on small inputs: the figures mean nothing.';
   const machine = `${cpus()[0]?.model}, ${availableParallelism()} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, ${type()} ${arch()}`;
-  const browser = spawnSync(CHROMIUM, ['--version'], { encoding: 'utf8' }).stdout?.match(/\S+ [\d.]+/)?.[0] ?? 'no Chromium';
+  const browser = spawnSync(findProgram('chromium') ?? 'chromium', ['--version'], { encoding: 'utf8' }).stdout?.match(/\S+ [\d.]+/)?.[0] ?? 'no Chromium';
   return `${machine}; ${browser}, headless, ${VIEWPORT.width} × ${VIEWPORT.height}. ${runs === 1 ? 'One run' : `Medians of ${runs} runs`}.`;
 }
 

@@ -2,11 +2,12 @@
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { page as pageFile } from './serve.mjs';
+import { requireProgram } from './programs.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
 const path = (/** @type {string} */ relative) => fileURLToPath(new URL(`../${relative}`, import.meta.url));
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: ['--no-sandbox'] });
+const browser = await chromium.launch({ executablePath: requireProgram('chromium'), args: ['--no-sandbox'] });
 
 /** @param {string} locale */
 async function open(locale) {

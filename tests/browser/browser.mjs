@@ -1,9 +1,11 @@
 // Opens the built page in Chromium and records its requests and errors. `openPage` checks at the end of each test that there were no unexpected ones.
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
+import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { page as pageFile, serve } from '../../scripts/serve.mjs';
+import { requireProgram } from '../../scripts/programs.mjs';
 
 // These are promises so that pages that open concurrently can share them.
 /** @type {Promise<import('playwright-core').Browser> | undefined} */
@@ -64,7 +66,7 @@ export async function openPage(t, options = {}) {
  */
 export async function watchedPage(t, { lang, colorScheme, viewport, javaScript = true } = {}) {
   browser ??= chromium.launch({
-    executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+    executablePath: requireProgram('headless-chromium'),
     args: ['--no-sandbox', '--disable-background-networking'],
   });
   const context = await (await browser).newContext({
@@ -116,3 +118,21 @@ export async function eventually(page, isTrue, argument) {
     assert.ok(Date.now() < end, `still false after 60 seconds: ${isTrue}`);
   }
 }
+
+/**
+ * Waits until a text equals a string or matches a pattern. The page writes its address and title some time after it has rendered.
+ * @param {() => string | Promise<string>} read @param {string | RegExp} expected
+ */
+async function becomes(read, expected) {
+  for (const end = Date.now() + 60_000; ; await delay(50)) {
+    const text = await read();
+    if (typeof expected === 'string' ? text === expected : expected.test(text)) return text;
+    assert.ok(Date.now() < end, `expected ${expected}, but after 60 seconds it is still ${text}`);
+  }
+}
+
+/** @param {import('playwright-core').Page} page @param {string | RegExp} expected */
+export const addressBecomes = (page, expected) => becomes(() => page.evaluate(() => decodeURIComponent(location.hash)), expected);
+
+/** @param {import('playwright-core').Page} page @param {string | RegExp} expected */
+export const titleBecomes = (page, expected) => becomes(() => page.title(), expected);

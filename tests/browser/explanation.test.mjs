@@ -13,7 +13,7 @@ test('a proved cause shows its diff and its whole command in the first screen', 
   await choose(page, { 'florist.txt': await readFile(new URL('../../gallery/florist/outputs.txt', import.meta.url)) });
   await page.locator('.verdict-next .diff ins', { hasText: '8080' }).waitFor();
   const command = page.locator('.verdict-next .fix-command');
-  assert.match(await command.locator('code').textContent(), /^kubectl patch service\/api .*8080\}\]'$/);
+  assert.match(await command.locator('code').textContent(), /^kubectl patch service\/api .*8080\}\]"$/);
   const box = await command.boundingBox();
   assert.ok(box.y + box.height <= viewport.height, `the command ends at ${box.y + box.height}`);
   assert.equal(await command.getByRole('button', { name: /^Copy: kubectl patch/ }).count(), 1);

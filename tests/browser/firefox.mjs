@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import WebSocket from 'ws';
+import { requireProgram } from '../../scripts/programs.mjs';
 
 // Stops a new profile from making network requests and from showing overlays.
 const preferences = {
@@ -30,7 +31,7 @@ async function launch() {
       .map(([name, value]) => `user_pref('${name}', ${JSON.stringify(value)});\n`)
       .join(''),
   );
-  const command = process.env.FIREFOX ?? '/usr/bin/firefox-esr';
+  const command = requireProgram('firefox');
   // Firefox refuses to run as root if another user owns HOME, as in a container job on GitHub.
   const firefox = spawn(command, ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0'], {
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { openPage, paste } from './browser.mjs';
+import { openPage, paste, titleBecomes } from './browser.mjs';
 import { corpus } from './corpus.mjs';
 import { findings, language, linesCome, press } from './lesson.mjs';
 
@@ -87,7 +87,7 @@ async function faultsOf(page, name, text) {
     const parts = faulty ? ['.verdict-next', '.reply-field'] : ['.verdict-why'];
     for (const part of parts) if ((await page.locator(part).count()) === 0) faults.push(`${name}, ${lang}: no ${part}`);
     if (faulty && (await page.locator('.verdict .command-copy').count()) === 0) faults.push(`${name}, ${lang}: no command to copy`);
-    assert.equal(await page.title(), `${await page.locator('.verdict h3').textContent()} · Porthole`);
+    await titleBecomes(page, `${await page.locator('.verdict h3').textContent()} · Porthole`);
     for (const viewport of windows) {
       await page.setViewportSize(viewport);
       const where = `${name}, ${lang}, ${viewport.width}×${viewport.height}`;

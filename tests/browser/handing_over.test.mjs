@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { openPage, paste, watchedPage } from './browser.mjs';
+import { openPage, paste, titleBecomes, watchedPage } from './browser.mjs';
 import { choose, findings, language, press, together } from './lesson.mjs';
 
 const recording = await readFile(new URL('../../lab/recordings/redis-password.fault.txt.gz', import.meta.url));
@@ -28,7 +28,7 @@ test('for a whole collection, the dialog first offers the link for the open inci
   assert.ok(address.length <= 4000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText(/This is an excerpt for one incident. The sender's text has [\d,]+ lines, 5 pods and 3 nodes/).waitFor();
-  assert.equal(await there.title(), await page.title());
+  await titleBecomes(there, await page.title());
 });
 
 test('other log lines are shared only with "Everything, masked", or in a drill', async (t) => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { openPage, paste } from './browser.mjs';
+import { addressBecomes, openPage, paste } from './browser.mjs';
 import { details } from './lesson.mjs';
 
 const rule = (path) => readFile(new URL(`../rules/${path}.txt`, import.meta.url), 'utf8');
@@ -36,7 +36,7 @@ test('a pod that cannot start shows how far it got, and what is missing', async 
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, await rule('config-error/fires-secret-absent'));
   await view(page).getByText('Pod startup:').waitFor();
-  assert.match(await page.evaluate(() => location.hash), /v=fault/);
+  await addressBecomes(page, /v=fault/);
   assert.equal(await view(page).locator('.is-steps .is-failed .fault-name').innerText(), 'Configured');
   assert.equal(await view(page).locator('.is-steps .is-done').count(), 5);
   assert.equal(await view(page).locator('.is-cards .is-failed .fault-name').innerText(), 'smtp-login');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { openPage, settled } from './browser.mjs';
+import { addressBecomes, openPage, settled } from './browser.mjs';
 import { details, language, openLesson } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -10,7 +10,6 @@ const phone = { width: 390, height: 844 };
 
 const title = (page, name) => page.getByRole('heading', { level: 1, name, exact: true });
 const tab = (page, name) => page.waitForFunction((it) => document.title === it, name);
-const fragment = (page) => new URL(page.url()).hash;
 
 async function violations(page) {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource);
@@ -35,7 +34,7 @@ test('the reference opens without a paste, its links work, and Back returns', as
   await page.getByRole('main').getByRole('link', { name: 'etcd', exact: true }).click();
   await title(page, 'etcd').waitFor();
   await tab(page, 'etcd · Porthole');
-  assert.match(fragment(page), /ref=etcd/);
+  await addressBecomes(page, /ref=etcd/);
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'etcd', 'the focus follows the link');
 
   const order = await page.locator('.reference h2').allInnerTexts();
@@ -133,7 +132,7 @@ test('beside a diagnosis, the reference covers the left column and shows matchin
   await details(page).locator('.is-without > summary').click();
   await details(page).locator('.article a').first().click();
   await column.waitFor();
-  assert.match(fragment(page), /v=architecture.*s=component.*ref=/, 'what was shown stays in the address');
+  await addressBecomes(page, /v=architecture.*s=component.*ref=/); // what was shown stays in the address
   await page.goBack();
   await details(page).getByRole('heading', { level: 2, name: 'etcd on xos-hnbk692u' }).waitFor();
 });

@@ -1,7 +1,7 @@
 // A reload restores each tab's own session. Anything longer-lived is saved only on request, masked, and can be wiped with one click.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventually, openPage, paste, settled } from './browser.mjs';
+import { addressBecomes, eventually, openPage, paste, settled } from './browser.mjs';
 import { choose, details, findings, language, linesCome, openLesson, outputs, part, parts, press, texts } from './lesson.mjs';
 
 const secret = 'aHVudGVyMi1odW50ZXIy';
@@ -109,7 +109,8 @@ for (const scheme of ['http', 'file']) {
     await language(page, '中文').click();
     await page.locator('html[lang=zh-CN][data-theme=dark]').waitFor();
     await held(page, 2);
-    const before = { chips: await outputs(page).textContent(), findings: await titles(page), url: page.url() };
+    const route = await addressBecomes(page, /s=.*xos-hnbk692u/);
+    const before = { chips: await outputs(page).textContent(), findings: await titles(page) };
 
     await reload(page);
     await part(page, /^xos-hnbk692u/)
@@ -118,7 +119,8 @@ for (const scheme of ['http', 'file']) {
     await details(page)
       .getByRole('heading', { name: /xos-hnbk692u/ })
       .waitFor();
-    assert.deepEqual({ chips: await outputs(page).textContent(), findings: await titles(page), url: page.url() }, before);
+    assert.deepEqual({ chips: await outputs(page).textContent(), findings: await titles(page) }, before);
+    await addressBecomes(page, route);
     assert.equal(await page.locator('html').getAttribute('data-theme'), 'dark');
     assert.equal(await page.locator('html').getAttribute('lang'), 'zh-CN');
     assert.equal(await page.locator('.findings').getByText('known, ticket 4711').count(), 1);

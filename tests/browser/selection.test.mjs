@@ -1,7 +1,7 @@
 // What is said of a selected part comes from the worker: at once for the reader, the newest for certain, and never of another part.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, paste, settled } from './browser.mjs';
+import { addressBecomes, openPage, paste, settled } from './browser.mjs';
 import { details, findings, language, openLesson, outputs, part, parts, pointAtLine, press, together, wholePicture } from './lesson.mjs';
 import { requestTag } from './requests.mjs';
 
@@ -119,7 +119,7 @@ test('a page loaded again with a selection in its address explains it with the f
   const { page } = await openLesson(t, { prepare: (context) => context.addInitScript(keepHeadings) });
   await part(page, parts.ghost.en).click();
   await heading(page, 'etcd on xos-hnbk692u').waitFor();
-  assert.match(page.url(), /#.*s=component\/etcd\/xos-hnbk692u/);
+  await addressBecomes(page, /#.*s=component\/etcd\/xos-hnbk692u/);
   await page.reload();
   await settled(page);
   await heading(page, 'etcd on xos-hnbk692u').waitFor();

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { address, openPage, paste } from './browser.mjs';
+import { address, addressBecomes, openPage, paste, titleBecomes } from './browser.mjs';
 import { large } from './clusters.mjs';
 import { choose, details, findings, linesCome, openLesson, part, parts, press } from './lesson.mjs';
 
@@ -57,7 +57,7 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
   assert.equal(await told(there), here);
   await there.getByText('This diagnosis comes from a link or a file').waitFor();
   // The URL is kept, so that the page can be reloaded.
-  assert.ok(there.url().includes('#d=1d.'));
+  await addressBecomes(there, /#d=1d\./);
   await there.reload();
   await there.locator('.diagram').waitFor();
   await there.keyboard.press('Escape');
@@ -94,15 +94,14 @@ test('a link for a large cluster carries only its incidents', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, large(500));
   await page.locator('.fault').waitFor();
-  const title = await page.title();
-  assert.match(title, /20 pods of web-399 are crash-looping/);
+  const title = await titleBecomes(page, /20 pods of web-399 are crash-looping/);
   const fault = (/** @type {import('playwright-core').Page} */ of) => of.locator('.fault-name, .fault-note').allInnerTexts();
   const address = await link(page);
   assert.ok(address.length <= 8000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText(/This is an excerpt: [\d,]+ of 8,?001 lines/).waitFor();
   await there.locator('.fault').waitFor();
-  assert.equal(await there.title(), title);
+  await titleBecomes(there, title);
   assert.deepEqual(await fault(there), await fault(page));
   await findings(there).getByText('CrashLoopBackOff').first().waitFor();
 });

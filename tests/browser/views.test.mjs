@@ -1,7 +1,7 @@
 // Diagrams, search and follow-up pastes, as far as they need a browser.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, paste, settled } from './browser.mjs';
+import { addressBecomes, openPage, paste, settled } from './browser.mjs';
 import { nodes, pod, pods } from './clusters.mjs';
 import { details, findings, openLesson, part, parts, pointAtLine, unfold } from './lesson.mjs';
 
@@ -14,7 +14,7 @@ test('every tab shows its picture of the same cluster, and the address names it'
     await page.locator(`#tab-${view}`).click();
     await page.locator(`#tab-${view}[aria-current=page]`).waitFor();
     await page.locator('.dg-canvas .dg-part').first().waitFor();
-    assert.match(await page.evaluate(() => location.hash), new RegExp(`v=${view}`));
+    await addressBecomes(page, new RegExp(`v=${view}`));
   }
 });
 
@@ -28,7 +28,7 @@ test('a search dims what does not match, and appears in the URL', async (t) => {
   await page.keyboard.type('node:n-2 status:crash');
   await page.getByText('1 found').waitFor();
   assert.equal(await page.locator('.dg-tile.is-dim').count(), 2);
-  assert.match(await page.evaluate(() => decodeURIComponent(location.hash)), /find=node:n-2 status:crash/);
+  await addressBecomes(page, /find=node:n-2 status:crash/);
 });
 
 test('a pod selected as a square stays selected in the next picture', async (t) => {
@@ -39,7 +39,7 @@ test('a pod selected as a square stays selected in the next picture', async (t) 
   await page.locator('.explanation h2').waitFor();
   await page.locator('#tab-nodes').click();
   await page.locator('.dg-selected').waitFor();
-  assert.match(await page.evaluate(() => location.hash), /s=pod\/shop\/web-7d4b9c6f5d-xxxx1/);
+  await addressBecomes(page, /s=pod\/shop\/web-7d4b9c6f5d-xxxx1/);
 });
 
 test('a large cluster is painted on a canvas, exposed as a tree, and reachable by keyboard', async (t) => {

@@ -2,21 +2,8 @@
 // report console messages, so listeners are added once the page has loaded.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { createServer } from 'node:net';
-
-// Debian installs it beside the library, in a folder whose name contains the architecture and the API version.
-function miniBrowser() {
-  const inside = (folder, name) =>
-    readdirSync(folder)
-      .filter((it) => name.test(it))
-      .map((it) => `${folder}/${it}`);
-  const found = inside('/usr/lib', /-linux-gnu/)
-    .flatMap((it) => inside(it, /^webkit2?gtk-/))
-    .flatMap((it) => inside(it, /^MiniBrowser$/));
-  assert.ok(found.length, 'WebKit is missing: scripts/tools.sh test installs it');
-  return found[0];
-}
+import { requireProgram } from '../../scripts/programs.mjs';
 
 // An unused port.
 const freePort = () =>
@@ -75,7 +62,7 @@ export async function watchedWindow(t) {
       () => false,
     );
   await patiently(answers, 'the driver answers');
-  const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { binary: process.env.MINIBROWSER ?? miniBrowser(), args: ['--automation'] } } };
+  const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { binary: process.env.MINIBROWSER ?? requireProgram('webkit'), args: ['--automation'] } } };
   session = `/session/${(await call('POST', '/session', { capabilities })).sessionId}`;
   const send = (method, path, body) => call(method, `${session}/${path}`, body);
   await send('POST', 'window/rect', { x: 0, y: 0, width: 1366, height: 860 });
