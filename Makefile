@@ -8,7 +8,7 @@ export TRUNK_SKIP_VERSION_CHECK := true
 PORT ?= 8080
 REPORTER ?= spec
 STEP := scripts/step.sh
-HOST := --locked --workspace --no-default-features --features porthole/cli
+HOST := --locked --workspace --exclude bindgen-driver --no-default-features --features porthole/cli
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
 RUST_TESTS := cargo test --quiet --lib --bins --tests
 # Tests that are slow without optimisation; most try variations of every input. `make check` and `make core` skip them, `make test` runs them.
@@ -18,6 +18,11 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \
 	words_from_the_input_are_quoted_in_commands
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
+# The integration tests finish sooner with a little optimisation. The unit tests are a second copy of the library, and do not.
+OPTIMISED := --config profile.dev.package.porthole.opt-level=1
+KUBECTL_TEST := kubectl_accepts_every_suggested_command
+NODE_TESTS = node --test --test-reporter=$(REPORTER)
+CHROMIUM_TESTS := $(filter-out %/size.test.mjs %/firefox.test.mjs %/webkit.test.mjs,$(wildcard tests/browser/*.test.mjs))
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 PROGRAMS := $(abspath $(or $(CARGO_TARGET_DIR),target))/debug
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
@@ -27,14 +32,16 @@ LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
 
-serve: build-tools ## installs what is missing, builds the release page and serves it on this machine (PORT=8080)
-	@scripts/neutral-paths.sh trunk serve --release --no-autoreload --port $(PORT)
+# Without link-time optimisation, the page is built sooner and runs a quarter more slowly.
+serve: export CARGO_PROFILE_PAGE_LTO := off
+serve: ## installs what is missing, builds the page and serves it on this machine (PORT=8080)
+	@scripts/page.sh serve --no-autoreload --port $(PORT)
 
 dev: build-tools ## serves a debug build that reloads after each edit; leaves dist/ alone
 	@trunk serve --dist target/dev --port $(PORT)
 
-dist: build-tools ## builds dist/porthole.html, the whole product in one file, and dist/site/, which can be installed
-	@$(STEP) "build the page" scripts/neutral-paths.sh trunk build --release
+dist: ## builds dist/porthole.html, the whole product in one file, and dist/site/, which can be installed
+	@$(STEP) "build the page" scripts/page.sh build
 
 archive: dist ## on Linux: builds the release archive with the static program in dist/release/, and tries it
 	@scripts/tools.sh archive $(LINUX_TARGET)
@@ -44,23 +51,12 @@ archive: dist ## on Linux: builds the release archive with the static program in
 reproducible: dist ## builds the last commit in two places and compares every byte
 	@scripts/reproducible.sh
 
-check: lint-tools ## before each commit: format, lints, native tests except the slowest (SLOW_TESTS= runs them too)
-	@$(STEP) "format" scripts/rustfmt.sh --check
-	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
-	@if command -v actionlint >/dev/null; then $(STEP) "workflows" actionlint .github/workflows/*.yml; else echo "== workflows: skipped, actionlint is missing"; fi
-	@$(STEP) "tests: release scripts, GitHub Action" node --test --test-reporter=$(REPORTER) tests/release/*.test.mjs
-	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
+check: source-checks ## before each commit: format, lints, native tests except the slowest (SLOW_TESTS= runs them too)
 	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast -- $(SKIP)
 
-# The whole suite finishes sooner when it is optimised a little, and is compiled only once.
-test: export CARGO_PROFILE_TEST_OPT_LEVEL := 1
 test: export CARGO_INCREMENTAL := 0
-test: build-tools lint-tools test-tools ## installs what is missing and runs every check
-	@# Much of the page's build uses one core, so the native checks run beside it.
-	@$(MAKE) --no-print-directory --jobs=2 native-checks dist
-	@echo "== tests: the page in a browser, its size"
-	@$(MAKE) --no-print-directory browser-only REPORTER=$(REPORTER)
-	@$(STEP) "benchmarks: smoke run" scripts/bench.sh --smoke
+test: ## installs what is missing and runs every check
+	@scripts/summary.sh $(MAKE) --no-print-directory all-checks
 
 core: ## the fast inner loop: tests of the core alone
 	@$(RUST_TESTS) --locked --no-default-features --features internal -- $(SKIP)
@@ -109,25 +105,55 @@ lint: ## clippy for the host and for the page
 	@cargo clippy $(HOST) --all-targets -- -D warnings
 	@cargo clippy $(PAGE) --lib --bin page -- -D warnings
 
-.PHONY: native-checks
-native-checks: override SLOW_TESTS :=
-native-checks: check
+.PHONY: all-checks native-checks source-checks idle-dist browser-only page-module page-tools
+all-checks: lint-tools test-tools
+	@$(MAKE) --jobs=2 native-checks idle-dist
+	@$(MAKE) browser-only
+	@$(STEP) --needs chromium "benchmarks: smoke run" scripts/bench.sh --smoke
+
+# The native checks often use only one core. The page is built with what they leave.
+idle-dist:
+	@nice -n 19 $(MAKE) dist
+
+native-checks:
+	@$(STEP) "tests: units of the library, packer" cargo test --quiet $(HOST) --lib --examples --no-fail-fast
+	@$(STEP) "tests: library and terminal program" cargo test --quiet $(HOST) $(OPTIMISED) --bins --test integration --no-fail-fast -- --skip=$(KUBECTL_TEST)
+	@$(STEP) --needs kubectl "tests: suggested commands" cargo test --quiet $(HOST) $(OPTIMISED) --test integration $(KUBECTL_TEST)
+	@$(STEP) "tests: examples in the documentation" cargo test --quiet $(HOST) $(OPTIMISED) --doc
 	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAMS)/porthole"
-	@$(STEP) "tests: the MCP client, the JSON Schema" node --test --test-reporter=$(REPORTER) tests/clients/*.test.mjs
+	@$(STEP) "tests: the MCP client, the JSON Schema" $(NODE_TESTS) tests/clients/*.test.mjs
+	@$(MAKE) source-checks
 	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
-	@# With the same options as the other tests, only the examples are compiled.
-	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet
-	@# The features are those of the clippy run, so its dependencies are reused.
+	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
 	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
 	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
-.PHONY: browser-only
+source-checks: lint-tools
+	@$(STEP) "format" scripts/rustfmt.sh --check
+	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
+	@$(STEP) --needs actionlint "workflows" actionlint .github/workflows/*.yml
+	@$(STEP) "tests: scripts, GitHub Action" $(NODE_TESTS) tests/release/*.test.mjs
+	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
+
 browser-only:
-	@node --test --test-concurrency=2 --test-reporter=$(REPORTER) tests/browser/*.test.mjs
+	@$(STEP) "tests: the page's size and imports" $(NODE_TESTS) tests/browser/size.test.mjs
+	@$(STEP) --needs chromium "tests: the page in Chromium" $(NODE_TESTS) --test-concurrency=2 $(CHROMIUM_TESTS)
+	@$(STEP) --needs firefox "tests: the page in Firefox" $(NODE_TESTS) tests/browser/firefox.test.mjs
+	@$(STEP) --needs webkit "tests: the page in WebKit" $(NODE_TESTS) tests/browser/webkit.test.mjs
+
+# The same build as in index.html, so Trunk finds it up to date.
+page-module:
+	@scripts/tools.sh rust
+	@scripts/neutral-paths.sh cargo build $(PAGE) --profile page --bin page
+
+page-tools:
+	@nice scripts/tools.sh page
+	@nice cargo build --locked --quiet --package pack --example pack
 
 build-tools:
-	@scripts/tools.sh build
+	@scripts/tools.sh rust
+	@scripts/tools.sh page
 
 lint-tools:
 	@scripts/tools.sh lint

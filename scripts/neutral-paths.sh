@@ -3,6 +3,7 @@
 # neutral ones keep private names out of the page, and make one commit give the same bytes on every machine.
 # usage: scripts/neutral-paths.sh command...
 set -euo pipefail
+unset MAKEFLAGS MFLAGS # rustc warns about the job slots of a parallel make
 cd "$(dirname "$0")/.."
 flags=${CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS:-}
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh build|lint|test|bench|drains|lab|archive TARGET
+# usage: scripts/tools.sh rust|page|lint|test|bench|drains|lab|archive TARGET
 set -euo pipefail
+unset MAKEFLAGS MFLAGS # rustc warns about the job slots of a parallel make
 cd "$(dirname "$0")/.."
 PATH=$PWD/.tools:$PATH
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/porthole
@@ -11,25 +12,28 @@ need() { command -v "$1" >/dev/null 2>&1; }
 version_of() { "$1" --version 2>/dev/null | cut -d' ' -f2 || true; }
 link() { mkdir -p .tools && ln -sf "$1" .tools/; }
 
+has_program() { node scripts/programs.mjs "$1" >/dev/null; }
+
+# Installs the packages if this is root on a system whose apt has them. Otherwise it says what is missing, and fails.
 debian() { # why package...
-  local why=$1 missing=() p; shift
-  for p in "$@"; do dpkg -s "$p" >/dev/null 2>&1 || missing+=("$p"); done
-  [ ${#missing[@]} -eq 0 ] && return
-  if ! need apt-get || [ "$(id -u)" -ne 0 ]; then
-    say "missing: ${missing[*]} ($why). Install them as root and run this again."; exit 1
+  local why=$1; shift
+  if need apt-get && need dpkg && [ "$(id -u)" -eq 0 ]; then
+    say "$*: $why; from the system's packages, about a minute"
+    [ -n "${has_package_lists:-}" ] || apt-get update -qq >&2
+    has_package_lists=1
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >&2 && return
   fi
-  say "${missing[*]}: $why; from Debian's packages, about a minute"
-  apt-get update -qq >&2
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >&2
+  say "not installed: $* ($why). These are Debian's names for the packages."
+  return 1
 }
 
-compile() { # root crate@version option...
-  cargo install --locked --quiet --debug --config profile.dev.debug=false --root "$@" >&2
+compile() { # root option...
+  cargo install --locked --quiet --root "$@" >&2
 }
 
 rust_target() {
   need cargo || { say "cargo is missing: install Rust with rustup first (https://rustup.rs)"; exit 1; }
-  if ! rustup target list --installed 2>/dev/null | grep -qx wasm32-unknown-unknown; then
+  if [ ! -d "$(rustc --print=target-libdir --target wasm32-unknown-unknown)" ]; then
     say "wasm32-unknown-unknown: the page's code is WebAssembly; through rustup, a few seconds"
     rustup target add wasm32-unknown-unknown >&2
   fi
@@ -46,22 +50,21 @@ install_trunk() {
   fi
   if [ ! -x "$root/bin/trunk" ]; then
     say "Trunk $version: builds the page; compiling it takes several minutes, which a prebuilt trunk on PATH avoids"
-    compile "$root" "trunk@$version"
+    compile "$root" "trunk@$version" --debug --config profile.dev.debug=false
   fi
   link "$root/bin/trunk"
 }
 
 # The program must have exactly the version of the crate.
 install_wasm_bindgen() {
-  local version root crate options=()
+  local version root
   version=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"$/\1/p;}' Cargo.lock)
   [ "$(version_of wasm-bindgen)" = "$version" ] && return
   root=$cache/wasm-bindgen-$version
   if [ ! -x "$root/bin/wasm-bindgen" ]; then
-    say "wasm-bindgen $version: connects the WebAssembly to the browser; compiling it takes about 3 minutes on two cores"
-    # These crates rewrite the whole module after every edit, so they alone are optimised a little.
-    for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do options+=(--config "profile.dev.package.$crate.opt-level=1"); done
-    compile "$root" "wasm-bindgen-cli@$version" --bin wasm-bindgen --no-default-features "${options[@]}"
+    say "wasm-bindgen $version: connects the WebAssembly to the browser; compiling it takes 3 minutes on one core"
+    compile "$root" --path packaging/bindgen --example bindgen-driver --profile bindgen
+    ln -sf bindgen-driver "$root/bin/wasm-bindgen"
   fi
   link "$root/bin/wasm-bindgen"
 }
@@ -90,7 +93,7 @@ static_target() { # target
   rustup target add "$1" >&2
 }
 
-# Optional, because Debian has no package for it. actionlint runs ShellCheck on the workflows' scripts.
+# Debian has no package for it. actionlint runs ShellCheck on the workflows' scripts.
 install_actionlint() {
   local version=1.7.12 root
   root=$cache/actionlint-$version
@@ -101,8 +104,11 @@ install_actionlint() {
   fi
   if [ -x "$root/bin/actionlint" ]; then
     link "$root/bin/actionlint"; link "$root/bin/shellcheck"
+  elif need go; then
+    say "actionlint $version: checks the GitHub workflows; compiling it with Go takes about a minute"
+    GOBIN=$PWD/.tools go install "github.com/rhysd/actionlint/cmd/actionlint@v$version" >&2 || say "Go could not install actionlint"
   else
-    say "actionlint is missing, so the workflows are not checked. Put actionlint $version or newer on PATH, or install micromamba."
+    say "actionlint is missing, so the workflows are not checked. Put actionlint $version or newer on PATH, or install micromamba or Go."
   fi
 }
 
@@ -126,26 +132,30 @@ npm_packages() {
   fi
 }
 
+# What cannot be installed is no error here: scripts/step.sh skips or fails the tests that need it.
 test_tools() {
-  debian "the browser tests drive a real browser" chromium
-  debian "the page has to run in a stock Firefox, too" firefox-esr
-  debian "the page has to run in the engine of Safari, too; WebKit with its display adds half a minute to the installation" webkit2gtk-driver xvfb
-  need kubectl || debian "its parser checks the commands that Porthole suggests" kubernetes-client
-  debian "Chinese text in the browser tests and screenshots" fonts-noto-cjk
+  has_program chromium || debian "the browser tests drive a real browser" chromium-headless-shell || true
+  has_program firefox || debian "the page has to run in a stock Firefox, too" firefox-esr || true
+  has_program webkit || debian "the page has to run in the engine of Safari, too" webkit2gtk-driver xvfb || true
+  need kubectl || debian "its parser checks the commands that Porthole suggests" kubernetes-client || true
+  has_chinese_font || debian "Chinese text in the browser tests and screenshots" fonts-noto-cjk || true
 }
 
+has_chinese_font() { [ "$(uname -s)" = Darwin ] || [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ]; }
+
 bench_tools() {
-  debian "the benchmarks time the page in a real browser" chromium
+  need chromium || debian "the benchmarks time the page in a real browser" chromium || has_program chromium
   need rg || debian "its search is the limit for the speed of reading logs" ripgrep
 }
 
 case ${1:-} in
-  build) rust_target; install_trunk; install_wasm_bindgen ;;
+  rust) rust_target ;;
+  page) install_trunk; install_wasm_bindgen ;;
   lint) rust_target; npm_packages; install_actionlint ;;
   test) npm_packages; test_tools ;;
   bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
   lab) install_powershell ;;
   archive) static_target "${2:?the Rust target is missing}" ;;
-  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains|lab|archive TARGET" >&2; exit 2 ;;
+  *) echo "usage: scripts/tools.sh rust|page|lint|test|bench|drains|lab|archive TARGET" >&2; exit 2 ;;
 esac

@@ -21,7 +21,7 @@ jobs:
     permissions:
       contents: read
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends build-essential ca-certificates curl git nodejs npm rustup
+      - run: apt-get update && apt-get install --yes --no-install-recommends build-essential ca-certificates curl git golang-go nodejs npm rustup
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
           persist-credentials: false
