@@ -41,7 +41,7 @@ function webkit() {
 
 /** @param {string} name @returns {string | undefined} */
 export function findProgram(name) {
-  if (name === 'chromium') return firstOf([...CHROMIUM, ...HEADLESS_SHELL], 'CHROMIUM');
+  if (name === 'chromium') return firstOf(CHROMIUM, 'CHROMIUM');
   if (name === 'headless-chromium') return firstOf([...HEADLESS_SHELL, ...CHROMIUM], 'CHROMIUM');
   if (name === 'firefox') return firstOf(FIREFOX, 'FIREFOX');
   if (name === 'webkit') return webkit();

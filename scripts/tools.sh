@@ -134,7 +134,7 @@ npm_packages() {
 
 # What cannot be installed is no error here: scripts/step.sh skips or fails the tests that need it.
 test_tools() {
-  has_program chromium || debian "the browser tests drive a real browser" chromium-headless-shell || true
+  has_program chromium || debian "the browser tests drive a real browser" chromium chromium-headless-shell || true
   has_program firefox || debian "the page has to run in a stock Firefox, too" firefox-esr || true
   has_program webkit || debian "the page has to run in the engine of Safari, too" webkit2gtk-driver xvfb || true
   need kubectl || debian "its parser checks the commands that Porthole suggests" kubernetes-client || true
@@ -144,7 +144,7 @@ test_tools() {
 has_chinese_font() { [ "$(uname -s)" = Darwin ] || [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ]; }
 
 bench_tools() {
-  need chromium || debian "the benchmarks time the page in a real browser" chromium || has_program chromium
+  has_program chromium || debian "the benchmarks time the page in a real browser" chromium
   need rg || debian "its search is the limit for the speed of reading logs" ripgrep
 }
 

@@ -17,6 +17,13 @@ after(async () => {
   await (await server)?.close();
 });
 
+let program = 'headless-chromium';
+
+/** For a test file that needs more than the engine, such as the checks before a page is installed. */
+export function useWholeBrowser() {
+  program = 'chromium';
+}
+
 // The page's URL for a scheme: 'http' or 'file'.
 export async function address(scheme) {
   if (scheme === 'file') return pathToFileURL(pageFile).href;
@@ -66,7 +73,7 @@ export async function openPage(t, options = {}) {
  */
 export async function watchedPage(t, { lang, colorScheme, viewport, javaScript = true } = {}) {
   browser ??= chromium.launch({
-    executablePath: requireProgram('headless-chromium'),
+    executablePath: requireProgram(program),
     args: ['--no-sandbox', '--disable-background-networking'],
   });
   const context = await (await browser).newContext({

@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { eventually, foreign, paste, settled, watchedPage } from './browser.mjs';
+import { eventually, foreign, paste, settled, useWholeBrowser, watchedPage } from './browser.mjs';
 import { together } from './lesson.mjs';
 import { serve } from '../../scripts/serve.mjs';
+
+useWholeBrowser();
 
 const types = { 'index.html': 'text/html; charset=utf-8', 'manifest.webmanifest': 'application/manifest+json', 'service-worker.js': 'text/javascript' };
 const built = Object.fromEntries(
