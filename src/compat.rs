@@ -7,6 +7,7 @@ pub(crate) mod commands;
 pub(crate) mod components;
 pub(crate) mod draft;
 pub(crate) mod excerpts;
+pub(crate) mod explains;
 pub(crate) mod f09e732;
 pub mod fields;
 mod machine;

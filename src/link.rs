@@ -27,13 +27,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
-use crate::diagnose::typed_command::is_same_host;
 use crate::diagnose::verdict::Verdict;
 use crate::ingest::link_format::Payload;
 use crate::link::excerpt::kept::prompt_hosts;
 use crate::link::excerpt::plain::changes_texts;
 use crate::link::excerpt::{Detail, Extent};
 use crate::link::notes::Notes;
+use crate::model::identity::is_same_host;
 use crate::redact::MASK;
 use crate::redact::aliases::{AliasKind, Aliases, HideOptions, Names, Replacement};
 use crate::redact::hit::totals;

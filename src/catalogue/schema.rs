@@ -164,6 +164,8 @@ pub(crate) enum Tag {
     NoPodNetwork,
     /// A pod waits for a claim, and the claim has the reason.
     WaitsForClaim,
+    /// Too few members of etcd work, and each has its own reason.
+    CountsEtcdMembers,
     /// Only an autoscaler says this, also if the line does not name it.
     OfAutoscaler,
     /// Only those who run kubectl with this configuration are affected.

@@ -12,6 +12,8 @@ pub(crate) struct Target {
     pub address: Option<String>,
     pub path: Option<String>,
     pub is_api_server: bool,
+    /// The kind of server, if the outer lines of a stack trace show it.
+    pub server: Option<&'static str>,
 }
 
 impl Target {
@@ -21,6 +23,7 @@ impl Target {
         let address = words().find_map(authority).or_else(|| words().find(|word| is_host_and_port(word)));
         let is_api_url = words().any(|word| word.starts_with("https://") && API_PATHS.iter().any(|path| word.contains(path)));
         Self {
+            server: None,
             is_api_server: is_api_url || address.is_some_and(|it| it.ends_with(":6443")),
             address: address.map(str::to_owned),
             path: words().find(|word| word.len() > 1 && word.starts_with('/')).map(str::to_owned),
@@ -48,6 +51,29 @@ fn is_host_and_port(word: &str) -> bool {
         && (host.contains('.') || host.starts_with(|c: char| c.is_ascii_lowercase()))
         && !host.rsplit_once('.').is_some_and(|(_, ending)| SOURCE_FILES.contains(&ending));
     port.parse::<u16>().is_ok() && (is_name || host.starts_with('[') && host.ends_with(']'))
+}
+
+/// Ports that are assigned to one server, or that nearly all of its installations use.
+pub(crate) const PORTS: [(&str, &str); 13] = [
+    ("53", "DNS"),
+    ("2379", "etcd"),
+    ("3306", "MySQL"),
+    ("5432", "PostgreSQL"),
+    ("5672", "RabbitMQ"),
+    ("6379", "Redis"),
+    ("6443", "kube-apiserver"),
+    ("9092", "Kafka"),
+    ("9200", "Elasticsearch"),
+    ("10250", "kubelet"),
+    ("15012", "istiod"),
+    ("15021", "istio-proxy"),
+    ("27017", "MongoDB"),
+];
+
+/// The server whose driver has thrown an exception: `MySQL` for `com.mysql.cj.exceptions.CJCommunicationsException: …`.
+pub(crate) fn server_of_exception(line: &str) -> Option<&'static str> {
+    let class = line.split([' ', ':']).find(|word| word.contains('.') && (word.ends_with("Exception") || word.ends_with("Error")))?;
+    PORTS.iter().map(|(_, server)| *server).find(|server| class.split('.').any(|package| package.eq_ignore_ascii_case(server)))
 }
 
 #[cfg(test)]

@@ -3,19 +3,18 @@
 mod draft;
 
 pub(crate) use self::draft::Draft;
-use crate::base::kind::Kind;
-use crate::base::strings::without_generated;
 use crate::catalogue::chain::Chain;
-use crate::catalogue::schema::Tag;
+use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::definition::Rule;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Proof, Severity};
 use crate::diagnose::hazard::Hazard;
+use crate::diagnose::read::{Input, Message};
 use crate::diagnose::wording::Wording;
 use crate::model::cluster::Cluster;
+use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
-use crate::model::query::workload::workload_name;
 
 #[derive(Clone)]
 pub(crate) struct Candidate {
@@ -45,6 +44,8 @@ pub(crate) struct Candidate {
     pub reading: Option<Reading>,
     /// The indices of the messages that it quotes.
     pub messages: Vec<usize>,
+    /// The call that fails, if it is about one.
+    pub call: Option<FailingCall>,
 }
 
 /// Commands that fix a fault, in order, and the object that they change.
@@ -66,8 +67,13 @@ pub(crate) struct Reading {
     pub overdue_secs: Option<i64>,
 }
 
-/// The workload of an object, or the object itself: findings with the same key are about the same thing.
-pub(crate) type WorkloadKey = (Option<String>, String, bool);
+/// The edge of the graph on which a call fails.
+#[derive(Clone)]
+pub(crate) struct FailingCall {
+    pub from: ObjectRef,
+    /// The Services or pods that it may have gone to; none if it left the cluster.
+    pub to: Vec<ObjectRef>,
+}
 
 impl Candidate {
     /// All its objects, the subject first.
@@ -104,13 +110,32 @@ impl Candidate {
         self.chain().is_some_and(|chain| chain.has_tag(tag)) || self.rule.is_some_and(|rule| rule.tags.contains(&tag))
     }
 
-    /// The workloads of its objects.
-    pub(crate) fn workloads<'a>(&'a self, cluster: &'a Cluster) -> impl Iterator<Item = WorkloadKey> + 'a {
-        self.objects().map(|id| workload_key(cluster, id))
+    /// Whether it has a cause of its own that is still unknown, although it explains other findings.
+    pub(crate) fn is_symptom(&self) -> bool {
+        self.rule.is_some_and(|rule| rule.is_symptom)
     }
-}
 
-pub(crate) fn workload_key(cluster: &Cluster, id: &ObjectRef) -> WorkloadKey {
-    let name = cluster.pods.get(id).map_or_else(|| without_generated(&id.name, id.kind == Kind::Pod), workload_name);
-    (id.namespace.clone(), name.to_owned(), id.kind == Kind::Cluster)
+    /// The part that fails, then the part that it cannot reach or use.
+    pub(crate) fn site(&self) -> &'static [Site] {
+        match (self.rule, &self.reading) {
+            (Some(rule), _) if !rule.is_entry => rule.site,
+            (_, Some(reading)) => reading.chain.outer.entry.site(),
+            _ => &[],
+        }
+    }
+
+    /// The message that the catalogue has read, or else the first that it quotes.
+    pub(crate) fn lead<'m, 'a>(&self, input: &'m Input<'a>) -> Option<&'m Message<'a>> {
+        input.message(self.reading.as_ref().map(|reading| reading.message).or(self.messages.first().copied())?)
+    }
+
+    /// The messages that it quotes.
+    pub(crate) fn quotes<'m, 'a>(&'m self, input: &'m Input<'a>) -> impl Iterator<Item = &'m Message<'a>> {
+        self.messages.iter().filter_map(|at| input.message(*at))
+    }
+
+    /// The workloads of its pods, and its other objects.
+    pub(crate) fn wholes<'a>(&'a self, cluster: &'a Cluster) -> impl Iterator<Item = ObjectRef> + 'a {
+        self.objects().map(|id| whole_of(cluster, id))
+    }
 }

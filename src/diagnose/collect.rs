@@ -1,6 +1,6 @@
 //! The second stage: rules and messages → candidates. Candidates that are based only on resolved messages are dropped here.
 
-mod from_messages;
+pub(super) mod from_messages;
 mod last_error;
 mod self_reported;
 mod similar;

@@ -5,6 +5,7 @@ use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Suggestion;
 use crate::diagnose::depth::Depth;
+use crate::diagnose::phase::Phase;
 use crate::diagnose::read::Input;
 use crate::diagnose::wording::Wording;
 
@@ -23,6 +24,8 @@ pub(crate) struct Rule {
     pub is_symptom: bool,
     /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.
     pub site: &'static [Site],
+    /// The phases that it stops, if they do not follow from its site, its messages or the state of its pod.
+    pub phases: &'static [Phase],
     pub tags: &'static [Tag],
     /// Whether the catalogue's entry with the same id supplies its candidates, their site and their tags.
     pub is_entry: bool,
@@ -35,7 +38,7 @@ pub(crate) struct Rule {
     /// The entries that it may supersede although they are deeper, because it reads their messages and states their cause itself.
     #[cfg_attr(not(test), expect(dead_code, reason = "a declaration that the test below checks"))]
     pub restates: &'static [&'static str],
-    /// The candidates of other rules that its own explain.
+    /// Special knowledge, such as etcd's quorum. Links within an object, to its owners and to its dependants need no declaration.
     pub explains: &'static [Link],
     /// The impact and the alternative causes for an incident whose root is this rule's candidate.
     pub story: fn(&Input<'_>, root: &Candidate) -> Story,
@@ -49,6 +52,7 @@ impl Rule {
         depth: Depth::Cause,
         is_symptom: false,
         site: &[],
+        phases: &[],
         tags: &[],
         is_entry: false,
         check: |_| Vec::new(),
@@ -75,28 +79,11 @@ pub(crate) struct Link {
     /// The id of the effect.
     pub effect: &'static str,
     pub because: Because,
-    /// Without a tie, `because` is tried with every effect.
-    pub tie: Option<Tie>,
-}
-
-/// What a cause and its effect must share. It lets `link` find effects in an index, so `because` must reject every other pair.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Tie {
-    /// The effect's subject is a pod on a node of the cause.
-    Node,
-    /// The effect's subject is in the namespace of an object of the cause, or one of the namespaces is unknown.
-    Namespace,
-    /// The effect is about the cause's claim, or about a pod that uses it.
-    Claim,
 }
 
 impl Link {
     pub(crate) const fn new(effect: &'static str, because: Because) -> Self {
-        Self { effect, because, tie: None }
-    }
-
-    pub(crate) const fn tied(self, tie: Tie) -> Self {
-        Self { tie: Some(tie), ..self }
+        Self { effect, because }
     }
 }
 
@@ -121,6 +108,15 @@ mod tests {
     use crate::catalogue::schema::Tag;
     use crate::diagnose::DEFINITIONS;
     use crate::diagnose::depth::Depth;
+
+    #[test]
+    fn declared_links_are_few_and_name_a_rule_or_an_entry() {
+        let effects: Vec<&str> = DEFINITIONS.iter().flat_map(|rule| rule.explains).map(|link| link.effect).collect();
+        assert!(effects.len() <= 120, "{} links; can a phase or a need replace some?", effects.len());
+        for effect in effects {
+            assert!(entry(effect).is_some() || DEFINITIONS.iter().any(|rule| rule.id == effect), "nothing is called {effect}");
+        }
+    }
 
     #[test]
     fn a_finding_replaces_an_entry_only_if_it_is_at_least_as_deep() {

@@ -40,6 +40,7 @@ fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, meaning: &Mea
     // Only the last link of a chain of errors fits a title.
     let value = |name: &str| {
         slot(input, message, chain, meaning, name)
+            .or_else(|| if name == "address" { chain.target.server.map(str::to_owned) } else { None })
             .map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
             .map(Wording::Value)
     };

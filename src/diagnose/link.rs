@@ -1,24 +1,25 @@
 //! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
 
 mod answers;
-mod callers;
-mod empty_services;
-mod implicit;
+mod declared;
+mod dependants;
+mod faults;
 pub(super) mod node_groups;
-mod pairs;
-mod related;
+mod owners;
+mod peers;
+mod same_object;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::equal_range;
+use crate::diagnose::link::faults::Faults;
 use crate::diagnose::link::node_groups::NodeGroup;
-use crate::diagnose::link::related::Related;
-use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::texts::link as texts;
 use crate::model::health::Health;
+use crate::model::identity::Basis;
 
 /// How many other causes of one effect are considered, the strongest first. Each is compared with all objects of the effect.
 const MAX_RIVALS: usize = 128;
@@ -28,6 +29,7 @@ pub(super) struct Edge {
     pub cause: usize,
     pub effect: usize,
     pub because: Wording,
+    pub basis: Basis,
 }
 
 /// The causes of all candidates.
@@ -57,28 +59,18 @@ impl Cascade {
 /// Chooses the cause of each candidate: the most certain, severe and deep one that closes no cycle.
 pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     let cluster = input.cluster;
-    let index = Index::new(cluster, candidates);
-    let mut edges = declared(input, &index, candidates);
-    let declared: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
-    edges.extend(callers::edges(input, candidates).into_iter().filter(|edge| !declared.contains(&(edge.effect, edge.cause))));
-    let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
-    // Only a deeper cause can reverse a link that a rule declares: a failed probe does not explain what it probes.
-    let is_allowed = |edge: &Edge| {
-        let depth = |at: usize| candidates.get(at).map(|it| it.depth);
-        !known.contains(&(edge.effect, edge.cause)) || depth(edge.cause) > depth(edge.effect).max(Some(Depth::Failure))
-    };
-    edges.extend(implicit::edges(input, &index, candidates).into_iter().filter(is_allowed));
-    edges.extend(answers::edges(input, candidates).into_iter().chain(empty_services::edges(input, candidates)));
+    let faults = Faults::new(input, candidates);
+    let mut edges = edges(&faults, candidates);
     // A probe that failed while a pod was starting is no effect of a present fault.
     let is_over = |it: &Candidate| !it.is_alarm() && it.objects().all(|id| id.kind == Kind::Pod && cluster.health(id) == Health::Healthy);
     edges.retain(|edge| !candidates.get(edge.effect).is_some_and(is_over));
-    let strength = |at: usize| candidates.get(at).map(|it| (it.confidence, it.severity, it.depth));
-    edges.order_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
+    edges.order_by_key(|edge| (edge.effect, Reverse((edge.basis, candidates.get(edge.cause).map(strength))), edge.cause));
+    edges.dedup_by_key(|edge| (edge.effect, edge.cause));
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
     let roots: Vec<usize> = (0..candidates.len()).filter(|at| !causes.of.contains_key(at)).collect();
     causes.node_groups = node_groups::groups(cluster, candidates, &roots);
-    let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(waits_for_both(input, candidates)).collect();
+    let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(peers::same_trouble(input, &faults.all)).collect();
     for edge in peers {
         causes.choose(edge);
     }
@@ -141,38 +133,33 @@ impl Causes {
     }
 }
 
-/// The links that rules declare.
-fn declared(input: &Input<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
-    let mut related = Related::new(input, index, candidates);
-    let mut edges = Vec::new();
-    for (cause, candidate) in candidates.iter().enumerate() {
-        for link in candidate.rule.iter().flat_map(|rule| rule.explains) {
-            let effects = related.effects(candidate, link).into_iter().filter(|(effect, _)| *effect != cause);
-            edges.extend(effects.map(|(effect, because)| Edge { cause, effect, because }));
-        }
+/// Of several causes of one effect, the greatest is chosen.
+fn strength(cause: &Candidate) -> (Confidence, Severity, Depth) {
+    (cause.confidence, cause.severity, cause.depth)
+}
+
+/// All possible edges. The more specific kinds come first, and only a deeper message can reverse them.
+fn edges(faults: &Faults<'_>, candidates: &[Candidate]) -> Vec<Edge> {
+    let mut edges = declared::edges(faults.input, candidates);
+    let can_reverse = |edge: &Edge| {
+        let pair = candidates.get(edge.cause).zip(candidates.get(edge.effect));
+        pair.is_some_and(|(cause, effect)| cause.reading.is_some() && cause.depth > effect.depth.max(Depth::Failure))
+    };
+    for general in [dependants::edges, owners::edges, same_object::edges, same_object::edges_of_lines] {
+        let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
+        edges.extend(general(faults).into_iter().filter(|edge| !known.contains(&(edge.effect, edge.cause)) || can_reverse(edge)));
+    }
+    edges.extend(answers::edges(faults.input, candidates));
+    for edge in edges.iter_mut().filter(|edge| edge.basis == Basis::Guessed) {
+        edge.because = say!(guessed, because = edge.because);
     }
     edges
 }
 
-/// Events of a pod that waits for something before it starts. Fixing one reason reveals the next.
-const BEFORE_START: &[&str] = &["FailedMount", "FailedMapVolume", "FailedAttachVolume", "Failed"];
-
-/// A pod that waits for two things is one incident, and starts only when both are fixed.
-fn waits_for_both(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
-    let blocks_start = |it: &Candidate| {
-        let mut quoted = it.messages.iter().filter_map(|at| input.message(*at)).map(|message| &message.statement);
-        it.is_alarm()
-            && it.subject.kind == Kind::Pod
-            && quoted.any(|own| own.object.as_ref() == Some(&it.subject) && own.reason.is_some_and(|reason| BEFORE_START.contains(&reason)))
-    };
-    let mut first_of: BTreeMap<&ObjectRef, usize> = BTreeMap::new();
-    let mut edges = Vec::new();
-    for (effect, candidate) in candidates.iter().enumerate().filter(|(_, it)| blocks_start(it)) {
-        let cause = *first_of.entry(&candidate.subject).or_insert(effect);
-        let because = say!(pod_also_blocked);
-        edges.extend((cause != effect).then_some(Edge { cause, effect, because }));
-    }
-    edges
+/// Why one candidate explains another, if it does.
+pub(super) fn because(input: &Input<'_>, cause: Candidate, effect: Candidate) -> Option<Wording> {
+    let pair = [cause, effect];
+    edges(&Faults::new(input, &pair), &pair).into_iter().find(|edge| edge.cause == 0).map(|edge| edge.because)
 }
 
 /// Whether two causes explain different parts of an effect: one etcd member crashes and the node of another is silent, or one report

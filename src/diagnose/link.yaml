@@ -1,4 +1,4 @@
 en:
-  pod_also_blocked: the pod is also blocked by this and needs both faults fixed to start
+  guessed: '{because} (inferred, not shown by a reference)'
 zh:
-  pod_also_blocked: Pod 同时在等待这一项，两者都解决后才会启动
+  guessed: '{because}（推断得出，没有引用可以证实）'

@@ -2,6 +2,7 @@
 
 mod bare_status;
 mod duplicates;
+mod failing_call;
 mod http_answers;
 pub(super) mod index;
 mod shared_target;
@@ -42,6 +43,7 @@ pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut T
     weigh_lone_messages(input, &mut all, trace);
     for candidate in &mut all {
         shared_target::name_shared_target(input, candidate);
+        failing_call::add(input, candidate);
     }
     all.order_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)

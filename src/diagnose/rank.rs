@@ -1,10 +1,13 @@
 //! The fifth stage: orders incidents by what users lose. Nothing else decides what comes first.
 
+mod usage;
+
 use std::cmp::Reverse;
 
 use crate::base::order::Set;
 use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
+use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::model::component::Role;
 use crate::model::graph::Relation;
@@ -13,20 +16,24 @@ use crate::model::node::Node;
 use crate::model::query::replicas::Replicas;
 use crate::model::topology::Presence;
 
-/// An object that has been like this for a week is not what the user is asking about.
-const LEFTOVER_SECS: i64 = 7 * 86_400;
 /// Losing one node of this many costs little, if every workload still has a ready pod.
 const MANY_NODES: usize = 10;
 
 /// The impact on users, smallest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Loss {
+    /// Nothing uses it, and it is idle or has been broken for over a week.
+    Unused,
     /// Nothing that the text shows.
     Unknown,
     /// Some replicas, or one node of many.
     Capacity,
     /// A workload has no ready pod.
     Workload,
+    /// Other workloads call that workload.
+    Dependency,
+    /// Users reach that workload, directly or through its callers.
+    Entry,
     /// Nodes, DNS or the pod network.
     Platform,
     /// The control plane, or the access to it.
@@ -66,8 +73,9 @@ pub(super) fn raise_outages(cluster: &Cluster, candidates: &mut [Candidate], cas
 
 /// The cascades with their ranks, the first incident first. Ties keep the order of the findings.
 pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascades: Vec<Cascade>) -> Vec<(Cascade, Rank)> {
+    let mut usage = Usage::new(cluster);
     let ranked = cascades.into_iter().filter_map(|cascade| {
-        let rank = rank_of(cluster, replicas, candidates, &cascade)?;
+        let rank = rank_of(cluster, replicas, &mut usage, candidates, &cascade)?;
         Some((cascade, rank))
     });
     let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
@@ -75,7 +83,7 @@ pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Can
     ranked
 }
 
-fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
+fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
     let root = candidates.get(cascade.root)?;
     let members: Vec<&Candidate> = cascade.members().filter_map(|at| candidates.get(at)).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
@@ -87,7 +95,11 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     // A warning without an object shows a loss of the control plane only if a rule found errors. A refused command does not, and neither
     // does a risk that follows from versions or flags.
     let has_errors = root.rule.is_some() && !root.messages.is_empty();
-    let shows_loss = |it: &&&Candidate| it.subject.kind != Kind::Cluster || it.severity == Severity::Critical || has_errors;
+    let shows_loss = |it: &&&Candidate| {
+        it.subject.kind != Kind::Cluster
+            || it.severity == Severity::Critical && (cluster.pods.is_empty() || is_about_cluster(it))
+            || has_errors
+    };
     let of_platform = members
         .iter()
         .filter(shows_loss)
@@ -96,23 +108,35 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
         .unwrap_or(Loss::Unknown);
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
     let of_workloads = if is_outage {
-        Loss::Workload
+        let is_called = members.iter().any(|member| member.call.is_some()) && root.call.is_none();
+        objects().map(|id| usage.loss(id)).chain(is_called.then_some(Loss::Dependency)).max().unwrap_or(Loss::Workload)
     } else if is_degraded {
         Loss::Capacity
     } else {
         Loss::Unknown
     };
-    let is_leftover = |id: &ObjectRef| cluster.others.get(id).and_then(|it| cluster.age_of(it)).is_some_and(|age| age > LEFTOVER_SECS);
+    let loss = of_platform.max(of_workloads);
+    // A custom resource among the effects is waiting for these pods.
+    let is_stale = !down.is_empty()
+        && objects().all(|id| !matches!(id.kind, Kind::Other(_)))
+        && down.iter().filter_map(|id| cluster.pods.get(id)).all(usage::has_failed_for_long);
+    let is_unused = is_stale || is_outage && objects().all(|id| usage.is_idle(id));
     Some(Rank {
         severity: members.iter().map(|it| it.severity).max()?,
-        loss: of_platform.max(of_workloads),
-        is_fresh: !root.messages.is_empty() || !objects().all(is_leftover),
+        loss: if is_unused && loss <= Loss::Workload { Loss::Unused } else { loss },
+        is_fresh: !root.messages.is_empty() || !objects().all(|id| usage::is_old(cluster, id)),
         effects: cascade.effects.len(),
         is_specific: !root.is_vague() && root.confidence > Confidence::Possible,
         depth: root.depth,
         pods_down: down.len(),
         confidence: root.confidence,
     })
+}
+
+/// An error without an object may come from any program or tool, unless it is about a part of the cluster.
+fn is_about_cluster(candidate: &Candidate) -> bool {
+    candidate.rule.is_some()
+        || candidate.site().iter().any(|site| !matches!(site, Site::Pod | Site::Kubectl | Site::External | Site::Config))
 }
 
 /// The pods that are down if these objects are at fault: the unready pods among them, and all pods of a lost node.

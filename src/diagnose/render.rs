@@ -9,12 +9,12 @@ mod follow_up;
 pub(crate) mod impact;
 mod incident;
 mod missing_input;
-mod names;
 mod owners;
 pub(crate) mod quote;
 mod reasoning;
 mod released;
 pub(crate) mod single_rule;
+mod subject;
 mod title;
 mod words;
 
@@ -28,8 +28,8 @@ use crate::diagnose::judge::all_clear::Doubt;
 use crate::diagnose::link::{Cascade, Causes};
 use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Input;
-use crate::diagnose::render::names::Names;
 use crate::diagnose::render::owners::Owners;
+use crate::diagnose::render::subject::Subjects;
 use crate::diagnose::trace::Trace;
 use crate::diagnose::{DEFINITIONS, commands};
 use crate::model::query::replicas::Replicas;
@@ -49,8 +49,8 @@ pub(super) struct Reasoned<'a> {
 
 pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     let Reasoned { input, candidates, judgement, .. } = reasoned;
-    let mut names = Names::new(input.cluster);
-    let findings = findings(reasoned, &mut names);
+    let mut subjects = Subjects::new(input.cluster);
+    let findings = findings(reasoned, &mut subjects);
     let incidents = reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, cascade, rank));
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let mut not_judged = missing_input::gaps(input);
@@ -61,11 +61,7 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
         Doubt::Note(at) => Some(findings.get(*at)?.title.clone()),
-        Doubt::Own(wording) => {
-            let mut title = wording.phrase();
-            names.replace_pods(&mut title, &[]);
-            Some(title)
-        }
+        Doubt::Own(wording) => Some(subjects.headline(wording).phrase()),
     });
     let mut diagnosis = Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),
@@ -90,17 +86,12 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
 }
 
 /// The finding of each candidate, with its objects named.
-fn findings(reasoned: &Reasoned<'_>, names: &mut Names<'_>) -> Vec<Finding> {
+fn findings(reasoned: &Reasoned<'_>, subjects: &mut Subjects<'_>) -> Vec<Finding> {
     let Reasoned { input, candidates, causes, .. } = reasoned;
     let owners = Owners::new(input, candidates);
     let finding = |(at, candidate): (usize, &Candidate)| {
-        let mut finding = candidate.finding();
-        names.name_workloads(&mut finding);
-        // An effect is read below its cause, which has already named their namespace.
         let cause = causes.of.get(&at).and_then(|edge| candidates.get(edge.cause));
-        if cause.is_none_or(|it| it.subject.namespace != candidate.subject.namespace) {
-            names.name_namespace(&mut finding);
-        }
+        let mut finding = candidate.finding_titled(&subjects.title(candidate, cause));
         owners.name_objects(&mut finding);
         finding
     };

@@ -5,6 +5,8 @@ use crate::diagnose::finding::{Finding, Step};
 use crate::model::cluster::Cluster;
 
 #[doc(hidden)]
+pub(crate) use crate::compat::explains::effects_of;
+#[doc(hidden)]
 pub use crate::compat::rules::prelude;
 
 /// One rule. It only sees the cluster.
@@ -20,7 +22,7 @@ pub struct Rule {
     pub check: fn(&Cluster) -> Vec<Finding>,
     /// Whether its findings are about hardening, not about faults.
     pub posture: bool,
-    /// Findings of other rules that its findings explain.
+    /// Some findings of other rules that its findings explain. A diagnosis derives further links from the objects.
     pub explains: &'static [Link],
     /// The impact and the alternative causes for an incident whose root is this rule's finding.
     pub story: fn(&Cluster, root: &Finding) -> Story,

@@ -156,6 +156,7 @@ rules! {
     coredns_not_ready,
     pods_hang_together,
     pods_fail_on_one_node,
+    pods_left_over,
     pod_terminating_stuck,
     pod_terminating_node_lost,
     restarts_recent,

@@ -40,6 +40,8 @@ pub(crate) enum Wording {
     Value(String),
     /// The name of an object that the input does not show.
     Unknown(Noun),
+    /// The words for a pod with a generated name. They also replace the noun "pod" before their slot.
+    Object(Box<Self>),
     /// A text of a rule or a stage.
     Template([&'static str; 2], Values),
     /// A text of a catalogue entry. Its slots can have defaults.
@@ -113,6 +115,20 @@ impl Wording {
 
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::Empty
+    }
+
+    /// Whether any slot and its value pass a test.
+    pub(crate) fn has_value(&self, test: &dyn Fn(&str, &str) -> bool) -> bool {
+        match self {
+            Self::Value(value) => test("", value),
+            Self::Template(_, values) | Self::Entry(_, values) => {
+                values.iter().any(|(slot, value)| if let Self::Value(text) = value { test(slot, text) } else { value.has_value(test) })
+            }
+            Self::Joined(_, parts) => parts.iter().any(|part| part.has_value(test)),
+            Self::About { title, who, .. } => title.has_value(test) || who.has_value(test),
+            Self::Object(inner) | Self::Quoting(inner, _) => inner.has_value(test),
+            Self::Empty | Self::Unknown(_) | Self::Finished(_) => false,
+        }
     }
 
     /// This sentence, then another.

@@ -31,11 +31,7 @@ pub const fn ready_health(ready: u32, wanted: u32) -> Health {
 
 /// The object that controls it, from a description or an API object.
 pub fn controller_of(it: &Other) -> Option<(Kind, &str)> {
-    if let Some((kind, name)) = it.label("metadata.ownerReferences").and_then(|it| it.value.split_once('/')) {
-        return Some((Kind::parse(kind), name));
-    }
-    let kind = &it.fields.get("metadata.ownerReferences.0.kind")?.value;
-    Some((Kind::parse(kind), it.fields.get("metadata.ownerReferences.0.name")?.value.as_str()))
+    it.owner()
 }
 
 /// The image of a pod's first regular container, without registry and digest.

@@ -43,6 +43,7 @@ mod roots;
 mod scope;
 mod specs;
 mod topology;
+mod uids;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -232,6 +233,7 @@ impl Builder {
         let placed = self.specs.namespace.as_deref();
         let name = placed.filter(|_| it.kind == "Namespace" && !own).unwrap_or(it.name);
         let id = id(whole.as_deref().unwrap_or(it.kind), placed.or(it.namespace), name);
+        part.uids.add_object(&id, it);
         let what = match id.kind {
             Kind::Node => {
                 part.node(it.name);

@@ -10,6 +10,7 @@ mod dependents;
 mod link;
 mod logged;
 mod names;
+mod owners;
 mod policy;
 mod references;
 mod refusals;
@@ -27,6 +28,7 @@ use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
 use crate::model::cluster::Cluster;
+use crate::model::identity::controller;
 use crate::model::lookups::Lookups;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -179,19 +181,5 @@ impl Graph {
         let targets = self.selection(id).into_iter().flat_map(|it| it.targets.iter());
         let distinct: BTreeMap<&ObjectRef, &Spec> = targets.filter_map(|id| self.workload_of(cluster, id)).map(|it| (&it.id, it)).collect();
         distinct.into_values().collect()
-    }
-}
-
-/// The controller of a pod: the Deployment instead of its ReplicaSet, and none for a static pod.
-fn controller(pod: &Pod) -> Option<ObjectRef> {
-    let owner = &pod.owner.as_ref()?.value;
-    let hash = pod.labels.get("pod-template-hash").map(|hash| format!("-{hash}"));
-    let deployment = hash.and_then(|hash| owner.name.strip_suffix(&hash)).unwrap_or_else(|| owner.workload().1);
-    match owner.kind {
-        Kind::Node => None,
-        Kind::ReplicaSet if deployment != owner.name => {
-            Some(ObjectRef { kind: Kind::Deployment, namespace: pod.id.namespace.clone(), name: deployment.to_owned() })
-        }
-        _ => Some(ObjectRef { namespace: pod.id.namespace.clone(), ..owner.clone() }),
     }
 }

@@ -15,6 +15,8 @@ pub struct Provenance {
     pub(crate) series: Vec<Series>,
     /// The systemd units whose state the text shows.
     pub(crate) units: Vec<Unit>,
+    /// The events whose UID is that of an earlier object with the same name, sorted.
+    pub(crate) events_of_predecessors: Vec<Span>,
     /// Number of lines inside objects and tables that could not be read.
     pub(crate) unread_lines: usize,
     /// The charts and overlays in the input, which were not read.
@@ -98,6 +100,10 @@ impl Origin {
 }
 
 impl Provenance {
+    pub(crate) fn is_of_predecessor(&self, event: Span) -> bool {
+        self.events_of_predecessors.binary_search(&event).is_ok()
+    }
+
     /// The origin of a line.
     pub(crate) fn origin(&self, line: Span) -> Option<&Origin> {
         self.origins.get(self.origin_index(line)?)

@@ -3,7 +3,9 @@
 use std::cmp::Ordering;
 
 use crate::base::strings::without_minute;
+use crate::base::time::HOUR_SECS;
 use crate::model::cluster::Cluster;
+use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
@@ -15,17 +17,30 @@ impl Pod {
     pub(crate) fn has_ended(&self) -> bool {
         let status = self.status.as_ref().map_or("", |it| it.value.trim_start_matches("Init:"));
         let never_restarted = self.restarts.as_ref().is_some_and(|it| it.value.count == 0);
-        let has_exited = matches!(status, "Error" | "OOMKilled" | "StartError" | "ContainerCannotRun") || status.starts_with("ExitCode:");
         let is_final = matches!(status, "Terminated" | "NodeShutdown" | "Shutdown" | "ContainerStatusUnknown");
-        self.has_finished() || is_final || has_exited && never_restarted
+        self.has_finished() || is_final || self.has_exited() && never_restarted
+    }
+
+    fn has_exited(&self) -> bool {
+        let status = self.status.as_ref().map_or("", |status| status.value.trim_start_matches("Init:"));
+        matches!(status, "Error" | "OOMKilled" | "StartError" | "ContainerCannotRun") || status.starts_with("ExitCode:")
     }
 }
 
 impl Cluster {
+    /// Whether a pod has exited and is no longer restarted, while its workload has all the ready pods that it wants.
+    pub(crate) fn is_surplus(&self, pod: &Pod) -> bool {
+        let is_complete = || self.others.get(&whole_of(self, &pod.id))?.replicas().map(|count| count.ready >= count.wanted);
+        // The kubelet restarts a container within five minutes.
+        let silent_secs =
+            pod.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs).or(pod.age_secs.as_ref().map(|age| age.value));
+        pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
+    }
+
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
     pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
         let family = family_of(&pod.id);
-        if !pod.has_ended() || pod.is_well() == Some(true) || family == pod.id.name {
+        if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || family == pod.id.name {
             return false;
         }
         let was_evicted = pod.status.as_ref().is_some_and(|it| it.value == "Evicted");

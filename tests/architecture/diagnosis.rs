@@ -1,5 +1,8 @@
 //! Rules for the code that decides a diagnosis.
 
+use porthole::catalogue::entries::entry;
+use porthole::diagnose::rules::RULES;
+
 use super::{first_word, report, words};
 use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
@@ -46,6 +49,18 @@ fn no_stage_before_render_handles_a_phrase_or_a_finding() {
         }
     }
     report("rules and stages work with candidates and wordings", violations);
+}
+
+/// A new rule or entry must get its causes, its effects and its rank without a change to these stages.
+#[test]
+fn linking_and_ranking_name_no_rule() {
+    let is_id = |text: &str| RULES.iter().any(|rule| rule.id == text) || !text.is_empty() && entry(text).is_some();
+    let mut violations = Vec::new();
+    for source in engine().iter().filter(|file| ["src/diagnose/link", "src/diagnose/rank"].iter().any(|path| file.path.starts_with(path))) {
+        let ids = source.literals.iter().filter(|(_, text)| is_id(text));
+        violations.extend(ids.map(|(at, id)| format!("{}:{}: `{id}`", source.path, source.line(*at))));
+    }
+    report("links follow from phases and objects", violations);
 }
 
 /// The rules and the code that they share.

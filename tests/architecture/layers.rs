@@ -92,7 +92,8 @@ fn is_hidden_reexport(source: &Source, at: usize, all: &[Source]) -> bool {
     let (folder, name) = source.path.trim_end_matches(".rs").rsplit_once('/').expect("a file below src/");
     let parent = all.iter().find(|file| file.path == format!("{folder}.rs"));
     let is_module_hidden = parent.is_some_and(|file| file.code.find(&format!("mod {name};")).is_some_and(|at| is_hidden(&file.code, at)));
-    source.code[..at].ends_with("pub use ") && (is_hidden(&source.code, at) || is_module_hidden)
+    ["pub use ", "pub(crate) use "].iter().any(|start| source.code[..at].ends_with(start))
+        && (is_hidden(&source.code, at) || is_module_hidden)
 }
 
 #[test]

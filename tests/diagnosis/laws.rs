@@ -4,11 +4,14 @@
 mod age_and_words;
 mod carriers;
 mod damage;
+mod independence;
 mod more_evidence;
 mod more_objects;
+mod outages;
 mod safe_advice;
 mod sharing;
 mod strangers;
+mod substitution;
 mod twins;
 
 use porthole::base::kind::Kind;

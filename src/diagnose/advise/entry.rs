@@ -9,14 +9,16 @@ use crate::catalogue::entry::{Harm, fill_slots};
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::mentioned;
 use crate::diagnose::advise::steps::Advice;
-use crate::diagnose::candidate::{Reading, workload_key};
+use crate::diagnose::candidate::Reading;
 use crate::diagnose::duration::duration;
 use crate::diagnose::entry_fix::{fix, hazards};
 use crate::diagnose::entry_title;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::innermost_error::outermost;
+use crate::diagnose::read::standing::calls::unresolved_service;
 use crate::diagnose::texts::advise_entry as texts;
+use crate::model::identity::whole_of;
 use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 
@@ -62,6 +64,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     {
         candidate.why = candidate.why.then(&say!(why_error_starts, action));
     }
+    blame_lookup(input, candidate, message);
     if chain.fit == Fit::Similar {
         candidate.title = say!(title_possibly, title = candidate.title);
         candidate.why = say!(why_similar).then(&candidate.why);
@@ -85,6 +88,21 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
         candidate.why = candidate.why.then(&sentence);
         candidate.evidence.add(span, say!(note_has_name));
     }
+}
+
+/// If the name that a pod cannot resolve exists, the lookup is at fault and the name is not.
+fn blame_lookup(input: &Input<'_>, candidate: &mut Candidate, message: &Message<'_>) {
+    let Some(service) = unresolved_service(input, message).filter(|service| !service.is_headless()) else { return };
+    let (name, of) = (service.name(), namespace_flag(&candidate.subject));
+    candidate.why = say!(why_name_exists, name);
+    candidate.fix = say!(fix_name_exists);
+    candidate.evidence.add(service.span, say!(note_has_name));
+    candidate.next = vec![
+        command!("kubectl get {kind}{of} {name} -o yaml", kind = candidate.subject.kind.plural(), of, name = candidate.subject.name)
+            .suggest(say!(shows_dns_settings)),
+        command!("kubectl get networkpolicies{of} -o yaml", of).suggest(say!(shows_dns_policies)),
+        command!("kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide").suggest(say!(shows_dns_pods)),
+    ];
 }
 
 /// Whether these words are part of one of the entry's own patterns.
@@ -112,7 +130,7 @@ fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &
     let spoke: BTreeSet<&ObjectRef> = candidate.messages.iter().filter_map(|at| input.message(*at)?.statement.object.as_ref()).collect();
     let others = candidate.also.iter().filter(|id| spoke.contains(id) && !id.is_stand_in() && **id != candidate.subject);
     let objects: Vec<&ObjectRef> = std::iter::once(&candidate.subject).chain(others).collect();
-    let workloads: BTreeSet<String> = objects.iter().map(|id| workload_key(input.cluster, id).1).collect();
+    let workloads: BTreeSet<String> = objects.iter().map(|id| whole_of(input.cluster, id).name).collect();
     let names = match (objects.as_slice(), workloads.len()) {
         ([one], _) => one.name.clone(),
         (all, n @ 3..) if all.iter().all(|id| id.kind == Kind::Pod) => return say!(workloads, n),

@@ -10,6 +10,11 @@ en:
   title_possibly: '{title} (possibly)'
   why_similar: This message is not known, but it differs from a known one by only one word.
   workloads: '{n} workloads'
+  why_name_exists: Service {name} exists, so the name is correct. Unless the Service was created after this error, the pod does not use cluster DNS or gets no answer from it.
+  fix_name_exists: Check the pod's `dnsPolicy` and `dnsConfig`, then that NetworkPolicies allow port 53 and that CoreDNS is ready.
+  shows_dns_settings: '`dnsPolicy`, `dnsConfig` and `hostNetwork`'
+  shows_dns_policies: egress rules that leave out port 53
+  shows_dns_pods: whether the DNS pods are ready
 zh:
   workloads: '{n} 个工作负载'
   title_possibly: '{title}（可能）'
@@ -22,3 +27,8 @@ zh:
   note_has_address: 该地址属于它
   note_has_name: 该名称属于它
   program_node: '{node} 上的 {program}'
+  why_name_exists: Service {name} 存在，因此名称是正确的。除非该 Service 是在报错之后才创建的，否则就是 Pod 没有使用集群 DNS，或没有得到其应答。
+  fix_name_exists: 检查 Pod 的 `dnsPolicy` 和 `dnsConfig`，再确认 NetworkPolicy 放行了 53 端口且 CoreDNS 已就绪。
+  shows_dns_settings: '`dnsPolicy`、`dnsConfig` 和 `hostNetwork`'
+  shows_dns_policies: 没有放行 53 端口的出站规则
+  shows_dns_pods: DNS Pod 是否就绪

@@ -2,26 +2,10 @@
 
 use crate::base::span::Span;
 use crate::catalogue::Meaning;
+use crate::catalogue::target::PORTS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_mentioned as texts;
 use crate::model::query::pods as queries;
-
-/// Ports that are assigned to one server, or that nearly all of its installations use.
-const PORTS: [(&str, &str); 13] = [
-    ("53", "DNS"),
-    ("2379", "etcd"),
-    ("3306", "MySQL"),
-    ("5432", "PostgreSQL"),
-    ("5672", "RabbitMQ"),
-    ("6379", "Redis"),
-    ("6443", "kube-apiserver"),
-    ("9092", "Kafka"),
-    ("9200", "Elasticsearch"),
-    ("10250", "kubelet"),
-    ("15012", "istiod"),
-    ("15021", "istio-proxy"),
-    ("27017", "MongoDB"),
-];
 
 /// A sentence about the server that usually listens on the port of an address: `10.0.0.4:2379`, `db port 5432`.
 pub(super) fn usual_server(address: &str) -> Option<Wording> {

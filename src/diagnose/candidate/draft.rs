@@ -1,7 +1,7 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
 use crate::base::span::Span;
-use crate::diagnose::candidate::{Candidate, FixCommands};
+use crate::diagnose::candidate::{Candidate, FailingCall, FixCommands};
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Proof, Severity};
@@ -50,6 +50,7 @@ impl Candidate {
             rule: None,
             reading: None,
             messages: Vec::new(),
+            call: None,
         })
     }
 }
@@ -83,6 +84,12 @@ impl Draft {
     /// The other objects it affects.
     pub(crate) fn also(mut self, objects: Vec<ObjectRef>) -> Self {
         self.0.also = objects;
+        self
+    }
+
+    /// The call that fails. Whatever stops its target then explains the candidate.
+    pub(crate) fn calls(mut self, from: &ObjectRef, to: &ObjectRef) -> Self {
+        self.0.call = Some(FailingCall { from: from.clone(), to: vec![to.clone()] });
         self
     }
 

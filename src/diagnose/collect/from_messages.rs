@@ -13,7 +13,7 @@ use crate::diagnose::{DEFINITIONS, entry_title};
 use crate::model::statement::Carrier;
 
 /// One candidate for each open message. Entries without a title only mark noise and are skipped.
-pub(super) fn candidates<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Candidate> + 'a {
+pub(crate) fn candidates<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Candidate> + 'a {
     input.messages.iter().enumerate().filter(|(_, message)| message.is_open()).filter_map(|(at, message)| {
         let chain = message.chain.clone().or_else(|| self_reported::chain(input.cluster, message))?;
         (!chain.outer.entry.en.title.is_empty()).then(|| candidate(input, at, message, chain))

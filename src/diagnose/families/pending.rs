@@ -8,6 +8,7 @@ use crate::diagnose::texts::families_pending as texts;
 use crate::model::node::Node;
 use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 use crate::model::query::pods::pod_status;
+use crate::model::query::storage::places_of_volumes;
 use crate::model::query::workload::{Group, groups, workload_of};
 
 /// What has to change for the pod to get a node.
@@ -92,21 +93,22 @@ pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>)
     let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
     let unlisted_stuck = unlisted_stuck.filter(|it| verdict(input, it.pod, &it.refusal) == wanted);
     let all = pending_by_verdict(input, wanted).into_iter().chain(unlisted_stuck);
-    if wanted != Verdict::Insufficient {
-        return all.map(|stuck| finding(input, &stuck, words(input, &stuck))).collect();
-    }
-    let mut by_reason: Vec<(Wording, Vec<Candidate>)> = Vec::new();
+    // Each volume has its own place, so such pods wait for different reasons.
+    let can_join = wanted != Verdict::Volume;
+    let mut apart = Vec::new();
+    let mut by_reason: BTreeMap<(Wording, Wording), Vec<Candidate>> = BTreeMap::new();
     for stuck in all {
         let words = words(input, &stuck);
-        let tail = words.tail.clone();
+        let reason = (words.tail.clone(), words.fix.clone());
         let found = finding(input, &stuck, words);
-        let is_same = |other: &Candidate| is_same_shortage(&found, other);
-        match by_reason.iter_mut().find(|(known, group)| *known == tail && group.first().is_some_and(is_same)) {
-            Some((_, group)) => group.push(found),
-            None => by_reason.push((tail, vec![found])),
+        // Pods of the cluster's own services have effects of their own.
+        if can_join && found.is_alarm() && found.subject.namespace.as_deref() != Some("kube-system") {
+            by_reason.entry(reason).or_default().push(found);
+        } else {
+            apart.push(found);
         }
     }
-    by_reason.into_iter().flat_map(|(tail, group)| join_workloads(&tail, group)).collect()
+    by_reason.into_iter().flat_map(|((tail, _), group)| join_workloads(&tail, group)).chain(apart).collect()
 }
 
 /// This many workloads that wait for the same reason are one fault of the cluster.
@@ -114,16 +116,11 @@ const MIN_JOINED_WORKLOADS: usize = 3;
 /// How many of the joined workloads are quoted.
 const MAX_QUOTED_WORKLOADS: usize = 4;
 
-/// Whether two findings say the same. Pods of the cluster's own services stay apart, because they have effects of their own.
-fn is_same_shortage(one: &Candidate, other: &Candidate) -> bool {
-    (one.severity, &one.why, &one.fix) == (other.severity, &other.why, &other.fix)
-        && [one, other].iter().all(|it| it.subject.namespace.as_deref() != Some("kube-system"))
-}
-
 /// One finding for workloads that wait for the same reason, if there are enough of them.
 fn join_workloads(tail: &Wording, group: Vec<Candidate>) -> Vec<Candidate> {
     let Some((first, rest)) = group.split_first().filter(|_| group.len() >= MIN_JOINED_WORKLOADS) else { return group };
     let mut joined = first.clone();
+    joined.severity = rest.iter().fold(first.severity, |worst, other| worst.max(other.severity));
     joined.also.extend(rest.iter().flat_map(Candidate::objects).cloned());
     for line in rest.iter().take(MAX_QUOTED_WORKLOADS - 1).flat_map(|it| it.evidence.iter()) {
         joined.evidence = joined.evidence.and(line.span, line.note.clone());
@@ -180,12 +177,20 @@ fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bo
 pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
     let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
     let fits = |node: &Node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false);
+    let mut homes = None;
     let needs_control_plane = match verdict(cluster, pod, &refusal) {
         Verdict::Unschedulable => !cluster.nodes.values().any(|node| !node.is_control_plane() && fits(node)),
         Verdict::Insufficient | Verdict::Apart => false,
+        Verdict::Volume => {
+            homes = Some(places_of_volumes(cluster, pod));
+            false
+        }
         _ => return None,
     };
-    Some(move |node: &Node| node.is_control_plane() == needs_control_plane && fits(node))
+    Some(move |node: &Node| {
+        let has_volumes = homes.as_ref().is_none_or(|homes| homes.contains(&node.id.name));
+        node.is_control_plane() == needs_control_plane && fits(node) && has_volumes
+    })
 }
 
 fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {
@@ -305,15 +310,14 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate 
         .proof(evidence)
 }
 
-/// Pods wait because of the taint that Kubernetes puts on nodes that are not ready.
-pub fn node_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let pod = input.pods.get(&effect.subject)?;
-    let own = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
-    let node = input.nodes.get(cause.subject.name.as_str())?;
-    let is_chosen = !selector(pod).is_empty() && selected(pod, node) == Some(true);
-    let refusal = refusal(pod).filter(|it| is_chosen || matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
-    let named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(own);
-    let shown = refusal.of_kind(RefusalReason::Taint).next().is_some()
-        && untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(own));
-    (named || shown || refusal.of_kind(RefusalReason::Unschedulable).next().is_some()).then(|| say!(node_not_ready))
+/// If only taints keep a pod waiting: a test for whether a node that is not Ready is among those that refuse it.
+pub(crate) fn waits_for_lost_node<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
+    let refusal = refusal(pod).filter(|refusal| matches!(verdict(cluster, pod, refusal), Verdict::Taint | Verdict::Unschedulable))?;
+    let is_of_outage = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
+    let is_named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(is_of_outage)
+        || refusal.of_kind(RefusalReason::Unschedulable).next().is_some();
+    Some(move |node: &Node| {
+        let is_shown = || untolerated(pod, node).iter().any(|taint| taint.split(':').next().is_some_and(is_of_outage));
+        selected(pod, node) != Some(false) && (is_named || is_shown())
+    })
 }

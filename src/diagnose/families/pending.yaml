@@ -23,7 +23,6 @@ en:
   note_waiting_node: waiting for a node
   note_scheduler_reason: the scheduler's reason
   shows: its requests, selectors, tolerations and latest event
-  node_not_ready: a node that is not ready accepts no new pods
 zh:
   title: '{workloads} 个工作负载的 {pods} 个 Pod 没有可用的节点：{tail}'
   why: 已标记为不可调度
@@ -49,4 +48,3 @@ zh:
   note_waiting_node: 等待分配节点
   note_scheduler_reason: 调度器报告的原因
   shows: 它的资源请求、选择算符、容忍度，以及最新事件
-  node_not_ready: 未就绪的节点不接受新的 Pod

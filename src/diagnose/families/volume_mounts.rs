@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use crate::catalogue::mention::mention;
 use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::families_volume_mounts as texts;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
@@ -116,10 +115,4 @@ fn still(cluster: &Cluster, id: &ObjectRef) -> bool {
 /// The volume that an event names.
 pub fn volume(event: &Event) -> &str {
     event.message.split_once("volume \"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default()
-}
-
-/// The node that is not ready has the volume: its old pod is still there.
-pub fn held_there(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let on = |id: &ObjectRef| input.pods.get(id).and_then(|pod| pod.node.as_ref()).is_some_and(|node| node.value == cause.subject.name);
-    effect.also.iter().any(on).then(|| say!(pod_uses_volume))
 }

@@ -6,13 +6,9 @@ use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_webhook as texts;
-use crate::model::graph::words;
-use crate::model::query::replicas::{selects, shown_selector};
-use crate::model::query::workload::workload_of;
 
 /// A webhook that rejects every new pod is named by many events and conditions.
 const MAX_LINES: usize = 64;
-const ROLE_WORDS: [&str; 7] = ["admission", "apiserver", "controller", "manager", "operator", "server", "webhook"];
 
 /// Why a call failed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -142,42 +138,11 @@ pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Wording, why: &Wordin
     Some(
         Candidate::with_severity(if it.ignored { Severity::Warning } else { Severity::Critical }, title)
             .about(&subject)
+            .calls(&ObjectRef::cluster(), &subject)
             .also(configuration.into_iter().filter(|it| *it != subject).collect())
             .why(why.then(&policy))
             .fix(fix)
             .steps(next)
             .proof(evidence),
     )
-}
-
-/// The selector of a Service, if the text shows it.
-pub fn selector_of<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Option<Vec<(&'a str, &'a str)>> {
-    let pairs = shown_selector(cluster, service)?.pairs;
-    Some(pairs.into_iter().map(|it| (it.key.as_str(), it.text().unwrap_or_default())).collect())
-}
-
-/// Whether a workload and a Service have the same name, apart from the words for their roles. This is only a guess at who serves it.
-pub(crate) fn is_named_alike(workload: &str, service: &str) -> bool {
-    let product = |name: &str| words(name).into_iter().filter(|word| !ROLE_WORDS.contains(&word.as_str())).collect::<Vec<_>>();
-    product(workload) == product(service)
-}
-
-/// Whether a pod belongs to a Service: by selector and labels, else probably by namespace and name.
-pub fn is_pod_behind(cluster: &Cluster, pod: &Pod, service: &ObjectRef) -> bool {
-    let beside = pod.id.namespace.is_some() && pod.id.namespace == service.namespace;
-    beside && selects(cluster, service, pod).unwrap_or_else(|| is_named_alike(&workload_of(pod), &service.name))
-}
-
-/// The cause is about the Service that the API server calls, or about a workload behind it that has no ready pod.
-pub(crate) fn link_service(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let service = Some(&effect.subject).filter(|id| id.kind == Kind::Service)?;
-    let is_down = |id: &ObjectRef| input.others.get(id).and_then(Other::replicas).is_some_and(|replicas| replicas.ready == 0);
-    let is_behind = |id: &ObjectRef| id.namespace == service.namespace && is_named_alike(id.workload().1, &service.name);
-    cause.objects().any(|id| id == service || is_behind(id) && is_down(id)).then(|| say!(api_server_calls, service = service.name))
-}
-
-/// Whether a pod of a finding belongs to a Service.
-pub fn any_pod_behind(cluster: &Cluster, pods: &Candidate, service: &ObjectRef) -> bool {
-    let mut shown = pods.objects().filter_map(|id| cluster.pods.get(id));
-    shown.any(|pod| is_pod_behind(cluster, pod, service))
 }

@@ -5,7 +5,6 @@ en:
   why_unless_webhook: Unless the webhook's failurePolicy is Ignore, every request that matches its rules is rejected until it recovers. This can include new pods.
   shows_ready_pods: whether {service} has ready pods
   shows_rules_namespaceselector: its rules, namespaceSelector, failurePolicy and timeout
-  api_server_calls: the API server calls the webhook through Service {service}
 zh:
   note_failed_call: 失败的调用
   note_another_failed: 再次失败
@@ -13,4 +12,3 @@ zh:
   why_unless_webhook: 除非其 failurePolicy 为 Ignore，否则在它恢复响应之前，匹配其规则的请求都会被拒绝，可能包括新建的 Pod。
   shows_ready_pods: '{service} 是否有就绪的 Pod'
   shows_rules_namespaceselector: 它的规则、namespaceSelector、failurePolicy 与超时
-  api_server_calls: API 服务器通过 Service {service} 调用该 Webhook

@@ -1,27 +1,14 @@
 //! What the rules about declared objects share: wording, commands, and the symptoms that a fault in a spec explains.
 
-use crate::diagnose::candidate::workload_key;
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_wiring as texts;
+use crate::model::identity::whole_of;
 use crate::model::spec::Node;
-
-/// The links of a fault that keeps pods from being created, starting or becoming ready.
-pub(crate) const STOPS_PODS: &[Link] = &[
-    Link::new("config-error", SAME_WORKLOAD),
-    Link::new("mount-missing-secret-cm", SAME_WORKLOAD),
-    Link::new("volume-mount-failed", SAME_WORKLOAD),
-    Link::new("pod-held-up", SAME_WORKLOAD),
-    Link::new("rs-failedcreate", SAME_WORKLOAD),
-    Link::new("deploy-rollout-stuck", SAME_WORKLOAD),
-    Link::new("workload-unavailable", SAME_WORKLOAD),
-    Link::new("crashloop", SAME_WORKLOAD),
-    Link::new("running-not-ready", SAME_WORKLOAD),
-];
 
 /// The effect is about a workload of the cause.
 pub(crate) const SAME_WORKLOAD: Because = |cluster, cause, effect| {
-    let is_same = |id: &ObjectRef| cause.objects().any(|own| workload_key(cluster, own) == workload_key(cluster, id));
+    let is_same = |id: &ObjectRef| cause.objects().any(|own| whole_of(cluster, own) == whole_of(cluster, id));
     (share_object(cause, effect) || effect.objects().any(is_same)).then(|| say!(spec_contains_error))
 };
 

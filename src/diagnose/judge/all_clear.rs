@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use crate::base::span::Seen;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
-use crate::diagnose::candidate::workload_key;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
 use crate::diagnose::judge::Ranked;
@@ -14,6 +13,7 @@ use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::judge_all_clear as texts;
 use crate::model::health::Health;
+use crate::model::identity::whole_of;
 use crate::model::query::pods::{list_names, pod_status};
 use crate::model::statement::Carrier;
 
@@ -138,7 +138,7 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
 /// A pod, node or workload that has a state, but not a good one.
 fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let cluster = ranked.input.cluster;
-    let dismissed: BTreeSet<_> = ranked.dismissed.iter().flat_map(|(it, _)| it.workloads(cluster)).collect();
+    let dismissed: BTreeSet<_> = ranked.dismissed.iter().flat_map(|(it, _)| it.wholes(cluster)).collect();
     let is_harmed = |id: &&ObjectRef| cluster.health(id) == Health::Harmed && !is_leftover_pod(cluster, id);
     // A row of `kubectl get nodes` has a version, and so must have a state.
     let nodes = cluster.nodes.values().filter(|it| it.is_ready().map_or(it.version.is_some() && it.age_secs.is_some(), |ready| !ready));
@@ -147,7 +147,7 @@ fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     };
     let workloads = cluster.others.keys().filter(|id| is_workload(&id.kind));
     let harmed = cluster.noteworthy_pods().map(|it| &it.id).chain(workloads).filter(is_harmed);
-    let id = nodes.map(|it| &it.id).chain(harmed).find(|id| !dismissed.contains(&workload_key(cluster, id)))?;
+    let id = nodes.map(|it| &it.id).chain(harmed).find(|id| !dismissed.contains(&whole_of(cluster, id)))?;
     let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture());
     let note = notes.find(|(_, it)| it.objects().any(|own| own == id) && (it.subject.kind != Kind::Cluster || id.kind != Kind::Node));
     Some(note.map_or_else(|| Doubt::Own(state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))

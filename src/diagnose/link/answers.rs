@@ -5,7 +5,7 @@ use crate::diagnose::link::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::texts::link_answers as texts;
-use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::model::identity::{Basis, is_same_host, node_of_host};
 use crate::model::object_ref::NODE;
 
 pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
@@ -24,7 +24,12 @@ pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
         if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {
             continue;
         }
-        edges.extend(answered.iter().map(|it| Edge { cause, effect: it.candidate, because: say!(because, node = it.node) }));
+        edges.extend(answered.iter().map(|it| Edge {
+            cause,
+            effect: it.candidate,
+            because: say!(because, node = it.node),
+            basis: Basis::Proved,
+        }));
     }
     edges
 }

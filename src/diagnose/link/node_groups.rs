@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::diagnose::link::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::link_node_groups as texts;
+use crate::model::identity::Basis;
 use crate::model::node_group;
 
 /// Fewer nodes can fail by coincidence, unless they are all nodes.
@@ -29,7 +30,7 @@ impl NodeGroup {
     pub(super) fn edges(&self) -> impl Iterator<Item = Edge> + '_ {
         let cause = self.members.first().copied().unwrap_or_default();
         let because = || say!(because);
-        self.members.iter().skip(1).map(move |effect| Edge { cause, effect: *effect, because: because() })
+        self.members.iter().skip(1).map(move |effect| Edge { cause, effect: *effect, because: because(), basis: Basis::Proved })
     }
 }
 

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::candidate::{Candidate, WorkloadKey, workload_key};
+use crate::diagnose::candidate::Candidate;
 use crate::model::cluster::Cluster;
+use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
 
 /// The indices of candidates, ascending in each list.
 #[derive(Default)]
 pub(crate) struct Index {
     messages: BTreeMap<usize, Vec<usize>>,
-    workloads: BTreeMap<WorkloadKey, Vec<usize>>,
+    workloads: BTreeMap<ObjectRef, Vec<usize>>,
     ids: BTreeMap<&'static str, Vec<usize>>,
 }
 
@@ -20,7 +21,7 @@ impl Index {
         for (at, candidate) in candidates.iter().enumerate() {
             let add = |list: &mut Vec<usize>| list.extend(Some(at).filter(|at| list.last() != Some(at)));
             candidate.messages.iter().for_each(|message| add(index.messages.entry(*message).or_default()));
-            candidate.workloads(cluster).for_each(|workload| add(index.workloads.entry(workload).or_default()));
+            candidate.wholes(cluster).for_each(|workload| add(index.workloads.entry(workload).or_default()));
             add(index.ids.entry(candidate.id).or_default());
         }
         index
@@ -32,7 +33,7 @@ impl Index {
 
     /// The candidates about an object or its workload.
     pub(crate) fn about(&self, cluster: &Cluster, object: &ObjectRef) -> &[usize] {
-        self.workloads.get(&workload_key(cluster, object)).map_or(&[], Vec::as_slice)
+        self.workloads.get(&whole_of(cluster, object)).map_or(&[], Vec::as_slice)
     }
 
     pub(crate) fn with_id(&self, id: &str) -> &[usize] {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalogue::target::server_of_exception;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::standing::MAX_TRACE_LINES;
@@ -35,6 +36,10 @@ pub(super) fn yield_to_causes(input: &Input<'_>, mut candidates: Vec<Candidate>,
         if let Ok([outer, inner]) = candidates.get_disjoint_mut([outer, inner]) {
             trace.note(outer, Decision::MergedInto(inner.id));
             inner.severity = inner.severity.max(outer.severity);
+            let server = message(outer).and_then(|line| server_of_exception(line.statement.text));
+            if let Some(reading) = inner.reading.as_mut() {
+                reading.chain.target.server = server.or(reading.chain.target.server);
+            }
         }
     }
     candidates.into_iter().zip(verdicts).filter(|(_, cause)| cause.is_none()).map(|(it, _)| it).collect()

@@ -1,6 +1,7 @@
 //! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
 
 pub(crate) mod calls;
+mod contradiction;
 mod drains;
 mod events;
 pub(crate) mod evictions;
@@ -118,6 +119,9 @@ impl<'a> Timeline<'a> {
 
     /// The standing of any statement.
     pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
+        if let Some(resolution) = contradiction::refutation(self.cluster, record, chain) {
+            return Standing::Resolved(resolution);
+        }
         match (record, &statement.object) {
             _ if self.rollouts.is_wait(statement)
                 || self.rollouts.is_of_predecessor(statement)

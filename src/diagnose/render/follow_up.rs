@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::base::kind::Kind;
 use crate::diagnose::command::{command, fit_all};
 use crate::diagnose::finding::Step;
-use crate::diagnose::typed_command::node_of_host;
 use crate::model::cluster::Cluster;
+use crate::model::identity::node_of_host;
 use crate::phrase;
 
 /// The overviews that the text lacks. Empty unless the text shows that kubectl works.

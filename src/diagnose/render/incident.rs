@@ -10,6 +10,7 @@ use crate::diagnose::link::Cascade;
 use crate::diagnose::rank::Rank;
 use crate::diagnose::render::{Reasoned, impact};
 use crate::diagnose::rule::Story;
+use crate::model::identity::Basis;
 use crate::phrase;
 
 pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {
@@ -40,11 +41,12 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.
     let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));
     let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.confidence < Confidence::Certain);
+    let is_guessed = edges.clone().any(|edge| edge.basis == Basis::Guessed);
     Some(Incident {
         root: cascade.root,
         effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
         severity: rank.severity,
-        confidence: if is_unproved { root.confidence.min(Confidence::Likely) } else { root.confidence },
+        confidence: if is_unproved || is_guessed { root.confidence.min(Confidence::Likely) } else { root.confidence },
         headline: root.title.clone(),
         hit: story.hit,
         affected,

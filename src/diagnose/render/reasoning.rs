@@ -54,8 +54,13 @@ fn why_first(first: &Rank, second: &Rank) -> Phrase {
         match first.loss {
             Loss::ControlPlane => phrase!("it may affect the whole cluster", "它可能影响整个集群"),
             Loss::Platform => phrase!("it affects nodes, DNS or the pod network", "它影响节点、DNS 或 Pod 网络"),
+            Loss::Entry => phrase!("it stops a workload that users reach", "它使用户访问的工作负载不可用"),
+            Loss::Dependency => phrase!("it stops a workload that others call", "它使其他工作负载调用的服务不可用"),
+            _ if second.loss == Loss::Unused => {
+                phrase!("the other is idle, or has been failing for over a week", "后者处于闲置状态，或已故障一周以上")
+            }
             Loss::Workload => phrase!("it leaves a workload with no ready pods", "它使某个工作负载没有任何就绪的 Pod"),
-            Loss::Capacity | Loss::Unknown => phrase!("its objects are visibly unhealthy", "相关对象的状态显示已受影响"),
+            Loss::Capacity | Loss::Unknown | Loss::Unused => phrase!("its objects are visibly unhealthy", "相关对象的状态显示已受影响"),
         }
     } else if first.is_fresh != second.is_fresh {
         phrase!("the other incident's objects are more than a week old", "后者涉及的对象已存在一周以上")

@@ -12,7 +12,11 @@ use crate::diagnose::{definition, rule, rule_with_id};
 impl Candidate {
     /// The finding with its sentences.
     pub(crate) fn finding(&self) -> Finding {
-        let mut title = self.title.phrase();
+        self.finding_titled(&self.title)
+    }
+
+    pub(super) fn finding_titled(&self, title: &Wording) -> Finding {
+        let mut title = title.phrase();
         trim_end(&mut title);
         Finding {
             rule: self.id.to_owned(),
@@ -31,7 +35,7 @@ impl Candidate {
     /// A certain symptom is not a proved cause. A likely cause counts if the text shows the exact change that fixes it.
     fn is_conclusive(&self) -> bool {
         let has_change = self.fix_commands.is_some() || !self.evidence.edits().is_empty();
-        let is_symptom = self.depth < Depth::Cause || self.is_vague() || self.rule.is_some_and(|it| it.is_symptom);
+        let is_symptom = self.depth < Depth::Cause || self.is_vague() || self.is_symptom();
         let is_certain_cause = self.confidence == Confidence::Certain && !is_symptom;
         !self.fix.is_empty() && (is_certain_cause || has_change && self.confidence > Confidence::Possible)
     }

@@ -2,19 +2,21 @@
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::collect::from_messages;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::Input;
 use crate::diagnose::rule::{Link, Story};
-use crate::diagnose::{definition, diagnose, rule_with_id};
+use crate::diagnose::{diagnose, link, rule_with_id};
 use crate::model::cluster::Cluster;
 
 /// The released form of a rule's definition.
 macro_rules! publish {
     ($id:expr, $definition:expr) => {{
         use $crate::diagnose::render::single_rule::{because, findings, links, story};
+        use $crate::diagnose::rule::effects_of;
         const ID: &str = $id;
-        const LINKS: [$crate::diagnose::rule::Link; $definition.explains.len()] =
-            links($definition.explains, |cluster, cause, effect| because(ID, cluster, cause, effect));
+        const LINKS: [$crate::diagnose::rule::Link; effects_of(ID).len()] =
+            links(effects_of(ID), |cluster, cause, effect| because(ID, cluster, cause, effect));
         $crate::diagnose::rule::Rule {
             id: ID,
             summary: $definition.summary,
@@ -29,11 +31,11 @@ macro_rules! publish {
 pub(crate) use publish;
 
 #[expect(clippy::indexing_slicing, reason = "evaluated at compile time")]
-pub(crate) const fn links<const COUNT: usize>(own: &[definition::Link], because: crate::diagnose::rule::Because) -> [Link; COUNT] {
+pub(crate) const fn links<const COUNT: usize>(effects: &[&'static str], because: crate::diagnose::rule::Because) -> [Link; COUNT] {
     let mut links = [Link { effect: "", because }; COUNT];
     let mut at = 0;
     while at < COUNT {
-        links[at].effect = own[at].effect;
+        links[at].effect = effects[at];
         at += 1;
     }
     links
@@ -46,12 +48,21 @@ pub(crate) fn findings(id: &str, cluster: &Cluster) -> Vec<Finding> {
     }
 }
 
-/// The id of the effect selects the link.
+/// Why a finding of the rule with this id explains another finding.
 pub(crate) fn because(id: &str, cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let (cause, effect) = (Candidate::from(cause), Candidate::from(effect));
-    let mut links = rule_with_id(id)?.explains.iter().filter(|link| effect.id.is_empty() || link.effect == effect.id);
     let input = Input::read(cluster);
-    links.find_map(|link| (link.because)(&input, &cause, &effect)).map(|it| it.phrase())
+    link::because(&input, candidate(&input, id, cause), candidate(&input, &effect.rule, effect)).map(|because| because.phrase())
+}
+
+/// Restores what a finding has lost of its candidate.
+fn candidate(input: &Input<'_>, id: &str, finding: &Finding) -> Candidate {
+    let mut candidate = Candidate::from(finding);
+    candidate.messages = input.quoted_by(&candidate);
+    if let Some(rule) = rule_with_id(id) {
+        let call = rule.candidates(input).find(|own| own.subject == finding.subject).and_then(|own| own.call);
+        return Candidate { id: rule.id, rule: Some(rule), depth: rule.depth, call, ..candidate };
+    }
+    from_messages::candidates(input).find(|own| own.id == id && own.subject == finding.subject).unwrap_or(candidate)
 }
 
 pub(crate) fn story(id: &str, cluster: &Cluster, root: &Finding) -> Story {

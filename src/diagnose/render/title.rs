@@ -3,12 +3,13 @@
 use crate::base::i18n::Phrase;
 use crate::phrase;
 
-/// Prefixes the title with its subject; `who` is empty if the subject is unknown.
-pub(super) fn with_subject(title: Phrase, who: &Phrase, is_harmless: bool) -> Phrase {
+/// Prefixes the title with its subject; `who` is empty if the subject is unknown. A container often has the name of its
+/// workload, so that name in the title does not stand for a pod.
+pub(super) fn with_subject(title: Phrase, who: &Phrase, is_pod: bool, is_harmless: bool) -> Phrase {
     // The titles of harmless entries begin with that word.
     let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| is_harmless);
     match harmless {
-        _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => {
+        _ if who.en.is_empty() || !is_pod && title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => {
             Phrase { en: capitalize(title.en), zh: title.zh }
         }
         Some((en, zh)) => {

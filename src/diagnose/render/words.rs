@@ -8,11 +8,14 @@ use crate::diagnose::wording::{Joint, Noun, Values, Wording};
 use crate::model::object_ref::{NAME, NODE, POD};
 use crate::phrase;
 
+const POD_NOUNS: [&str; 4] = ["The pod ", "the pod ", "Pod ", "pod "];
+
 impl Wording {
     pub(crate) fn phrase(&self) -> Phrase {
         match self {
             Self::Empty => Phrase::default(),
             Self::Value(value) => Phrase::untranslated(value),
+            Self::Object(words) => words.phrase(),
             Self::Unknown(noun) => Phrase { en: noun.english("").to_owned(), zh: noun.chinese("").to_owned() },
             Self::Template(templates, values) => {
                 let (Phrase { en, zh }, known) = without_unknown_names(*templates, values);
@@ -38,7 +41,9 @@ impl Wording {
                     Joint::Reason => with_reason(first, &second),
                 }
             }
-            Self::About { title, who, is_harmless } => with_subject(title.phrase(), &who.phrase(), *is_harmless),
+            Self::About { title, who, is_harmless } => {
+                with_subject(title.phrase(), &who.phrase(), matches!(**who, Self::Object(_)), *is_harmless)
+            }
             Self::Finished(phrase) => phrase.clone(),
         }
     }
@@ -58,6 +63,12 @@ fn without_unknown_names([en, zh]: [&str; 2], values: &Values) -> (Phrase, Vec<(
     let mut templates = Phrase { en: en.to_owned(), zh: zh.to_owned() };
     let mut known = Vec::new();
     for (slot, value) in values {
+        if matches!(value, Wording::Object(_)) {
+            let slot = format!("{{{slot}}}");
+            for with_noun in POD_NOUNS.map(|noun| format!("{noun}{slot}")) {
+                templates = Phrase { en: templates.en.replace(&with_noun, &slot), zh: templates.zh.replace(&with_noun, &slot) };
+            }
+        }
         if let Wording::Unknown(noun) = value {
             let slot = format!("{{{slot}}}");
             templates = Phrase { en: noun.replace(&templates.en, &slot, false), zh: noun.replace(&templates.zh, &slot, true) };
@@ -72,7 +83,7 @@ impl Noun {
     /// `Node {node} is down` → `A node is down`, `pods on {node}` → `pods on the node`. Code keeps a placeholder for the user to fill in.
     fn replace(self, template: &str, slot: &str, is_chinese: bool) -> String {
         let (placeholder, own_nouns): (_, &[&str]) = match self {
-            Self::Pod => (POD, &["The pod ", "the pod ", "Pod ", "pod "]),
+            Self::Pod => (POD, &POD_NOUNS),
             Self::Node => (NODE, &["The node ", "the node ", "Node ", "node ", "节点 "]),
             Self::Other => (NAME, &[]),
         };

@@ -9,11 +9,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
+    phases: &[Phase::Run],
     site: &[Site::ApiServer],
     tags: &[Tag::BlocksApi],
     check,
     explains: &[
-        Link::new("readiness-failing", crate::diagnose::families::causal_links::same_pods),
         Link::new("apiserver-down", crate::diagnose::families::causal_links::no_server),
         Link::new("apiserver-unavailable", crate::diagnose::families::causal_links::no_server),
     ],

@@ -12,7 +12,6 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::ApiServer, Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("apiserver-crashloop", SAME)],
     ..Rule::DEFAULT
 };
 
@@ -36,8 +35,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .run(command!("kubectl get pods -n kube-system -l component=etcd -o wide").suggest(say!(shows_etcd_members))),
     )
 }
-
-const SAME: Because = |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_shows_failed));
 
 /// Fewer lines than this are normal during startup.
 const MIN_LINES: u64 = 3;

@@ -5,7 +5,6 @@ en:
   fix: Restore etcd at the address in that log line. The API server then recovers automatically.
   shows_member_running: whether a member is running there, and which members the API server uses
   shows_etcd_members: the etcd members, queried through another API server
-  log_shows_failed: the log shows failed connections to etcd
 zh:
   summary: API 服务器连不上它的 etcd。
   title: '{who} 连不上 etcd'
@@ -13,4 +12,3 @@ zh:
   fix: 先修复该行地址上的 etcd；API 服务器随后会自行启动。
   shows_member_running: 那里有成员在运行吗？API 服务器用的是哪些？
   shows_etcd_members: 通过其他 API 服务器查看各成员
-  log_shows_failed: 日志显示连接 etcd 失败

@@ -8,10 +8,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs -n kube-system kube-apiserver-… --previous",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     site: &[Site::ApiServer],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("apiserver-crashloop", SAME)],
     ..Rule::DEFAULT
 };
 
@@ -35,6 +35,3 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         ),
     )
 }
-
-const SAME: Because =
-    |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_reports_missing));

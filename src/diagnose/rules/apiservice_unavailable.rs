@@ -111,6 +111,7 @@ fn finding(it: &Other) -> Option<Candidate> {
         Candidate::warning(say!(title_api_unavailable, name, reason))
             .about(&it.id)
             .also(vec![ObjectRef::namespaced(Kind::Service, namespace, service)])
+            .calls(&it.id, &ObjectRef::namespaced(Kind::Service, namespace, service))
             .why(cause.then(&effect()))
             .fix(if reason == "ServiceNotFound" { say!(fix_delete_apiservice) } else { say!(fix_restore_pods, service) })
             .run(command!("kubectl get pods,svc,endpointslices -n {namespace} -o wide", namespace).suggest(say!(shows_ready_pods, service)))

@@ -14,7 +14,6 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Network],
     check,
-    explains: &[Link::new("readiness-failing", SAME)],
     ..Rule::DEFAULT
 };
 
@@ -46,11 +45,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let spans: Vec<Span> = facts.map(|it| it.span).collect();
     vec![finding(subject, Vec::new(), Confidence::Likely, first.span, &spans, None)]
 }
-
-const SAME: Because = |_, cause, effect| {
-    let same = effect.subject == cause.subject || cause.also.contains(&effect.subject);
-    same.then(|| say!(readiness_probe_checks))
-};
 
 fn says(event: &&Event) -> bool {
     event.reason == "Unhealthy" && Said::BgpDown.is_in(&event.message)

@@ -1,6 +1,5 @@
 en:
   summary: Calico nodes are not exchanging routes.
-  readiness_probe_checks: its readiness probe checks the BGP sessions
   note_calico_node: calico-node's message
   note_same_error: the same error on another node
   title: '{name}: BGP sessions with other nodes are down'
@@ -11,7 +10,6 @@ en:
   shows_bird_log: BIRD's log
 zh:
   summary: Calico 节点之间没有交换路由。
-  readiness_probe_checks: 它的就绪探针检查的正是这一点
   note_calico_node: calico-node 报告的原因
   note_same_error: 另一个节点上也是如此
   title: '{name}：与其他节点的 BGP 会话未建立'

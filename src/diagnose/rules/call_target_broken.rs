@@ -18,15 +18,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Service],
     check,
-    explains: &[
-        Link::new("host-unknown", SAME_WORKLOAD),
-        Link::new("connection-refused", SAME_WORKLOAD),
-        Link::new("log-refused-joined", SAME_WORKLOAD),
-        Link::new("crashloop", SAME_WORKLOAD),
-        Link::new("init-blocking", SAME_WORKLOAD),
-        Link::new("readiness-failing", SAME_WORKLOAD),
-        Link::new("running-not-ready", SAME_WORKLOAD),
-    ],
+    explains: &[Link::new("host-unknown", SAME_WORKLOAD), Link::new("connection-refused", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 
@@ -130,7 +122,11 @@ fn of_name(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candida
 }
 
 fn draft(title: Wording, caller: &ObjectRef, wanted: &ObjectRef) -> Draft {
-    Candidate::warning(title).about(caller).why(say!(why_hostname_must, name = wanted.name)).run(list(wanted, say!(existing_services)))
+    Candidate::warning(title)
+        .about(caller)
+        .calls(caller, wanted)
+        .why(say!(why_hostname_must, name = wanted.name))
+        .run(list(wanted, say!(existing_services)))
 }
 
 fn of_port(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candidate> {
@@ -157,6 +153,7 @@ fn of_port(cluster: &Cluster, caller: &Spec, link: &Reference) -> Option<Candida
     Some(
         Candidate::warning(title)
             .about(&caller.id)
+            .calls(&caller.id, &service.id)
             .also(vec![service.id.clone()])
             .why(say!(why_service_accepts))
             .fix(say!(fix_use_port, port))

@@ -6,7 +6,6 @@ mod pairs;
 use self::difference::{Difference, Field};
 use self::pairs::Pair;
 use crate::base::strings::truncate;
-use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_claim_misses_volume as texts;
@@ -18,19 +17,12 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Storage],
     check: |input| pairs::mismatched(input).iter().filter_map(finding).collect(),
-    explains: &[
-        Link::new("pvc-pending", SAME_CLAIM),
-        Link::new("pvc-pending-no-class", SAME_CLAIM),
-        Link::new("pvc-pending-class-missing", SAME_CLAIM),
-        Link::new("pvc-unbound", USES_CLAIM),
-        Link::new("sched-no-event", USES_CLAIM),
-    ],
+    explains: &[Link::new("pvc-pending-no-class", SAME_CLAIM), Link::new("pvc-pending-class-missing", SAME_CLAIM)],
     ..Rule::DEFAULT
 };
 
 const SAME_CLAIM: Because =
     |_, cause, effect| (cause.severity > Severity::Info && cause.subject == effect.subject).then(|| say!(claim_not_match));
-const USES_CLAIM: Because = |cluster, cause, effect| same_claim(cluster, cause, effect).filter(|_| cause.severity > Severity::Info);
 
 fn finding(pair: &Pair<'_>) -> Option<Candidate> {
     let Pair { claim, volume, .. } = *pair;

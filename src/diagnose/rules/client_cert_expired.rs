@@ -11,8 +11,8 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs -n kube-system kube-apiserver-…",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     check,
-    explains: &[Link::new("node-not-ready", SAME), Link::new("node-unknown-lost-heartbeat", SAME)],
     ..Rule::DEFAULT
 };
 
@@ -53,8 +53,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     }
     found
 }
-
-const SAME: Because = |_, cause, effect| (cause.subject == effect.subject).then(|| say!(kubelet_expired_certificate));
 
 /// The only node that is not Ready, if that began after `instant`.
 fn silent_since(cluster: &Cluster, instant: Option<Stamp>) -> Option<&Node> {

@@ -10,14 +10,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
+    is_symptom: true,
     site: &[Site::Network],
     check,
-    explains: &[
-        Link::new("crashloop", itself),
-        Link::new("image-pull", itself),
-        Link::new("config-error", itself),
-        Link::new("pod-sandbox-failed", its_pods),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -27,16 +22,6 @@ const GRACE_SECS: i64 = 120;
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A node that is NotReady because of it has a finding of its own.
     input.nodes.values().filter(|node| node_trouble(input, node).is_none()).filter_map(|node| finding(input, node)).collect()
-}
-
-fn itself(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let same = effect.subject == cause.subject || effect.also.contains(&cause.subject);
-    same.then(|| say!(pod_failing_agent))
-}
-
-fn its_pods(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let all = effect.objects().all(|pod| cause.also.contains(pod));
-    all.then(|| say!(pod_node_failing))
 }
 
 fn stuck(pod: &&Pod) -> bool {

@@ -1,7 +1,5 @@
 en:
   summary: A node's network agent is failing, so pods cannot start there.
-  pod_failing_agent: this pod is the failing agent
-  pod_node_failing: the pod is on the node with the failing network agent
   note_network_agent: the network agent on {name}
   note_pod_stuck: a pod stuck on that node
   title: The network agent on node {name} is failing, so {n} ‹pod|pods› cannot start there
@@ -11,8 +9,6 @@ en:
   shows_network_plugin: the network plugin's error
 zh:
   summary: 节点的网络代理失败，其上的 Pod 无法启动。
-  pod_failing_agent: 它就是该网络代理
-  pod_node_failing: 该 Pod 所在节点的网络代理失败
   note_network_agent: '{name} 的网络代理'
   note_pod_stuck: 在该节点上等待的 Pod
   title: 节点 {name} 的网络代理失败，其上有 {n} 个 Pod 无法启动

@@ -14,6 +14,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes; kubectl get pods -A",
     depth: Depth::Cause,
+    phases: &[Phase::Sandbox, Phase::Run],
     site: &[Site::Network],
     check,
     explains: &[
@@ -21,8 +22,6 @@ pub(super) const RULE: Rule = Rule {
         Link::new("coredns-pending-no-cni", NETWORK),
         Link::new("coredns-not-ready", NETWORK),
         Link::new("pod-sandbox-failed", NETWORK),
-        Link::new("pod-held-up", OWN_PODS),
-        Link::new("crashloop", OWN_PODS),
     ],
     ..Rule::DEFAULT
 };
@@ -65,7 +64,6 @@ fn cluster_range() -> Suggestion {
 /// Fewer workloads may lack a sandbox for reasons of their own.
 const MIN_WORKLOADS: usize = 3;
 
-const OWN_PODS: Because = |_, cause, effect| cause.also.contains(&effect.subject).then(|| say!(pods_get_no));
 const NETWORK: Because = |_, _, _| Some(say!(pods_get_no));
 
 fn finding(cluster: &Cluster) -> Option<Candidate> {

@@ -2,7 +2,7 @@
 
 use crate::base::span::Seen;
 use crate::catalogue::container_start::{Setback, setback};
-use crate::diagnose::families::termination::{share_object, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::rules_config_error as texts;
@@ -14,12 +14,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::Failure,
+    phases: &[Phase::Configure],
     site: &[Site::Kubelet, Site::Config],
     check: |input| groups(input, waiting).iter().map(|it| finding(input, it)).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
-        cause, effect
-    )
-    .then(|| say!(new_pods_cannot)))],
     ..Rule::DEFAULT
 };
 

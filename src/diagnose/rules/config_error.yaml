@@ -1,6 +1,5 @@
 en:
   summary: A container cannot be created from its configuration.
-  new_pods_cannot: its new pods cannot start
   note_status: STATUS is {state}
   note_kubelet_error: the kubelet's error
   runtime_error: the runtime's error
@@ -15,7 +14,6 @@ en:
   title_pods_cannot: '{n} pods of {workload} cannot be started: {state}'
 zh:
   summary: 无法按配置创建容器。
-  new_pods_cannot: 它的新 Pod 无法启动
   note_status: STATUS 为 {state}
   note_kubelet_error: kubelet 报告的原因
   runtime_error: 容器运行时报告的原因

@@ -1,6 +1,6 @@
 //! CoreDNS exits because it forwards queries to itself, as its log says.
 
-use crate::diagnose::families::dns::{is_server, servers};
+use crate::diagnose::families::dns::servers;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_loop as texts;
 use crate::model::log_fact::LogFact;
@@ -11,9 +11,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs -n kube-system -l k8s-app=kube-dns",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     site: &[Site::Dns],
     check,
-    explains: &[Link::new("coredns-not-ready", DOWN), Link::new("crashloop", is_server), Link::new("readiness-failing", is_server)],
+    explains: &[Link::new("coredns-not-ready", DOWN)],
     ..Rule::DEFAULT
 };
 

@@ -1,9 +1,10 @@
 //! No DNS pod is ready: no pod can resolve a name.
 
-use crate::diagnose::families::dns::{all_down, is_server, may_miss_it, misses_it, no_nodes};
+use crate::diagnose::families::dns::{all_down, may_miss_it, misses_it, no_nodes};
 use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_not_ready as texts;
+use crate::model::identity::is_dns_service;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pod_reason};
 
@@ -11,18 +12,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
+    is_symptom: true,
     site: &[Site::Dns],
     check,
-    explains: &[
-        Link::new("crashloop", misses_it),
-        Link::new("readiness-failing", misses_it),
-        Link::new("running-not-ready", may_miss_it),
-        Link::new("dns-no-answer", misses_it),
-        Link::new("image-pull", is_server),
-        Link::new("config-error", is_server),
-        Link::new("pod-sandbox-failed", is_server),
-        Link::new("sched-no-event", waits_alone),
-    ],
+    explains: &[Link::new("readiness-failing", misses_it), Link::new("running-not-ready", may_miss_it)],
     ..Rule::DEFAULT
 };
 
@@ -35,13 +28,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     finding(input, &pods).into_iter().collect()
 }
 
-/// Only the DNS pods wait, and the text does not say why: then the missing DNS is the better headline.
-fn waits_alone(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let dns = |id: &ObjectRef| *id == cause.subject || cause.also.contains(id);
-    let alone = !no_nodes(input) && effect.objects().all(dns);
-    alone.then(|| say!(dns_pods))
-}
-
 fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
     let (first, rest) = pods.split_first()?;
     let name = first.id.name.as_str();
@@ -49,10 +35,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
     for pod in rest {
         evidence = evidence.and(pod_line(pod), say!(note_also_not));
     }
-    let endpoints = cluster
-        .others
-        .values()
-        .find(|it| it.id.kind == crate::base::kind::Kind::Endpoints && it.id.name == "kube-dns" && it.id.namespace == first.id.namespace);
+    let endpoints = cluster.others_of(&Kind::Endpoints).find(|endpoints| is_dns_service(cluster, &endpoints.service_behind()));
     if let Some(cell) = endpoints.and_then(|it| it.column("summary.endpoints")).filter(|it| matches!(it.value.as_str(), "" | "<none>")) {
         evidence = evidence.and(cell.span, say!(note_dns_service));
     }

@@ -1,6 +1,5 @@
 en:
   summary: No cluster DNS pod is ready.
-  dns_pods: these are the DNS pods
   note_not_ready: not ready
   note_also_not: also not ready
   note_dns_service: so the DNS Service has no endpoints
@@ -19,7 +18,6 @@ en:
   why: No DNS pod is ready ({n} listed), so pods cannot resolve Service names or external names. Applications fail with "no such host", "EAI_AGAIN" or timeouts.
 zh:
   summary: 集群 DNS 的 Pod 全部未就绪。
-  dns_pods: 这些就是集群 DNS 的 Pod
   note_not_ready: 未就绪
   note_also_not: 同样未就绪
   note_dns_service: 因此 DNS 的 Service 没有端点

@@ -13,12 +13,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -A",
     depth: Depth::Cause,
+    phases: &[Phase::Schedule, Phase::Sandbox],
     site: &[Site::Dns],
     check,
-    explains: &[
-        Link::new("sched-untolerated-taint", crate::diagnose::families::dns::is_server),
-        Link::new("sched-no-event", crate::diagnose::families::dns::is_server),
-    ],
+    explains: &[Link::new("sched-untolerated-taint", crate::diagnose::families::dns::is_server)],
     ..Rule::DEFAULT
 };
 

@@ -8,13 +8,12 @@ use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::last_run::probe_in_time;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::families::termination::{exit_code_meaning, fix_for_log, out_of_memory, share_object, shorten_message};
+use crate::diagnose::families::termination::{exit_code_meaning, fix_for_log, out_of_memory, shorten_message};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_crashloop as texts;
-use crate::model::component::Role;
 use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::pod::Container;
 use crate::model::query::pods::{pod_reason, pod_status};
@@ -24,6 +23,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
+    phases: &[Phase::Run],
     restates: &[
         "container-program-missing",
         "container-argument-as-program",
@@ -34,10 +34,6 @@ pub(super) const RULE: Rule = Rule {
     ],
     site: &[Site::Pod],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("coredns-not-ready", network_agent),
-        Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(cause, effect).then(|| say!(new_pods_keep)))
-    ],
     ..Rule::DEFAULT
 };
 
@@ -100,16 +96,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(input, pod).is_some_and(is_old);
     let pods = input.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(input, pod));
     groups_by(pods.filter(|pod| !input.is_replaced(pod)).collect(), alike).iter().map(|group| finding(input, group)).collect()
-}
-
-/// DNS cannot start, because the network agent fails on every node that the text shows.
-fn network_agent(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let fails = |pod: &Pod| cause.objects().any(|id| *id == pod.id);
-    let product = input.pods.get(&cause.subject)?.component.as_ref().filter(|it| it.role == Role::Cni)?.product.as_str();
-    let all =
-        input.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Cni && it.product == product)).all(fails);
-    let starting = matches!(pod_reason(input.pods.get(&effect.subject)?), "ContainerCreating" | "Pending" | "Unknown");
-    (all && starting).then(|| say!(pods_depend_network))
 }
 
 /// The container that fails: one that waits or has exited, init containers first.

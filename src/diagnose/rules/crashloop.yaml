@@ -1,7 +1,5 @@
 en:
   summary: A container is crash-looping or has exited with an error.
-  new_pods_keep: its new pods keep crashing
-  pods_depend_network: its pods depend on these network agents, which are all failing
   note_kubelet_message: the kubelet's message
   why_container_exited: The container exited with an error, and no other pod of this workload is running or has completed.
   why_init_container: An init container is failing, so the main containers cannot start.
@@ -54,8 +52,6 @@ zh:
   why_probe_in_time: 它运行了 {secs} 秒，与{probe}判定失败所需的时间相当，因此很可能是被 kubelet 停止的。
   fix_probe_in_time: 查看该 Pod 是否有 `Unhealthy` 事件。检查探针的路径和端口，以及程序是否需要更长的启动时间。
   summary: 容器反复退出，或出错退出。
-  new_pods_keep: 它的新 Pod 反复崩溃
-  pods_depend_network: DNS 的 Pod 需要这些代理建立的网络，而代理全部失败
   note_kubelet_message: kubelet 报告的原因
   why_container_exited: 它出错退出，也没有同一工作负载的其他 Pod 在运行或已完成。
   why_init_container: 主容器要等待 Init 容器，而其中一个失败了。

@@ -12,9 +12,6 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Storage],
     check: |input| mount_problems(input, MountProblem::NoDriver).iter().map(finding).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
-    ],
     ..Rule::DEFAULT
 };
 

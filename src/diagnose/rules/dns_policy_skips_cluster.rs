@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Dns],
     check,
-    explains: &[Link::new("host-unknown", SAME_WORKLOAD), Link::new("crashloop", SAME_WORKLOAD), Link::new("init-blocking", SAME_WORKLOAD)],
+    explains: &[Link::new("host-unknown", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("etcd-crashloop", SAME), Link::new("x509-expired", ASKS), Link::new("apiserver-etcd-refused", ASKS)],
+    explains: &[Link::new("x509-expired", ASKS), Link::new("apiserver-etcd-refused", ASKS)],
     ..Rule::DEFAULT
 };
 
@@ -42,9 +42,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .run(command!("kubectl get pods -n kube-system -l component=etcd -o wide").suggest(say!(shows_members_ready))),
     )
 }
-
-const SAME: Because =
-    |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_shows_rejected));
 
 const ASKS: Because = |input, _, effect| {
     let quoted = |at| effect.evidence.iter().any(|it| it.span == at);

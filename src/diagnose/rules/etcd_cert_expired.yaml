@@ -6,7 +6,6 @@ en:
   fix: Renew the rejected certificate. Run `kubeadm certs renew all` and restart the static pods, one control-plane node at a time. If no certificate has expired, compare the issuers with /etc/kubernetes/pki/etcd/ca.crt.
   shows_each_member: 'on each member: the validity dates and issuers'
   shows_members_ready: which members are ready
-  log_shows_rejected: the log shows rejected certificates
   certificate_used_connections: this certificate is used on connections to etcd on port 2379
 zh:
   summary: etcd 与其他成员或客户端之间的证书被拒绝。
@@ -16,5 +15,4 @@ zh:
   fix: 续期被拒绝的证书。在每个控制平面节点上执行 `kubeadm certs renew all`，再逐个节点重启静态 Pod。若证书没有过期，则核对签发者与 /etc/kubernetes/pki/etcd/ca.crt。
   shows_each_member: 各成员证书的日期与签发者
   shows_members_ready: 哪些成员就绪
-  log_shows_rejected: 日志显示证书被拒绝
   certificate_used_connections: 连接 etcd 的 2379 端口时使用的正是这个证书

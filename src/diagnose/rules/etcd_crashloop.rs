@@ -12,16 +12,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
+    phases: &[Phase::Run],
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[
-        Link::new("readiness-failing", crate::diagnose::families::causal_links::same_pods),
-        Link::new("etcd-quorum-lost", COUNTED),
-        Link::new("etcd-quorum-at-risk", COUNTED),
-        Link::new("apiserver-crashloop", LOCAL),
-        Link::new("apiserver-etcd-unreachable", LOCAL),
-    ],
+    explains: &[Link::new("apiserver-crashloop", LOCAL), Link::new("apiserver-etcd-unreachable", LOCAL)],
     ..Rule::DEFAULT
 };
 
@@ -48,8 +43,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     }
     found
 }
-
-const COUNTED: Because = |_, _, _| Some(say!(one_members_down));
 
 const LOCAL: Because = |cluster, cause, effect| {
     // An API server that uses only its local member exits with it.

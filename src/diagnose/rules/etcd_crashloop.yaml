@@ -6,7 +6,6 @@ en:
   fix: The disk holding /var/lib/etcd is full. Free up space (old images, logs, backups), but never delete etcd's own files. etcd then restarts automatically.
   why_common_cause: A common cause is a full disk under /var/lib/etcd.
   shows: whether the disk is full
-  one_members_down: this is one of the members that are down
   api_server_node: the API server on that node uses this etcd member
 zh:
   summary: 某个 etcd Pod 未就绪。
@@ -16,5 +15,4 @@ zh:
   fix: /var/lib/etcd 所在的磁盘已满。清理该磁盘（旧镜像、日志、备份），切勿删除 etcd 自身的文件；之后它会自行启动。
   why_common_cause: 常见原因是 /var/lib/etcd 所在的磁盘已满。
   shows: 它的磁盘满了吗？
-  one_members_down: 它就是失效成员之一
   api_server_node: 该节点的 API 服务器使用这个 etcd 成员

@@ -12,7 +12,6 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("etcd-crashloop", SAME)],
     ..Rule::DEFAULT
 };
 
@@ -41,5 +40,3 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             ),
     )
 }
-
-const SAME: Because = |cluster, cause, effect| log_findings::is_about_pod(cluster, cause, &effect.subject).then(|| say!(log_shows_member));

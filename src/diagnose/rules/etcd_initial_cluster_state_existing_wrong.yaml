@@ -8,7 +8,6 @@ en:
   last_resort_replace_member: 'If they do, replace the member as your distribution documents: it must be registered with `etcdctl member add`, and start without its old data and with `--initial-cluster-state=existing`.'
   shows_healthy_member: a healthy member to run etcdctl on
   shows_member_flags: the member's flags, and any leftover data
-  log_shows_member: the log shows that the member does not belong to the cluster
 zh:
   summary: 某个 etcd 成员无法加入集群。
   title_removed_etcd: '{who} 已被移出 etcd 集群，却仍在启动'
@@ -19,4 +18,3 @@ zh:
   last_resort_replace_member: 如果满足，按所用发行版的文档替换该成员：它需要用 `etcdctl member add` 登记，不带旧数据，并以 `--initial-cluster-state=existing` 启动。
   shows_healthy_member: 可执行 etcdctl 的健康成员
   shows_member_flags: 它的启动参数，以及是否有旧数据
-  log_shows_member: 日志显示该成员不属于该集群

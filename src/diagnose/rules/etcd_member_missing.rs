@@ -3,7 +3,7 @@
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_member_missing as texts;
-use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::model::identity::{is_same_host, node_of_host};
 use crate::model::query::pods::{list_names, pod_line};
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
@@ -23,7 +23,6 @@ pub(super) const RULE: Rule = Rule {
             (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-")).then(|| say!(because_api_server))
         }),
         Link::new("etcd-quorum-at-risk", |_, _, _| Some(say!(because_missing_member))),
-        Link::new("etcd-quorum-lost", |_, _, _| Some(say!(because_missing_member))),
     ],
     story,
     ..Rule::DEFAULT

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     is_symptom: true,
     site: &[Site::Etcd],
-    tags: &[Tag::BlocksApi],
+    tags: &[Tag::BlocksApi, Tag::CountsEtcdMembers],
     check,
     explains: &[
         Link::new("apiserver-crashloop", |_, _, _| Some(say!(because_api_server))),

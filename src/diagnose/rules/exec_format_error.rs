@@ -2,7 +2,6 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::log_findings::is_from_pod;
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_exec_format_error as texts;
 use crate::model::query::pods::pod_line;
@@ -14,7 +13,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods![Link::new("crashloop", CPU), Link::new("deploy-rollout-stuck", CPU)],
     ..Rule::DEFAULT
 };
 
@@ -34,8 +32,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let pods = input.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && error_line(input, pod).is_some()).collect();
     groups_by(pods, any_status).iter().filter_map(|group| finding(input, group)).collect()
 }
-
-const CPU: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(binary_cannot_executed));
 
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;

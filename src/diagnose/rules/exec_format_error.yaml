@@ -1,6 +1,5 @@
 en:
   summary: A container's binary cannot run on its node (exec format error).
-  binary_cannot_executed: its binary cannot be executed
   why_image_built: The image was built for a different architecture (for example, built on an arm64 laptop and run on amd64 nodes), or its entrypoint is a script without a `#!` line.
   why_node_architecture: The node's architecture is {arch}.
   title_cannot_run: '{name} cannot run on its node: exec format error'
@@ -10,7 +9,6 @@ en:
   shows_pod_node: the pod's node and image
 zh:
   summary: 程序无法在该节点的 CPU 上运行（exec format error）。
-  binary_cannot_executed: 它的程序无法启动
   why_image_built: 镜像是为其他架构构建的（例如在 arm64 笔记本上构建、节点是 amd64），或入口脚本缺少 `#!` 行。
   why_node_architecture: 它的节点是 {arch}。
   title_cannot_run: '{name} 无法在所在节点上运行：exec format error'

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
-use crate::diagnose::families::termination::{out_of_memory, share_object};
+use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
 use crate::diagnose::read::standing::is_old;
@@ -15,18 +15,12 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get events -A; kubectl describe pod …",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     is_symptom: true,
     site: &[Site::Pod],
     check,
-    explains: &[
-        Link::new("crashloop", |_, cause, effect| share_object(cause, effect).then(|| say!(because))),
-        Link::new("node-unknown-lost-heartbeat", STARVES),
-        Link::new("node-not-ready", STARVES),
-    ],
     ..Rule::DEFAULT
 };
-
-const STARVES: Because = |_, cause, effect| (cause.subject == effect.subject).then(|| say!(because_node_starved));
 
 /// The event or log line of a node without memory. Source: the kubelet's `SystemOOM`, node-problem-detector's `OOMKilling`.
 fn out(input: &Input<'_>, node: &str) -> Option<Span> {

@@ -1,6 +1,5 @@
 en:
   summary: A node ran out of memory and killed containers.
-  because: the node's kernel killed the container to free memory
   note_node_ran: the node ran out of memory
   note_killed_exit: '{name} was killed (exit code 137)'
   title: Node {node} ran out of memory and its kernel killed containers
@@ -8,11 +7,8 @@ en:
   fix: Set memory requests close to actual usage, add missing limits, and reserve memory for the system (`systemReserved`, `kubeReserved`).
   shows_pods_use: which pods use the most memory
   shows_processes_kernel: which processes the kernel killed
-  because_node_starved: a node without free memory can stall or kill its kubelet
 zh:
-  because_node_starved: 节点内存耗尽时，kubelet 可能卡住或被终止
   summary: 节点内存耗尽，终止了容器。
-  because: 节点内核为释放内存而终止了它
   note_node_ran: 节点内存耗尽
   note_killed_exit: '{name} 被终止（退出码 137）'
   title: 节点 {node} 内存耗尽，内核终止了容器

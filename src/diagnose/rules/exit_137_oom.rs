@@ -1,6 +1,6 @@
 //! A container was killed because it ran out of memory.
 
-use crate::diagnose::families::termination::{failing, out_of_memory, share_object};
+use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
@@ -9,21 +9,8 @@ use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
-pub(super) const RULE: Rule = Rule {
-    summary: texts::summary(),
-    needs: "kubectl describe pod …",
-    depth: Depth::Cause,
-    site: &[Site::Pod],
-    check,
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("crashloop", SAME),
-        Link::new("liveness-failing", SAME),
-        Link::new("readiness-failing", SAME),
-        Link::new("restarts-recent", SAME),
-        Link::new("deploy-rollout-stuck", SAME)
-    ],
-    ..Rule::DEFAULT
-};
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary(), needs: "kubectl describe pod …", depth: Depth::Cause, site: &[Site::Pod], check, ..Rule::DEFAULT };
 
 /// Whether it was killed recently enough to matter: a pod that has worked for a while since is left out.
 fn affected(cluster: &Cluster, pod: &Pod) -> bool {
@@ -36,8 +23,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let pods = input.noteworthy_pods().filter(|pod| affected(input, pod)).collect();
     groups_by(pods, any_status).iter().map(|group| finding(input, group)).collect()
 }
-
-const SAME: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(container_being_oom));
 
 fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
     let pod = group.first;

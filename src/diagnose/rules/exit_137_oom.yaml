@@ -1,6 +1,5 @@
 en:
   summary: A container ran out of memory (OOMKilled).
-  container_being_oom: its container is being OOM-killed
   note_pod_restart: the pod and its restart count
   note_container_oomkilled: the container was OOMKilled
   note_container_oomkilled_name: container {name} was OOMKilled
@@ -15,7 +14,6 @@ en:
   shows_limits_last: limits, last state, exit code
 zh:
   summary: 容器因内存不足被终止（OOMKilled）。
-  container_being_oom: 内核因内存不足终止了它
   note_pod_restart: 该 Pod 及其重启次数
   note_container_oomkilled: 容器被 OOMKilled
   note_container_oomkilled_name: 容器 {name} 被 OOMKilled

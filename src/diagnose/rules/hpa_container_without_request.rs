@@ -13,14 +13,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get hpa,deploy -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     site: &[Site::Controllers],
     check,
-    explains: &[Link::new("hpa-unknown-metric", SAME_AUTOSCALER)],
     ..Rule::DEFAULT
 };
-
-const SAME_AUTOSCALER: Because =
-    |_, cause, effect| effect.objects().all(|id| *id == cause.subject).then(|| say!(utilization_calculated_request));
 
 /// A target that is a percentage of the request.
 struct Target<'a> {

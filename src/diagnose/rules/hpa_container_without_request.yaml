@@ -1,6 +1,5 @@
 en:
   summary: An HPA depends on a resource request that its pods do not set.
-  utilization_calculated_request: utilization is calculated from the request
   title: HPA {hpa} scales on {resource} utilization, but container {container} of {workload} has no {resource} request
   why: Utilization is a percentage of the request. Unless a LimitRange supplies one, the metric stays `<unknown>` and the autoscaler cannot scale on it.
   fix: Set `resources.requests.{resource}` in container {container}, or use an `AverageValue` target.
@@ -9,7 +8,6 @@ en:
   note_utilization_target: the utilization target
 zh:
   summary: HPA 需要的 request 没有在 Pod 中设置。
-  utilization_calculated_request: 计算利用率需要 request
   title: HPA {hpa} 按 {resource} 利用率扩缩，但 {workload} 的容器 {container} 没有设置 {resource} request
   why: 利用率是相对于 request 的百分比。除非 LimitRange 提供默认值，否则该指标会一直是 `<unknown>`，HPA 无法据此扩缩。
   fix: 为容器 {container} 设置 `resources.requests.{resource}`，或改用 `AverageValue` 类型的目标。

@@ -2,7 +2,6 @@
 
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::image_pull::{image_to_pull, pull_error};
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_pull as texts;
 use crate::model::event::Event;
@@ -13,12 +12,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::Failure,
+    phases: &[Phase::Pull],
     site: &[Site::Runtime, Site::Registry],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
-        cause, effect
-    )
-    .then(|| say!(new_pods_cannot)))],
     ..Rule::DEFAULT
 };
 

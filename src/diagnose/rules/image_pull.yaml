@@ -1,6 +1,5 @@
 en:
   summary: An image cannot be pulled.
-  new_pods_cannot: its new pods cannot pull their image
   note_status: STATUS is {state}
   note_error_registry: the error from the registry or runtime
   note_reason_given: the reason given by the kubelet
@@ -22,7 +21,6 @@ en:
 zh:
   why_older_revision: 该工作负载较新的 Pod 使用的是另一个镜像，请先修复那个镜像。
   summary: 镜像拉取失败。
-  new_pods_cannot: 它的新 Pod 拉取不到镜像
   note_status: STATUS 为 {state}
   note_error_registry: 镜像仓库或运行时返回的错误
   note_reason_given: kubelet 报告的原因

@@ -13,9 +13,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "manifests; kubectl describe ingress …",
     depth: Depth::Cause,
+    phases: &[Phase::Expose],
     site: &[Site::Entry, Site::Service],
     check,
-    explains: &[Link::new("ingress-no-address", crate::diagnose::families::service_links::link_same_ingress)],
     ..Rule::DEFAULT
 };
 

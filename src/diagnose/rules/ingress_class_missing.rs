@@ -8,9 +8,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get ingress,ingressclass -A",
     depth: Depth::Cause,
+    phases: &[Phase::Expose],
     site: &[Site::Entry],
     check,
-    explains: &[Link::new("ingress-no-address", crate::diagnose::families::service_links::link_same_ingress)],
     ..Rule::DEFAULT
 };
 

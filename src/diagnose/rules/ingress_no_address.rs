@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get ingress -A; kubectl describe ingress …",
     depth: Depth::Cause,
+    phases: &[Phase::Expose],
     is_symptom: true,
     site: &[Site::Entry],
     check,

@@ -1,26 +1,16 @@
 //! A pod waits for an init container that does not finish.
 
 use crate::base::span::Seen;
+use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::duration::duration;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_init_blocking as texts;
 use crate::model::pod::Container;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
-pub(super) const RULE: Rule = Rule {
-    summary: texts::summary(),
-    needs: "kubectl get pods",
-    depth: Depth::State,
-    site: &[Site::Pod],
-    check,
-    explains: crate::diagnose::families::causal_links::of_pods![Link::new("deploy-rollout-stuck", |_, cause, effect| share_object(
-        cause, effect
-    )
-    .then(|| say!(new_pods_stuck)))],
-    ..Rule::DEFAULT
-};
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, site: &[Site::Pod], check, ..Rule::DEFAULT };
 
 /// Downloads and migrations take minutes; after that it is more likely waiting.
 const LONG_SECS: i64 = 300;
@@ -66,20 +56,23 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {
         None => say!(why_init_containers),
     };
     let which = at.map_or_else(|| command!(" --all-containers --ignore-errors"), |it| command!(" -c {name}", name = it.name));
-    Some(
-        Candidate::with_severity(
-            if missing.is_some() { Severity::Critical } else { Severity::Warning },
-            group.one_or_several(say!(title_waiting, name, time = duration(minutes * 60), done, all), |n, workload| {
-                say!(title_pods_waiting, n, workload, done, all)
-            }),
-        )
-        .confidence(if missing.is_some() { Confidence::Likely } else { Confidence::Certain })
-        .about(&pod.id)
-        .also(group.also())
-        .why(why)
-        .fix(say!(fix))
-        .run(command!("kubectl logs{of} {name}{which} --tail=20", of, name, which).suggest(say!(shows_init_container)))
-        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_init_containers)))
-        .proof(evidence),
+    let call = at.and_then(awaited_service).map(|(host, _)| {
+        let service = ObjectRef { kind: Kind::Service, namespace: pod.id.namespace.clone(), name: host.to_owned() };
+        FailingCall { from: pod.id.clone(), to: vec![service] }
+    });
+    let found = Candidate::with_severity(
+        if missing.is_some() { Severity::Critical } else { Severity::Warning },
+        group.one_or_several(say!(title_waiting, name, time = duration(minutes * 60), done, all), |n, workload| {
+            say!(title_pods_waiting, n, workload, done, all)
+        }),
     )
+    .confidence(if missing.is_some() { Confidence::Likely } else { Confidence::Certain })
+    .about(&pod.id)
+    .also(group.also())
+    .why(why)
+    .fix(say!(fix))
+    .run(command!("kubectl logs{of} {name}{which} --tail=20", of, name, which).suggest(say!(shows_init_container)))
+    .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_init_containers)))
+    .proof(evidence);
+    Some(Candidate { call, ..found })
 }

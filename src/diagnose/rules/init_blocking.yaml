@@ -1,6 +1,5 @@
 en:
   summary: A pod is stuck waiting for an init container.
-  new_pods_stuck: its new pods are stuck in an init container
   note_init_containers: 'init containers finished: {done} of {all}'
   note_init_container: the init container's command
   note_waiting: waiting for {service}
@@ -13,7 +12,6 @@ en:
   shows_init_containers: the init containers and their commands
 zh:
   summary: Pod 长时间等待 Init 容器。
-  new_pods_stuck: 它的新 Pod 停在 Init 容器
   note_init_containers: '{all} 个 Init 容器完成了 {done} 个'
   note_init_container: 它执行的命令
   note_waiting: 它在等待 {service}

@@ -7,6 +7,7 @@ use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_failed as texts;
 use crate::model::query::pods::pod_line;
+use crate::model::query::workload::replica_set;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };
@@ -49,9 +50,10 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Cand
     });
     let mut evidence = Proof::new(span, say!(note_job_failed));
     let own = |pod: &&Pod| {
-        pod.owner
-            .as_ref()
-            .map_or_else(|| pod.id.name.strip_prefix(name).is_some_and(|it| it.starts_with('-')), |owner| owner.value.name == name)
+        pod.owner.as_ref().map_or_else(
+            || pod.id.name.strip_prefix(name).is_some_and(|it| it.starts_with('-')) && replica_set(pod).is_none_or(|set| set == name),
+            |owner| owner.value.name == name,
+        )
     };
     let pods: Vec<&Pod> = cluster.pods_related(job.namespace.as_deref(), name).filter(own).collect();
     for pod in pods.iter().take(3) {

@@ -9,14 +9,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
+    phases: &[Phase::Run],
     site: &[Site::Controllers],
     check,
-    explains: &[
-        Link::new("leader-lease-stale", crate::diagnose::families::causal_links::own_lease),
-        Link::new("readiness-failing", crate::diagnose::families::causal_links::same_pods),
-        Link::new("workload-unavailable", crate::diagnose::families::causal_links::nobody_controls),
-        Link::new("svc-no-endpoints", crate::diagnose::families::causal_links::nobody_controls),
-    ],
     ..Rule::DEFAULT
 };
 

@@ -44,8 +44,11 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut churning: Vec<&Pod> = elected().filter(often).collect();
     churning.order_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
     let lost = lost(input);
-    // kube-proxy has no lease. If it restarts as often, the cause is the node or its runtime.
-    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| often(&pod)) {
+    // kube-proxy has no lease. If it restarts as often and as recently, the cause is the node or its runtime.
+    let last_restart = |pod: &Pod| pod.restarts.as_ref()?.value.last_ago_secs;
+    let latest = churning.iter().filter_map(|pod| last_restart(pod)).min();
+    let is_as_recent = |pod: &Pod| last_restart(pod).zip(latest).is_none_or(|(own, latest)| own <= latest + HOUR_SECS);
+    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| often(&pod) && is_as_recent(pod)) {
         return Vec::new();
     }
     let [first, .., last] = churning.as_slice() else { return from_logs_only(input, &lost) };

@@ -12,12 +12,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     is_symptom: true,
     check,
-    explains: &[
-        Link::new("scheduler-down-symptoms", WAITS),
-        Link::new("sched-no-event", crate::diagnose::families::causal_links::nobody_schedules),
-        Link::new("workload-unavailable", crate::diagnose::families::causal_links::nobody_controls),
-        Link::new("svc-no-endpoints", crate::diagnose::families::causal_links::nobody_controls),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -42,8 +36,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     }
     res
 }
-
-const WAITS: Because = |_, cause, _| (cause.subject.name == "kube-scheduler").then(|| say!(scheduler_no_leader));
 
 /// Source: `--leader-elect-lease-duration` 15 s, `--leader-elect-retry-period` 2 s; node leases of 40 s are renewed every 10 s.
 const STALE_SECS: i64 = 60;

@@ -1,6 +1,5 @@
 en:
   summary: 'The scheduler or controller manager has no leader: its lease has expired.'
-  scheduler_no_leader: the scheduler has no leader, so new pods are not scheduled
   why_new_pods: New pods stay Pending with no events; running pods are unaffected.
   why_workloads_not: Workloads are not reconciled or scaled, endpoints are not updated, and pods on lost nodes are not replaced.
   why_leader_normally: The leader normally renews the lease every 2 seconds, but this lease is {age} behind the others in the same output. No replica is the leader.
@@ -12,7 +11,6 @@ en:
   note_another_lease: another lease in the same output
 zh:
   summary: 调度器或控制器管理器没有领导者：租约已过期。
-  scheduler_no_leader: 没有调度器担任领导者，新 Pod 得不到调度
   why_new_pods: 新 Pod 会一直处于 Pending 且没有任何事件；运行中的 Pod 不受影响。
   why_workloads_not: 工作负载不再调谐和扩缩，端点不再更新，失联节点上的 Pod 也不会重建。
   why_leader_normally: 领导者通常每 2 秒续租一次，而这里比同一输出中的其他租约落后 {age}。没有任何副本在担任领导者。

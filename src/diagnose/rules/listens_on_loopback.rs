@@ -11,14 +11,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod],
     check: |input| input.graph.workloads().filter_map(|workload| finding(input, workload)).collect(),
-    explains: &[
-        Link::new("probe-refused", SAME_WORKLOAD),
-        Link::new("readiness-failing", SAME_WORKLOAD),
-        Link::new("liveness-failing", SAME_WORKLOAD),
-        Link::new("probe-misconfigured", SAME_WORKLOAD),
-        Link::new("running-not-ready", SAME_WORKLOAD),
-        Link::new("crashloop", SAME_WORKLOAD),
-    ],
+    explains: &[Link::new("probe-misconfigured", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -5,7 +5,7 @@ use crate::catalogue::container_start::{Setback, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
-use crate::diagnose::families::termination::{failing, out_of_memory, share_object};
+use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
 use crate::diagnose::read::standing::is_old;
@@ -19,14 +19,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Failure,
+    phases: &[Phase::Run],
     site: &[Site::Pod],
     check,
-    explains: &[
-        Link::new("crashloop", KILLS),
-        Link::new("readiness-failing", KILLS),
-        Link::new("restarts-recent", KILLS),
-        Link::new("deploy-rollout-stuck", KILLS),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -98,8 +93,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     found.extend(groups_by(silent, any_status).iter().filter_map(|group| without_events(group, by_code(input, group.first)?)));
     found
 }
-
-const KILLS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(kubelet_restarts_container));
 
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;

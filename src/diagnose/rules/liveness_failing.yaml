@@ -6,7 +6,6 @@ en:
   why_container_stopped: The container was stopped by a signal, and an out-of-memory kill would normally show as OOMKilled. This matches how the kubelet stops a container that keeps failing its liveness probe.
   fix_find_failing: Find the failing probe in the events. If the application is just slow, add a startup probe or raise the timeout.
   shows_unhealthy_killing: '`Unhealthy` and `Killing` events'
-  kubelet_restarts_container: the kubelet restarts the container each time the probe reaches its failure threshold
   why_after_each: After each start, the container has about {budget} s to pass the probe (delay + period × failures).
   why_application_may: The application may just be slow.
   note_probe_failure: the probe failure
@@ -26,7 +25,6 @@ zh:
   why_container_stopped: 容器是被信号终止的，而内存不足通常会显示为 OOMKilled。这符合 kubelet 在存活探针持续失败时停止容器的方式。
   fix_find_failing: 从事件中找出失败的探针。如果程序只是较慢，添加启动探针或调大超时。
   shows_unhealthy_killing: '`Unhealthy` 和 `Killing` 事件'
-  kubelet_restarts_container: 探针每次达到失败阈值，kubelet 就会重启容器
   why_after_each: 每次启动后，它有大约 {budget} 秒通过探针（延迟 + 周期 × 失败次数）。
   why_application_may: 程序可能只是较慢。
   note_probe_failure: 失败的检查

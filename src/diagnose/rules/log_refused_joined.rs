@@ -13,19 +13,12 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",
     depth: Depth::State,
+    is_symptom: true,
     restates: &["connection-refused", "upstream-refused"],
     tags: &[Tag::Unreachable],
     check: |input| input.logs_meaning("connection-refused").filter_map(|fact| finding(input, fact)).collect(),
-    explains: &[
-        Link::new("crashloop", CALLER),
-        Link::new("liveness-failing", CALLER),
-        Link::new("readiness-failing", CALLER),
-        Link::new("running-not-ready", CALLER),
-    ],
     ..Rule::DEFAULT
 };
-
-const CALLER: Because = |_, cause, effect| effect.is_about(&cause.subject).then(|| say!(log_shows_service));
 
 /// A program calls a pod directly, and that pod is not ready.
 fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate> {
@@ -37,6 +30,7 @@ fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Candidate
             .likely()
             .about(&subject)
             .also(vec![id.clone()])
+            .calls(&subject, id)
             .why(say!(why_address_caller, name = id.name))
             .fix(say!(fix_fix_first, name = id.name))
             .run(describe(id, say!(shows_why_not)))
@@ -90,6 +84,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
         .likely()
         .about(&subject)
         .also(std::iter::once(service.id.clone()).chain(pods.iter().map(|pod| pod.id.clone())).filter(|id| *id != subject).collect())
+        .calls(&subject, &service.id)
         // Source: kubernetes/kubernetes pkg/proxy/iptables/proxier.go: REJECT.
         .why(say!(why_caller_log, name))
         .fix(say!(fix_fix_pods, name))

@@ -1,6 +1,5 @@
 en:
   summary: An application calls a Service that has no ready pods.
-  log_shows_service: its log shows that the Service it calls refuses connections
   title_cannot_connect_not: '{caller} cannot connect to pod {name}, which is not ready'
   why_address_caller: The address in the caller's log belongs to {name}.
   fix_fix_first: Fix {name} first; most callers then recover automatically.
@@ -17,7 +16,6 @@ en:
 zh:
   a_client: 某个客户端
   summary: 程序访问的 Service 没有就绪的 Pod。
-  log_shows_service: 日志显示它调用的服务拒绝连接
   title_cannot_connect_not: '{caller} 无法连接 Pod {name}：后者未就绪'
   why_address_caller: 日志中的地址属于 {name}。
   fix_fix_first: 先修复 {name}；之后多数调用方会自行恢复。

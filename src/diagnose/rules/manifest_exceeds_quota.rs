@@ -7,7 +7,7 @@ mod resources;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::resources::Workload;
-use crate::diagnose::families::refused_pods::{LACKING_PODS, refused};
+use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota as texts;
@@ -16,9 +16,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get quota,limitrange -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Create],
     site: &[Site::ApiServer],
     check,
-    explains: LACKING_PODS,
     ..Rule::DEFAULT
 };
 

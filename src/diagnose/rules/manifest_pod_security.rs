@@ -5,7 +5,7 @@ mod controls;
 use std::collections::BTreeSet;
 
 use crate::base::strings::truncate;
-use crate::diagnose::families::refused_pods::{LACKING_PODS, refused};
+use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::wiring::{described, dry_run, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_pod_security as texts;
@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get namespace … -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Create],
     site: &[Site::ApiServer],
     check,
-    explains: LACKING_PODS,
     ..Rule::DEFAULT
 };
 

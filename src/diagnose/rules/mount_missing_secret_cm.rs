@@ -10,9 +10,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Kubelet, Site::Config],
     check: |input| mount_problems(input, MountProblem::Missing).iter().map(|it| finding(input, it)).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
-    ],
     ..Rule::DEFAULT
 };
 

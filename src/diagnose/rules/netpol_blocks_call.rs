@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::strings::truncate;
-use crate::diagnose::candidate::workload_key;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
@@ -17,21 +16,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "the manifests of both workloads, the Service and the NetworkPolicies",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     site: &[Site::Pod, Site::Service],
     check: findings,
-    explains: &[
-        Link::new("crashloop", IS_CALLER),
-        Link::new("init-blocking", IS_CALLER),
-        Link::new("readiness-failing", IS_CALLER),
-        Link::new("running-not-ready", IS_CALLER),
-    ],
     ..Rule::DEFAULT
-};
-
-const IS_CALLER: Because = |cluster, cause, effect| {
-    let caller = cause.also.first().filter(|_| cause.severity > Severity::Info)?;
-    let is_same = effect.objects().any(|id| workload_key(cluster, id) == workload_key(cluster, caller));
-    is_same.then(|| say!(policy_drops_connections))
 };
 
 /// Among more workloads in a namespace than this, no client is evident.
@@ -128,6 +116,7 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
         .likely()
         .about(&policy.id)
         .also(vec![from.clone(), to.clone()])
+        .calls(from, &link.wanted)
         .why(say!(why_connections_service, instead = allows_instead(block), from = from.name, service = link.wanted.name))
         .fix(fix)
         .run(list_policies(policy))

@@ -1,6 +1,5 @@
 en:
   summary: A NetworkPolicy blocks traffic between two workloads.
-  policy_drops_connections: the policy drops its connections
   title_networkpolicy_blocks: NetworkPolicy {policy} blocks traffic from {from} to {to} on {port}
   note_policy_not: the policy does not allow this traffic
   note_calls_address: '{from} calls this address'
@@ -18,7 +17,6 @@ en:
   shows: whether another policy allows the connection
 zh:
   summary: NetworkPolicy 阻断了两个工作负载之间的调用。
-  policy_drops_connections: 该策略丢弃了它的连接
   title_networkpolicy_blocks: NetworkPolicy {policy} 阻断了 {from} 对 {to}（{port}）的调用
   note_policy_not: 该策略没有放行这个调用
   note_calls_address: '{from} 调用这个地址'

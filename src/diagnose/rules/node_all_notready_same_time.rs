@@ -11,14 +11,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes",
     depth: Depth::Cause,
+    phases: &[Phase::Ready],
     is_symptom: true,
     site: &[Site::Node],
     check,
-    explains: crate::diagnose::families::causal_links::of_nodes![
-        Link::new("etcd-quorum-at-risk", SILENT),
-        Link::new("etcd-quorum-lost", SILENT),
-        Link::new("pod-terminating-node-lost", crate::diagnose::families::causal_links::ends_there).tied(Tie::Node)
-    ],
     story,
     ..Rule::DEFAULT
 };
@@ -27,8 +23,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let nodes = lost_together(input);
     finding(input, &nodes).into_iter().collect()
 }
-
-const SILENT: Because = |_, _, _| Some(say!(members_appear_lost));
 
 fn story(_: &Input<'_>, _: &Candidate) -> Story {
     Story {

@@ -1,6 +1,5 @@
 en:
   summary: Most nodes stopped reporting at the same time.
-  members_appear_lost: its members appear lost because their nodes stopped reporting
   still_works: Running containers are unaffected, as they do not depend on the API server.
   alternative: The nodes cannot reach the API server because of a problem with its load balancer, virtual IP or certificate.
   why_api_server: The API server did not accept the kubelets' status updates because etcd has no leader or is overloaded.
@@ -14,7 +13,6 @@ en:
   shows_any_nodes: have any nodes resumed reporting?
 zh:
   summary: 多数节点同时失联。
-  members_appear_lost: 其成员因所在节点失联而被视为失效
   still_works: 运行中的容器会继续运行：它们不依赖 API 服务器。
   alternative: 节点连不上 API 服务器：负载均衡器、虚拟 IP 或证书出了问题。
   why_api_server: API 服务器没有接收 kubelet 的上报：etcd 没有领导者，或负载过高。

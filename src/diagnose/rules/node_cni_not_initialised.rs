@@ -13,19 +13,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes; kubectl get pods -A -o wide; journalctl -u kubelet",
     depth: Depth::Cause,
+    phases: &[Phase::Ready],
     is_symptom: true,
     site: &[Site::Kubelet, Site::Network],
     check,
-    explains: crate::diagnose::families::causal_links::of_nodes![
-        Link::new("crashloop", agent),
-        Link::new("image-pull", agent),
-        Link::new("config-error", agent),
-        Link::new("pod-sandbox-failed", on_the_node),
-        Link::new("coredns-not-ready", no_place),
-        Link::new("etcd-quorum-at-risk", counted),
-        Link::new("etcd-quorum-lost", counted),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::pending::node_taint)
-    ],
+    explains: &[Link::new("crashloop", agent), Link::new("image-pull", agent), Link::new("config-error", agent)],
     ..Rule::DEFAULT
 };
 
@@ -47,24 +39,6 @@ fn agent(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wor
     let agent = failing_agent(input, node)?;
     let same = effect.subject == agent.id || effect.also.contains(&agent.id);
     same.then(|| say!(node_network_agent))
-}
-
-fn on_the_node(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let mut pods = effect.objects().filter_map(|id| input.pods.get(id));
-    let all = pods.all(|pod| pod.node.as_ref().is_some_and(|it| it.value == cause.subject.name));
-    all.then(|| say!(pod_node_no))
-}
-
-fn counted(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    crate::diagnose::families::causal_links::etcd_member(input, cause, effect)?;
-    Some(say!(member_appears_lost))
-}
-
-/// DNS has no node to run on if every node fails.
-fn no_place(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let nowhere = input.nodes.values().all(|node| node_trouble(input, node).is_some());
-    let pending = input.pods.get(&effect.subject).is_some_and(|pod| pod.node.is_none() && pod_reason(pod) == "Pending");
-    (nowhere && pending).then(|| say!(no_node_ready))
 }
 
 fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool, ready_node: Option<&Node>) -> Candidate {

@@ -1,9 +1,6 @@
 en:
   summary: A node is not Ready because it has no pod network.
   node_network_agent: it is that node's network agent, which the node needs to become Ready
-  pod_node_no: the pod is on that node, which has no pod network
-  member_appears_lost: its member appears lost because the node is not Ready, but etcd uses the host network and may still be running
-  no_node_ready: no node is Ready to run it
   note_kubelet_reports: the kubelet reports that the network is not ready
   note_node_network: the node's network agent
   note_status: STATUS is {status}
@@ -30,9 +27,6 @@ zh:
   why_other_nodes: 其他节点处于 Ready 状态，说明集群已有网络插件。该节点上的运行时在 /etc/cni/net.d 中没有找到可用的 CNI 配置。
   summary: 节点没有 Pod 网络，因此未就绪。
   node_network_agent: 它是该节点的网络代理，节点在等待它
-  pod_node_no: 该 Pod 就在这个没有 Pod 网络的节点上
-  member_appears_lost: 节点未就绪，其成员因此被视为失效；但 etcd 使用主机网络，可能仍在运行
-  no_node_ready: 没有 Ready 的节点可以运行它
   note_kubelet_reports: kubelet 报告网络未就绪
   note_node_network: 该节点的网络代理
   note_status: STATUS 为 {status}

@@ -1,6 +1,5 @@
 //! Nodes that were marked as unschedulable.
 
-use crate::diagnose::families::causal_links::cordoned;
 use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::refusal;
@@ -12,13 +11,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get nodes",
     depth: Depth::Cause,
+    phases: &[Phase::Schedule],
     site: &[Site::Node],
     check,
-    explains: &[
-        Link::new("sched-untolerated-taint", cordoned),
-        Link::new("sched-insufficient", cordoned),
-        Link::new("sched-anti-affinity-replicas-gt-nodes", cordoned),
-    ],
     ..Rule::DEFAULT
 };
 

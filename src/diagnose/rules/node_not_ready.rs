@@ -1,8 +1,6 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
 use crate::base::span::Seen;
-use crate::diagnose::families::pending::node_taint;
-use crate::diagnose::families::volume_mounts::held_there;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_node_not_ready as texts;
@@ -13,15 +11,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get nodes",
     depth: Depth::State,
+    phases: &[Phase::Ready],
     site: &[Site::Node],
     check,
-    explains: crate::diagnose::families::causal_links::of_nodes![
-        Link::new("etcd-quorum-at-risk", crate::diagnose::families::causal_links::etcd_member),
-        Link::new("etcd-quorum-lost", crate::diagnose::families::causal_links::etcd_member),
-        Link::new("sched-untolerated-taint", node_taint),
-        Link::new("volume-multi-attach", held_there),
-        Link::new("pod-terminating-node-lost", crate::diagnose::families::causal_links::ends_there).tied(Tie::Node)
-    ],
     ..Rule::DEFAULT
 };
 

@@ -12,14 +12,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes; journalctl -u kubelet",
     depth: Depth::Cause,
+    phases: &[Phase::Ready],
     is_symptom: true,
     site: &[Site::Kubelet, Site::Runtime],
     check,
-    explains: crate::diagnose::families::causal_links::of_nodes![
-        Link::new("sched-untolerated-taint", crate::diagnose::families::pending::node_taint),
-        Link::new("etcd-quorum-at-risk", crate::diagnose::families::causal_links::etcd_member),
-        Link::new("etcd-quorum-lost", crate::diagnose::families::causal_links::etcd_member)
-    ],
     ..Rule::DEFAULT
 };
 

@@ -14,15 +14,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe nodes",
     depth: Depth::State,
+    phases: &[Phase::Ready],
     site: &[Site::Kubelet, Site::ApiServer],
     check,
-    explains: crate::diagnose::families::causal_links::of_nodes![
-        Link::new("etcd-quorum-at-risk", crate::diagnose::families::causal_links::etcd_member),
-        Link::new("etcd-quorum-lost", crate::diagnose::families::causal_links::etcd_member),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::pending::node_taint),
-        Link::new("volume-multi-attach", crate::diagnose::families::volume_mounts::held_there),
-        Link::new("pod-terminating-node-lost", crate::diagnose::families::causal_links::ends_there).tied(Tie::Node)
-    ],
     story,
     ..Rule::DEFAULT
 };

@@ -1,6 +1,5 @@
 //! Entries of the catalogue that are also listed as rules. The entry with the same id has the patterns and the advice; here are its effects.
 
-use crate::diagnose::families::log_findings::is_about_pod;
 use crate::diagnose::families::metrics::link_unread_metrics;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_of_entries as texts;
@@ -9,15 +8,7 @@ const ETCD_LOG: &str = "kubectl logs -n kube-system etcd-…";
 
 pub(super) const ENTRIES: [Rule; 4] = [
     Rule { id: "etcd-clock-drift", summary: texts::etcd_clock_drift(), needs: ETCD_LOG, ..Rule::ENTRY },
-    Rule {
-        id: "etcd-data-corrupt",
-        summary: texts::etcd_data_corrupt(),
-        needs: ETCD_LOG,
-        explains: &[Link::new("etcd-crashloop", |input, cause, effect| {
-            is_about_pod(input, cause, &effect.subject).then(|| say!(log_reports_corruption))
-        })],
-        ..Rule::ENTRY
-    },
+    Rule { id: "etcd-data-corrupt", summary: texts::etcd_data_corrupt(), needs: ETCD_LOG, ..Rule::ENTRY },
     Rule {
         id: "priority-and-fairness-reject",
         summary: texts::priority_and_fairness_reject(),

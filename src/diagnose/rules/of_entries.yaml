@@ -3,12 +3,10 @@ en:
   etcd_data_corrupt: An etcd member's data is corrupt.
   priority_and_fairness_reject: The API server is throttling requests (429).
   metrics_server_kubelet_san: metrics-server rejects the kubelets' certificates.
-  log_reports_corruption: the log reports unreadable data
   no_metrics: metrics-server has no metrics while it cannot scrape the kubelets
 zh:
   etcd_clock_drift: etcd 成员之间的时钟不一致。
   etcd_data_corrupt: 某个 etcd 成员的数据已损坏。
   priority_and_fairness_reject: API 服务器拒绝请求：过多（429）。
   metrics_server_kubelet_san: metrics-server 不接受 kubelet 的证书。
-  log_reports_corruption: 日志显示数据无法读取
   no_metrics: metrics-server 读不到 kubelet，就没有指标

@@ -8,14 +8,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "oc describe nodes",
     depth: Depth::Cause,
+    phases: &[Phase::Schedule],
     is_symptom: true,
     check,
-    explains: &[
-        Link::new("openshift-operator-degraded", OPERATOR),
-        Link::new("node-cordoned", CORDON),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::causal_links::cordoned),
-        Link::new("sched-insufficient", crate::diagnose::families::causal_links::cordoned),
-    ],
+    explains: &[Link::new("openshift-operator-degraded", OPERATOR), Link::new("node-cordoned", CORDON)],
     ..Rule::DEFAULT
 };
 

@@ -10,6 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pdb -A",
     depth: Depth::Cause,
+    phases: &[Phase::Stop],
     check: |input| input.others_of(&Kind::PodDisruptionBudget).filter_map(|pdb| finding(input, pdb)).collect(),
     ..Rule::DEFAULT
 };

@@ -6,23 +6,16 @@ use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_api_unreachable as texts;
 use crate::model::log_fact::LogFact;
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     is_symptom: true,
     site: &[Site::Pod, Site::ApiServer],
     check,
-    explains: &[
-        Link::new("crashloop", its_log),
-        Link::new("running-not-ready", its_log),
-        Link::new("readiness-failing", its_log),
-        Link::new("liveness-failing", its_log),
-        Link::new("coredns-not-ready", its_log),
-        Link::new("dns-no-answer", same_pod),
-    ],
+    explains: &[Link::new("dns-no-answer", same_pod)],
     ..Rule::DEFAULT
 };
 
@@ -42,14 +35,4 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .run(command!("kubectl get pods -n kube-system -o wide").suggest(say!(shows_kube_proxy)))
             .run(command!("kubectl get endpoints -n default kubernetes").suggest(say!(shows_address_port))),
     )
-}
-
-/// The log belongs to the pod, or has no known pod while only one workload is failing.
-fn its_log(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let alone = || {
-        let mut ill = input.pods.values().filter(|pod| pod.is_well() == Some(false)).map(workload_of);
-        let first = ill.next()?;
-        (cause.subject.kind == Kind::Cluster && cause.also.is_empty() && ill.all(|it| it == first)).then(|| say!(log_same_input))
-    };
-    same_pod(input, cause, effect).or_else(alone)
 }

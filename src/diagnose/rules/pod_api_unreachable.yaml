@@ -6,7 +6,6 @@ en:
   fix: Check kube-proxy and the network agent on the pod's node, then the firewall between the nodes.
   shows_kube_proxy: are kube-proxy and the network agent running on that node?
   shows_address_port: the address and port that the node must be able to reach
-  log_same_input: a log in the same input shows this, and only these pods are failing
 zh:
   summary: Pod 中的程序无法访问 API 服务器。
   title: Pod 中的程序无法通过 Service 访问 API 服务器
@@ -15,4 +14,3 @@ zh:
   fix: 检查该 Pod 所在节点的 kube-proxy 与网络代理，再检查节点之间的防火墙。
   shows_kube_proxy: 该节点上的 kube-proxy 与网络代理是否在运行？
   shows_address_port: 节点必须能够访问的地址与端口
-  log_same_input: 同一文本中的日志如此显示，且只有这些 Pod 有问题

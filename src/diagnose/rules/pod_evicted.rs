@@ -16,6 +16,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods; kubectl describe pod …",
     depth: Depth::Cause,
+    phases: &[Phase::Stop],
     is_symptom: true,
     site: &[Site::Pod],
     check,

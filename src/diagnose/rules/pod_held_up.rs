@@ -16,9 +16,6 @@ pub(super) const RULE: Rule = Rule {
     check: |input| {
         groups_by(input.noteworthy_pods().filter(|pod| held_up(input, pod)).collect(), pod_status).iter().filter_map(finding).collect()
     },
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
-    ],
     ..Rule::DEFAULT
 };
 

@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",
     depth: Depth::Cause,
+    phases: &[Phase::Stop],
     is_symptom: true,
     check: |input| input.nodes.values().filter(|node| !node.answers()).filter_map(|node| finding(input, &node.id.name)).collect(),
     ..Rule::DEFAULT

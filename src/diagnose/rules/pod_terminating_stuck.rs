@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::diagnose::duration::duration;
-use crate::diagnose::families::hanging_links::holds;
 use crate::diagnose::hanging::{leaving, since, together};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_stuck as texts;
@@ -14,8 +13,8 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -o wide; kubectl describe pod …",
     depth: Depth::State,
+    phases: &[Phase::Stop],
     check,
-    explains: &[Link::new("volume-multi-attach", holds)],
     ..Rule::DEFAULT
 };
 

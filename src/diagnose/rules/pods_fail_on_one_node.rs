@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::log_findings::worst_line;
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::RECENT_SECS;
+use crate::diagnose::read::standing::calls::calls;
 use crate::diagnose::texts::rules_pods_fail_on_one_node as texts;
 use crate::model::component::Role;
 use crate::model::query::pods::{on_lost_node, pod_reason};
@@ -15,14 +16,12 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -A -o wide",
     depth: Depth::State,
+    is_symptom: true,
     site: &[Site::Node],
     check,
-    explains: &[Link::new("running-not-ready", THERE), Link::new("pod-held-up", THERE), Link::new("crashloop", THERE)],
     story: |_, _| Story { alternatives: vec![say!(alternative)], ..Story::default() },
     ..Rule::DEFAULT
 };
-
-const THERE: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(failing_along_other));
 
 /// Minimum number of failing workloads that points to the node.
 const MIN_WORKLOADS: usize = 3;
@@ -44,8 +43,35 @@ fn fails(input: &Input<'_>, pod: &Pod) -> bool {
     (is_unknown(pod) || not_ready) && !is_explained && !core && !on_lost_node(input, pod)
 }
 
+/// The pods that cannot start or connect, while a replica on another node works. What they need is then not at fault.
+fn cut_off<'a>(input: &'a Input<'_>) -> BTreeSet<&'a ObjectRef> {
+    let unreached = input.messages.iter().filter(|message| message.is_open() && (message.is_failed_call() || calls(message, Site::Dns)));
+    let callers = unreached.filter_map(|message| input.pods.get(message.statement.object.as_ref()?));
+    let is_stuck = |pod: &&Pod| {
+        let is_silent = input.events_of(pod).all(|event| event.kind != "Warning");
+        pod_reason(pod) == "ContainerCreating" && is_silent && pod.age_secs.as_ref().is_some_and(|age| age.value > RECENT_SECS)
+    };
+    let mut working_nodes: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
+    let mut found = BTreeSet::new();
+    for pod in
+        callers.chain(input.noteworthy_pods().filter(is_stuck)).filter(|pod| pod.is_ready() == Some(false) && !on_lost_node(input, pod))
+    {
+        let (Some(node), Some(set)) = (&pod.node, replica_set(pod)) else { continue };
+        let namespace = pod.id.namespace.as_deref();
+        let working = working_nodes.entry((namespace, set)).or_insert_with(|| {
+            let ready = input.pods_related(namespace, set).filter(|replica| replica.is_ready() == Some(true));
+            ready.filter_map(|replica| Some(replica.node.as_ref()?.value.as_str())).collect()
+        });
+        if !working.is_empty() && !working.contains(node.value.as_str()) {
+            found.insert(&pod.id);
+        }
+    }
+    found
+}
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let failing: Vec<&Pod> = input.noteworthy_pods().filter(|pod| fails(input, pod)).collect();
+    let cut_off = cut_off(input);
+    let failing: Vec<&Pod> = input.noteworthy_pods().filter(|pod| fails(input, pod) || cut_off.contains(&pod.id)).collect();
     let mut by_node: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     // If the node is not shown, only a pod in an unknown state points to a node fault.
     for pod in failing.iter().filter(|pod| pod.node.is_some() || is_unknown(pod)) {

@@ -1,7 +1,6 @@
 //! Pods of several workloads have been Terminating since the same minute: most likely they share a node that was lost.
 
 use crate::diagnose::duration::duration;
-use crate::diagnose::families::hanging_links::holds;
 use crate::diagnose::hanging::together;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pods_hang_together as texts;
@@ -11,8 +10,8 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -A",
     depth: Depth::State,
+    phases: &[Phase::Stop],
     check,
-    explains: &[Link::new("volume-multi-attach", holds)],
     story: |input, root| Story {
         still_works: replaced(input, root),
         alternatives: vec![say!(alternative), say!(why_pods_deleted)],

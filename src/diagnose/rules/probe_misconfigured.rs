@@ -1,30 +1,14 @@
 //! A probe fails because of its own settings, whatever the state of the program.
 
-use crate::diagnose::families::causal_links::{of_pods, rollout};
 use crate::diagnose::families::probe_settings::{Misconfigured, Mistake, misconfigured};
-use crate::diagnose::families::termination::{failing, share_object};
+use crate::diagnose::families::termination::failing;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_probe_misconfigured as texts;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::{Group, groups_with};
 
-pub(super) const RULE: Rule = Rule {
-    summary: texts::summary(),
-    needs: "kubectl describe pod …",
-    depth: Depth::Cause,
-    site: &[Site::Pod],
-    check,
-    explains: of_pods![
-        Link::new("crashloop", FAILS),
-        Link::new("restarts-recent", FAILS),
-        Link::new("running-not-ready", FAILS),
-        Link::new("svc-no-endpoints", FAILS),
-        Link::new("deploy-rollout-stuck", rollout).tied(Tie::Namespace)
-    ],
-    ..Rule::DEFAULT
-};
-
-const FAILS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(pods_cannot_pass));
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary(), needs: "kubectl describe pod …", depth: Depth::Cause, site: &[Site::Pod], check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let pods = input.noteworthy_pods().filter(|pod| misconfigured(input, pod).is_some()).collect();

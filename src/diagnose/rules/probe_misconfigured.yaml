@@ -1,6 +1,5 @@
 en:
   summary: A probe uses the wrong port or protocol, or allows too little time for startup.
-  pods_cannot_pass: these pods cannot pass their probe
   why_until_probe: Until the probe passes, the pod gets no traffic from its Services.
   why_kubelet_restarts: The kubelet restarts the container each time this probe reaches its failure threshold.
   note_probe_failure: the probe failure
@@ -23,7 +22,6 @@ en:
   fix_add_startup: Add a startup probe, or raise the liveness probe's `initialDelaySeconds` and `failureThreshold`.
 zh:
   summary: 探针使用了错误的端口或协议，或留给启动的时间太短。
-  pods_cannot_pass: 这些 Pod 的探针无法通过
   why_until_probe: 探针通过之前，该 Pod 不会从 Service 收到流量。
   why_kubelet_restarts: 该探针每次达到失败阈值，kubelet 就会重启容器。
   note_probe_failure: 失败的检查

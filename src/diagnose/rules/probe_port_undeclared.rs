@@ -12,13 +12,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod],
     check,
-    explains: &[
-        Link::new("liveness-failing", SAME_WORKLOAD),
-        Link::new("readiness-failing", SAME_WORKLOAD),
-        Link::new("probe-misconfigured", SAME_WORKLOAD),
-        Link::new("running-not-ready", SAME_WORKLOAD),
-        Link::new("crashloop", SAME_WORKLOAD),
-    ],
+    explains: &[Link::new("probe-misconfigured", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

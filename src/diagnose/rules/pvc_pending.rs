@@ -1,6 +1,5 @@
 //! A claim waits for a volume, and no event explains it: its class binds at once, or it names one volume.
 
-use crate::diagnose::families::storage_links::WAITING_PODS;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending as texts;
@@ -12,7 +11,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::State,
     site: &[Site::Storage],
     check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
-    explains: WAITING_PODS,
     ..Rule::DEFAULT
 };
 

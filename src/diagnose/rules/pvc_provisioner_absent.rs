@@ -11,7 +11,6 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Storage],
     check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
-    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

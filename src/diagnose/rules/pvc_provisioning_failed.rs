@@ -12,7 +12,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Failure,
     site: &[Site::Storage],
     check: |input| pending_claims(input).iter().filter_map(|claim| finding(input, claim)).collect(),
-    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

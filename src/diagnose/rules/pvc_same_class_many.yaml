@@ -1,6 +1,5 @@
 en:
   summary: Several claims of the same StorageClass are Pending.
-  because: it is Pending for the same reason
   alternative: The class is waiting for a pod to use the claim (`WaitForFirstConsumer`), and none does yet.
   note_claim_pending: the claim is Pending
   note_also_pending: also Pending
@@ -15,7 +14,6 @@ en:
   shows_class_provisioner: the class's provisioner and volume binding mode
 zh:
   summary: 多个 PVC 在等待同一存储类的卷。
-  because: 它因同一原因处于 Pending
   alternative: 该存储类要等待使用 PVC 的 Pod（`WaitForFirstConsumer`），而目前没有这样的 Pod。
   note_claim_pending: PVC 处于等待状态
   note_also_pending: 同上

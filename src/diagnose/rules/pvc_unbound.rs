@@ -10,13 +10,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get pvc",
     depth: Depth::Cause,
+    phases: &[Phase::Schedule],
+    tags: &[Tag::WaitsForClaim],
     is_symptom: true,
     site: &[Site::Scheduler, Site::Storage],
     check: |input| pending_by_verdict(input, Verdict::Claim).iter().map(|it| finding(input, it)).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-        Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
-    ],
     ..Rule::DEFAULT
 };
 

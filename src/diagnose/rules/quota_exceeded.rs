@@ -11,7 +11,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::ApiServer],
     check: |input| refused(input, &["exceeded quota"]).iter().filter_map(finding).collect(),
-    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -12,11 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get quota -A, kubectl describe quota …",
     depth: Depth::Cause,
     check: |input| input.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(input, quota)).collect(),
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("call-target-broken", NO_SERVICE),
-        Link::new("ingress-backend-missing", NO_SERVICE),
-    ],
+    explains: &[Link::new("call-target-broken", NO_SERVICE), Link::new("ingress-backend-missing", NO_SERVICE)],
     ..Rule::DEFAULT
 };
 

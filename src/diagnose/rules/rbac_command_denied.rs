@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use self::request::{Request, Scope};
 use crate::base::strings::truncate;
-use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, is_working};
+use crate::diagnose::families::wiring::{described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_command_denied as texts;
 use crate::model::spec::{Node, may_be_same_namespace};
@@ -16,19 +16,11 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get role,rolebinding -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     site: &[Site::Kubectl, Site::ApiServer],
     check,
-    explains: &[
-        Link::new("crashloop", FAILS),
-        Link::new("init-blocking", FAILS),
-        Link::new("job-failed", FAILS),
-        Link::new("deploy-rollout-stuck", FAILS),
-        Link::new("workload-unavailable", FAILS),
-    ],
     ..Rule::DEFAULT
 };
-
-const FAILS: Because = |cluster, cause, effect| SAME_WORKLOAD(cluster, cause, effect).filter(|_| cause.severity > Severity::Info);
 
 /// The key of the bindings to groups, which may contain any service account.
 const GROUPS: &str = "";

@@ -2,7 +2,6 @@
 
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_forbidden_app as texts;
 use crate::model::log_fact::LogFact;
@@ -13,12 +12,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod, Site::ApiServer],
     check,
-    explains: &[
-        Link::new("crashloop", LACKS),
-        Link::new("running-not-ready", LACKS),
-        Link::new("readiness-failing", LACKS),
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -28,8 +21,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let rights = by_right(refusals.iter().filter_map(|(message, fact)| Some((Right::refused(message)?, *fact))));
     rights.iter().filter_map(|(right, facts)| finding(input, right, facts)).collect()
 }
-
-const LACKS: Because = |_, cause, effect| share_object(cause, effect).then(|| say!(application_log_shows));
 
 fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<Candidate> {
     let UserKind::Account(namespace, account) = right.user_kind() else { return None };

@@ -1,6 +1,5 @@
 en:
   summary: A service account lacks a permission that its application needs.
-  application_log_shows: the application's log shows a missing permission
   namespace: in namespace {within}
   cluster_wide: cluster-wide
   title: Service account {account} is forbidden to {verb} {resource} {place}
@@ -10,7 +9,6 @@ en:
   shows_all_permissions: all permissions of the service account
 zh:
   summary: ServiceAccount 缺少程序所需的权限。
-  application_log_shows: 日志显示该程序缺少权限
   namespace: 命名空间 {within} 中
   cluster_wide: 整个集群范围内
   title: ServiceAccount {account} 无权 {verb} {resource}（{place}）

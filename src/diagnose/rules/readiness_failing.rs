@@ -13,6 +13,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Failure,
+    phases: &[Phase::Ready],
     site: &[Site::Pod],
     check: |input| {
         groups_with(input.noteworthy_pods().filter(|it| is_reportable(input, it)).collect(), |it| alike(input, it))

@@ -1,7 +1,6 @@
 //! All containers of a pod are ready, but one of its readiness gates is not met.
 
-use crate::diagnose::families::causal_links::rollout;
-use crate::diagnose::families::termination::{share_object, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_readiness_gate_unmet as texts;
 use crate::model::query::workload::{Group, any_status, groups_by};
@@ -10,14 +9,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -o wide; kubectl describe pod …",
     depth: Depth::Cause,
+    phases: &[Phase::Ready],
     is_symptom: true,
     site: &[Site::Pod],
     check: |input| groups_by(input.noteworthy_pods().filter(waits).collect(), any_status).iter().filter_map(finding).collect(),
-    explains: &[
-        Link::new("deploy-rollout-stuck", rollout).tied(Tie::Namespace),
-        Link::new("workload-unavailable", rollout).tied(Tie::Namespace),
-        Link::new("svc-no-endpoints", |_, cause, effect| share_object(cause, effect).then(|| say!(because))),
-    ],
     ..Rule::DEFAULT
 };
 

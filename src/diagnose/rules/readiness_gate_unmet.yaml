@@ -1,6 +1,5 @@
 en:
   summary: A readiness gate keeps a pod from becoming ready.
-  because: a Service sends traffic only to ready pods
   why_containers_ready: The containers are ready, but an external controller, usually a load balancer controller, must also set a pod condition. Until then the pod receives no Service traffic and rollouts stall.
   why_kubelet_reports: 'The kubelet reports: `{message}`.'
   title_not_ready: '{name} is not ready: a readiness gate is not met'
@@ -10,7 +9,6 @@ en:
   note: the readiness gates that must be True
 zh:
   summary: 就绪门控（readiness gate）使 Pod 无法就绪。
-  because: Service 只把流量发给就绪的 Pod
   why_containers_ready: 它的容器已就绪，但还需要 Pod 之外的控制器（通常是负载均衡器的控制器）设置一个状况。在此之前，该 Pod 不会从 Service 收到流量，发布也会停滞。
   why_kubelet_reports: kubelet 报告：`{message}`。
   title_not_ready: '{name} 未就绪：就绪门控未满足'

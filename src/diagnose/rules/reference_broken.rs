@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working, list};
+use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_reference_broken as texts;
 use crate::model::graph::{Break, Link as Reference, Relation, closest};
@@ -14,8 +14,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "manifests; kubectl get deploy,configmaps,secrets,pvc,serviceaccounts -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Create, Phase::Mount, Phase::Configure, Phase::Run, Phase::Ready],
     check,
-    explains: STOPS_PODS,
+    explains: &[Link::new("mount-missing-secret-cm", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::families::last_run::back_off_secs;
+use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, recovered_secs};
@@ -13,7 +14,8 @@ use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_name};
 
-pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, check, ..Rule::DEFAULT };
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, phases: &[Phase::Run], check, ..Rule::DEFAULT };
 
 /// Fewer restarts may have had a single transient cause.
 const MIN_RESTARTS: u64 = 5;
@@ -77,10 +79,28 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .one_or_several(say!(title_keeps_restarting, name, count, days), |n, workload| say!(title_pods_keep, n, workload, count, days));
         Some(restart_finding(group, title))
     }));
+    let shared = restarted.iter().filter(|(ago, pod)| restarts_daily(input, pod) && !alone(*ago, node_of(pod)));
+    found.extend(together(&shared.map(|(_, pod)| *pod).collect::<Vec<_>>()));
     if found.is_empty() {
         found.extend(asked_about(input));
     }
     found
+}
+
+/// Whether a pod has restarted several times a day, which neither reboots nor a slow first start explain.
+fn restarts_daily(cluster: &Cluster, pod: &Pod) -> bool {
+    let Some(((count, _), age)) = restarts(cluster, pod).zip(pod.age_secs.as_ref()) else { return false };
+    let is_frequent = i64::try_from(count).is_ok_and(|count| age.value / count <= DAY_SECS / 4);
+    count >= 2 * MIN_RESTARTS && age.value > 2 * HOUR_SECS && is_frequent
+}
+
+/// One finding for the pods that keep restarting at the same time as others.
+fn together(pods: &[&Pod]) -> Option<Candidate> {
+    let (first, rest) = pods.split_first()?;
+    let workloads: BTreeSet<&str> = pods.iter().map(|pod| workload_name(pod)).collect();
+    let group = Group { rest: rest.to_vec(), ..Group::new(first) };
+    let title = say!(title_together, names = name_list(workloads.into_iter()));
+    Some(Candidate { why: say!(why_together), fix: say!(fix_together), ..restart_finding(&group, title) })
 }
 
 /// If the only pod in the text is running again after an error exit, the user is asking about that exit, even if its time is unknown.

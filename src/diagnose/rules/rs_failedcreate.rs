@@ -11,7 +11,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Failure,
     site: &[Site::Controllers, Site::ApiServer],
     check,
-    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 
@@ -25,7 +24,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     // One finding for a Deployment and its ReplicaSet; an event says more than their conditions.
     let mut named: Vec<ObjectRef> = refused(input, &[""]).into_iter().map(|it| it.workload).collect();
     for it in input.others.values() {
-        let workload = workload(&it.id);
+        let workload = workload(input, &it.id);
         if !named.contains(&workload)
             && let Some(stated) = stated(it)
         {

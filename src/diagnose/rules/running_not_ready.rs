@@ -2,7 +2,6 @@
 
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
-use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_running_not_ready as texts;
 use crate::model::query::pods::pod_reason;
@@ -13,12 +12,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
+    phases: &[Phase::Ready],
     site: &[Site::Pod],
     check,
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("svc-no-endpoints", |_, cause, effect| share_object(cause, effect).then(|| say!(because))),
-    ],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,5 @@
 en:
   summary: A pod has been running for a long time, but is not ready.
-  because: a Service sends traffic only to ready pods
   why_pod_had: The pod has had enough time to start, so either its readiness probe is failing or one of its containers has exited. It receives no Service traffic until it is ready.
   still_not_ready: still not ready long after starting
   why_text_not: The text does not show the pod's age. Unless it has just started, either its readiness probe is failing or one of its containers has exited. It receives no Service traffic until it is ready.
@@ -19,7 +18,6 @@ en:
   note: not ready, with restarts
 zh:
   summary: Pod 在运行，却长时间没有就绪。
-  because: Service 只把流量发给就绪的 Pod
   why_pod_had: 它早已启动，本应就绪：可能是就绪探针失败，或者多个容器中有一个已退出。就绪之前，它不会从 Service 收到流量。
   still_not_ready: 未就绪，而上次启动已过去很久
   why_text_not: 文本没有显示该 Pod 已运行多久。除非它刚刚启动，否则是就绪探针失败，或者有容器已退出。就绪之前，它不会从 Service 收到流量。

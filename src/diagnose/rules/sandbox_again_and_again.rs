@@ -17,21 +17,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …, kubectl get pods -A -o wide",
     depth: Depth::State,
+    is_symptom: true,
+    phases: &[Phase::Run],
     site: &[Site::Runtime],
     check,
-    explains: &[
-        Link::new("crashloop", ENDS),
-        Link::new("restarts-recent", ENDS),
-        Link::new("running-not-ready", ENDS),
-        Link::new("readiness-failing", ENDS),
-        Link::new("apiserver-crashloop", ENDS),
-        Link::new("etcd-crashloop", ENDS),
-        Link::new("kcm-crashloop", ENDS),
-        Link::new("scheduler-crashloop", ENDS),
-        Link::new("leader-election-churn", ENDS),
-        Link::new("coredns-not-ready", ENDS),
-        Link::new("cni-agent-crashloop-blast", ENDS),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -42,13 +31,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     }
     by_node.iter().filter_map(|(node, pods)| finding(input, node, pods)).collect()
 }
-
-const ENDS: Because = |cluster, cause, effect| {
-    let node = |it: &Candidate| cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|node| node.value.clone());
-    let there = node(cause).zip(node(effect)).is_none_or(|(one, other)| one == other);
-    let restarted = cluster.pods.get(&effect.subject).and_then(|pod| pod.restarts.as_ref()).is_some_and(|it| it.value.count > 0);
-    (there && (restarted || cause.subject == effect.subject)).then(|| say!(pod_being_recreated))
-};
 
 /// A reboot or a restart of the runtime causes one or two such events, which are kept for an hour.
 const MIN_EVENTS: u64 = 5;

@@ -1,6 +1,5 @@
 en:
   summary: Pod sandboxes on a node keep being recreated.
-  pod_being_recreated: its pod is being recreated along with the others on that node
   note_kubelet_recreating: the kubelet is recreating the pod's sandbox
   note_more_restarts: more restarts than crash back-off allows
   note_restarts: the restart count
@@ -10,7 +9,6 @@ en:
   shows: whether the two cgroup drivers match
 zh:
   summary: 节点上 Pod 的沙箱反复重建。
-  pod_being_recreated: 其 Pod 与该节点上的其他 Pod 一起被重建
   note_kubelet_recreating: kubelet 重建它的沙箱
   note_more_restarts: 重启次数超过退避机制允许的上限
   note_restarts: 重启次数

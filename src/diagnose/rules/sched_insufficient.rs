@@ -13,10 +13,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Node],
     check: |input| check(input, Verdict::Insufficient, words),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-        Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
-    ],
     ..Rule::DEFAULT
 };
 

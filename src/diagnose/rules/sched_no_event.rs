@@ -15,12 +15,12 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
+    phases: &[Phase::Schedule],
     site: &[Site::Scheduler],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-        Link::new("coredns-not-ready", no_node_at_all)
-    ],
+    explains: &[Link::new("coredns-not-ready", |input, cause, effect| {
+        (no_nodes(input).is_some() && cause.is_about(&effect.subject)).then(|| say!(dns_has_no_node))
+    })],
     ..Rule::DEFAULT
 };
 
@@ -45,11 +45,6 @@ fn old(cluster: &Cluster, pod: &Pod) -> bool {
 /// The list of nodes that came back empty.
 fn no_nodes(cluster: &Cluster) -> Option<&Listing> {
     cluster.scope.covering(&Kind::Node, None).filter(|list| list.objects == 0 && cluster.nodes.is_empty())
-}
-
-/// Without any node, DNS cannot run either.
-fn no_node_at_all(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    no_nodes(input).and_then(|_| crate::diagnose::families::causal_links::dns_pods(input, cause, effect))
 }
 
 /// If this many workloads have waiting pods, the finding is about the cluster.

@@ -16,6 +16,7 @@ en:
   shows_scheduler_reason: the scheduler's reason, under Events
   shows_any_node: whether any node is Ready
   shows_scheduler_running: whether the scheduler is running, if the pod has no events
+  dns_has_no_node: the DNS pods have no node to run on
 zh:
   summary: Pod 在等待节点，而文本没有说明原因。
   note_pending_since: 自创建起一直是 Pending
@@ -34,3 +35,4 @@ zh:
   shows_scheduler_reason: 调度器给出的原因，见 Events
   shows_any_node: 是否有节点为 Ready
   shows_scheduler_running: 仅在没有事件时：调度器是否在运行
+  dns_has_no_node: DNS Pod 没有可用的节点

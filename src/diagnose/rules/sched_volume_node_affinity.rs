@@ -2,10 +2,10 @@
 
 use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
-use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_volume_node_affinity as texts;
 use crate::model::query::pods::list_names;
+use crate::model::query::storage::places_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -13,23 +13,12 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Scheduler, Site::Storage],
     check: |input| check(input, Verdict::Volume, words),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-        Link::new("coredns-not-ready", crate::diagnose::families::causal_links::dns_pods)
-    ],
     ..Rule::DEFAULT
 };
 
-/// The node or zone of the only volume that the text shows with one. Source: the API, `spec.nodeAffinity.required` of a volume.
+/// The node or zone of the only volume that the text shows with one.
 fn place(cluster: &Cluster) -> String {
-    let own = |path: &str| path.contains(".values.");
-    let places = cluster.others_of(&Kind::PersistentVolume).map(|it| {
-        // `Term 0:  kubernetes.io/hostname in [node-4]`
-        let described = it.label("spec.nodeAffinity.required").and_then(|term| between(&term.value, "[", "]"));
-        list_names(
-            described.into_iter().chain(it.below("spec.nodeAffinity").filter(|(path, _)| own(path)).map(|(_, seen)| seen.value.as_str())),
-        )
-    });
+    let places = cluster.others_of(&Kind::PersistentVolume).map(|volume| list_names(places_of(volume)));
     let mut places = places.filter(|it| !it.is_empty());
     places.next().filter(|_| places.next().is_none()).unwrap_or_default()
 }

@@ -9,14 +9,9 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
+    phases: &[Phase::Run],
     site: &[Site::Scheduler],
     check,
-    explains: &[
-        Link::new("leader-lease-stale", crate::diagnose::families::causal_links::own_lease),
-        Link::new("readiness-failing", crate::diagnose::families::causal_links::same_pods),
-        Link::new("scheduler-down-symptoms", crate::diagnose::families::causal_links::nobody_schedules),
-        Link::new("sched-no-event", crate::diagnose::families::causal_links::nobody_schedules),
-    ],
     ..Rule::DEFAULT
 };
 

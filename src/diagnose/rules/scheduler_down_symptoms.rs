@@ -10,13 +10,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl describe pod …",
     depth: Depth::Cause,
+    phases: &[Phase::Schedule],
     is_symptom: true,
     site: &[Site::Scheduler],
     check: |input| groups_by(input.noteworthy_pods().filter(|pod| unseen(input, pod)).collect(), pod_reason).iter().map(finding).collect(),
-    explains: &[
-        Link::new("sched-no-event", crate::diagnose::families::causal_links::same_pods),
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace),
-    ],
     ..Rule::DEFAULT
 };
 

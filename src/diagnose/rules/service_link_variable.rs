@@ -18,11 +18,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Config],
     check,
-    explains: &[
-        Link::new("service-variable-taken", SAME_WORKLOAD),
-        Link::new("program-exception", SAME_WORKLOAD),
-        Link::new("crashloop", SAME_WORKLOAD),
-    ],
+    explains: &[Link::new("service-variable-taken", SAME_WORKLOAD), Link::new("program-exception", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -9,7 +9,7 @@ mod trap;
 
 use self::trap::{Context, POD, Site, Trap};
 use crate::base::strings::truncate;
-use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working};
+use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap as texts;
 use crate::model::spec::is_placeholder;
@@ -18,8 +18,8 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get ingress,svc,deploy -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Create, Phase::Mount, Phase::Configure, Phase::Run, Phase::Ready],
     check,
-    explains: STOPS_PODS,
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,5 @@
 //! A control-plane node lacks the pod of one component, although the list shows the pods of the others.
 
-use crate::diagnose::families::causal_links::{nobody_controls, nobody_schedules};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_static_pod_missing as texts;
 use crate::model::component::Role;
@@ -13,13 +12,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::State,
     site: &[Site::Kubelet],
     check: |input| input.topology.control_plane.iter().filter_map(|member| finding(input, member)).collect(),
-    explains: &[
-        Link::new("leader-lease-stale", crate::diagnose::families::causal_links::own_lease),
-        Link::new("scheduler-down-symptoms", NO_SCHEDULER),
-        Link::new("sched-no-event", NO_SCHEDULER),
-        Link::new("workload-unavailable", NO_CONTROLLERS),
-        Link::new("svc-no-endpoints", NO_CONTROLLERS),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -28,11 +20,6 @@ const COMPONENTS: [(Role, &str); 3] =
     [(Role::ApiServer, "kube-apiserver"), (Role::ControllerManager, "kube-controller-manager"), (Role::Scheduler, "kube-scheduler")];
 /// The mirror pods of a new node appear one after the other.
 const GRACE_SECS: i64 = 120;
-
-const NO_SCHEDULER: Because =
-    |cluster, cause, effect| nobody_schedules(cluster, cause, effect).filter(|_| cause.subject.name.starts_with("kube-scheduler-"));
-const NO_CONTROLLERS: Because =
-    |cluster, cause, effect| nobody_controls(cluster, cause, effect).filter(|_| cause.subject.name.starts_with("kube-controller-manager-"));
 
 fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
     let list = cluster.scope.covering(&Kind::Pod, Some("kube-system"))?;

@@ -3,7 +3,7 @@
 mod images;
 
 use self::images::{Image, User};
-use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working};
+use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_stock_image_misused as texts;
 use crate::model::spec::Node;
@@ -12,18 +12,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get deploy,sts,svc -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Run],
     check,
-    explains: &[
-        Link::new("crashloop", STOPS_CONTAINER),
-        Link::new("deploy-rollout-stuck", STOPS_CONTAINER),
-        Link::new("workload-unavailable", STOPS_CONTAINER),
-    ],
     ..Rule::DEFAULT
 };
-
-/// A wrong port in a Service stops no container.
-const STOPS_CONTAINER: Because =
-    |cluster, cause, effect| SAME_WORKLOAD(cluster, cause, effect).filter(|_| cause.subject.kind != Kind::Service);
 
 /// Parts of the names of variables that may move a port.
 const PORT_WORDS: [&str; 8] = ["PORT", "CONF", "OPTS", "OPTIONS", "ARGS", "ADDR", "LISTEN", "FLAGS"];

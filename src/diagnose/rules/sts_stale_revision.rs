@@ -10,12 +10,10 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get sts,pods -o yaml",
     depth: Depth::Cause,
+    phases: &[Phase::Pull, Phase::Configure, Phase::Run],
     site: &[Site::Pod],
     check: |input| input.others_of(&Kind::StatefulSet).filter_map(|set| finding(input, set)).collect(),
     explains: &[
-        Link::new("crashloop", SAME_WORKLOAD),
-        Link::new("image-pull", SAME_WORKLOAD),
-        Link::new("config-error", SAME_WORKLOAD),
         Link::new("exit-137-oom", SAME_WORKLOAD),
         Link::new("db-config-wrong", SAME_WORKLOAD),
         Link::new("program-gives-up", SAME_WORKLOAD),

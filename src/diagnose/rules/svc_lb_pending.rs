@@ -15,6 +15,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get svc",
     depth: Depth::Cause,
+    phases: &[Phase::Expose],
     is_symptom: true,
     site: &[Site::Entry],
     check,

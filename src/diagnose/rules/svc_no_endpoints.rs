@@ -16,10 +16,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::State,
     site: &[Site::Service, Site::Pod],
     check,
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
-    ],
     ..Rule::DEFAULT
 };
 

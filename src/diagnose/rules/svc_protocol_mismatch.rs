@@ -1,6 +1,5 @@
 //! A Service and its pods declare different protocols for a port.
 
-use crate::diagnose::families::service_links::link_called_service;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_protocol_mismatch as texts;
@@ -15,11 +14,8 @@ pub(super) const RULE: Rule = Rule {
         let services = input.graph.of_kind("Service").iter().filter(|it| !it.is_partial && !it.is_headless() && !is_unchosen(input, it));
         services.filter_map(|service| service.service_ports().into_iter().find_map(|port| finding(input, service, port))).collect()
     },
-    explains: &[Link::new("log-refused-joined", link_called_service), Link::new("svc-no-endpoints", SAME)],
     ..Rule::DEFAULT
 };
-
-const SAME: Because = |_, cause, effect| (effect.subject == cause.subject).then(|| say!(named_port_matches));
 
 fn finding(cluster: &Cluster, service: &Spec, port: ServicePort<'_>) -> Option<Candidate> {
     let target = port.target?.literal()?;

@@ -1,6 +1,5 @@
 en:
   summary: A Service and its pods use different protocols for a port.
-  named_port_matches: a named port matches only with the same protocol
   title: Service {name} exposes port {number} as {own}, but {workload} declares it as {other}
   note_service_protocol: the Service's protocol
   note_port_pods: the port that the pods declare
@@ -9,7 +8,6 @@ en:
   shows: the protocol of each of the Service's ports
 zh:
   summary: Service 与其 Pod 对同一端口使用了不同的协议。
-  named_port_matches: 命名端口只有协议相同时才匹配
   title: Service {name} 以 {own} 提供端口 {number}，但 {workload} 声明的协议是 {other}
   note_service_protocol: Service 的协议
   note_port_pods: Pod 声明的端口

@@ -2,6 +2,7 @@
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
+use crate::model::identity::is_dns_service;
 use crate::model::query::replicas::{matches_pod, shown_selector};
 use crate::model::query::services::{Template, is_external_name, is_zero, pods_beside, selector, workloads_beside};
 use crate::model::query::workload::workload_of;
@@ -12,10 +13,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
     check,
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
-    ],
     ..Rule::DEFAULT
 };
 
@@ -56,7 +53,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[Template<'_>], running
     let proof = zero.at("summary.replicas").or(zero.at("spec.replicas"))?.span;
     let of = namespace_flag(&service.id);
     let resource = zero.id.kind.name().to_ascii_lowercase();
-    let is_dns = service.id == ObjectRef::namespaced(Kind::Service, "kube-system", "kube-dns");
+    let is_dns = is_dns_service(cluster, &service.id);
     let draft = if is_dns {
         Candidate::critical(say!(title_dns, workload)).why(say!(why_dns))
     } else {

@@ -13,15 +13,8 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
     check: |input| input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service)).collect(),
-    explains: &[
-        Link::new("svc-no-endpoints", SAME),
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
-    ],
     ..Rule::DEFAULT
 };
-
-const SAME: Because = |_, cause, effect| (effect.subject == cause.subject).then(|| say!(service_selects_nothing));
 
 fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
     let it = mismatch(cluster, service, cluster.graph.selection(&service.id)?)?;

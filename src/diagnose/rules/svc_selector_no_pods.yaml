@@ -1,6 +1,5 @@
 en:
   summary: A Service selects no pods.
-  service_selects_nothing: a Service that selects nothing has no endpoints
   title: 'Service {name} matches no pods: it selects {wanted}, but {but}'
   why: A Service sends traffic only to pods in its own namespace that have every label in its selector. With no such pods it has no endpoints, and clients get "connection refused".
   fix: Make the selector match the pod template's labels, in the same namespace.
@@ -12,7 +11,6 @@ zh:
   why_scraping: 监控 Chart 会在 kube-system 中添加无头 Service 来采集指标。在 k3s 和托管集群中，控制平面不以 Pod 形式运行。
   fix_scraping: 如果该 Service 用于采集指标，请在 Chart 的 values 中关闭该组件，或在其中列出它的地址。
   summary: Service 的选择算符没有匹配到任何 Pod。
-  service_selects_nothing: 选不到 Pod 的 Service 没有端点
   title: Service {name} 没有选中任何 Pod：它选择 {wanted}；{but}
   why: Service 只把流量发给同一命名空间中带有选择算符全部标签的 Pod。没有这样的 Pod 就没有端点，客户端会得到 "connection refused"。
   fix: 让选择算符与同一命名空间中 Pod 模板的标签一致。

@@ -15,13 +15,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
     check,
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("svc-no-endpoints", |_, cause, effect| {
-            let same = effect.subject == cause.subject && cause.confidence > Confidence::Possible;
-            same.then(|| say!(pod_becomes_endpoint))
-        }),
-    ],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,5 @@
 en:
   summary: A Service targets a port that its pods do not have.
-  pod_becomes_endpoint: a pod becomes an endpoint only if it has a port with that name
   title_service_no: 'Service {name} has no endpoints: its port is named {port}, but the Endpoints port is named {other}'
   why_kube_proxy: kube-proxy matches Service and Endpoints ports by name, not by number. Without a match, the Service has no endpoints and connections are refused.
   fix_give_both: Give both ports the same name, or leave both unnamed if there is only one port.
@@ -26,7 +25,6 @@ zh:
   fix_listens: 把 `targetPort` 改为 {port}。
   note_listens: 应用监听的端口
   summary: Service 的目标端口在 Pod 中不存在。
-  pod_becomes_endpoint: 没有该名称端口的 Pod 不会成为端点
   title_service_no: Service {name} 没有可用的后端：它的端口名为 {port}，而 Endpoints 中的端口名为 {other}
   why_kube_proxy: kube-proxy 按端口名称而不是端口号匹配二者。名称不一致时 Service 没有端点，连接会被拒绝。
   fix_give_both: 为两处的端口使用相同的名称；只有一个端口时也可以都不写名称。

@@ -10,9 +10,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Failure,
     site: &[Site::Kubelet, Site::Storage],
     check,
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
-    ],
     ..Rule::DEFAULT
 };
 

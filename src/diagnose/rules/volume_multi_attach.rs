@@ -13,9 +13,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Controllers, Site::Storage],
     check: |input| mount_problems(input, MountProblem::MultiAttach).iter().map(|it| finding(input, it)).collect(),
-    explains: crate::diagnose::families::causal_links::of_pods![
-        Link::new("deploy-rollout-stuck", crate::diagnose::families::causal_links::rollout).tied(Tie::Namespace)
-    ],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,5 @@
 //! The API server cannot reach an admission webhook.
 
-use crate::diagnose::families::refused_pods::rejected_by_webhook;
 use crate::diagnose::families::webhook::{self, Failing, Failure};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_backend_down as texts;
@@ -12,7 +11,6 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::ApiServer, Site::Service],
     check,
-    explains: &[Link::new("deploy-rollout-stuck", rejected_by_webhook)],
     ..Rule::DEFAULT
 };
 

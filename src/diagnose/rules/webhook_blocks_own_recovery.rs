@@ -7,6 +7,7 @@ use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;
 use crate::model::event::Event;
+use crate::model::identity::{Basis, serves};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -33,8 +34,8 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         let Some(namespace) = service.namespace.as_deref() else { continue };
         let refusals = by_webhook.get(it.name).into_iter().flatten().rev();
         let own = refusals.filter_map(|event| Some((event, serves(input, event.object.as_ref()?, service)?)));
-        let Some((event, confidence)) = own.max_by_key(|(_, confidence)| *confidence) else { continue };
-        let is_proved = confidence == Confidence::Certain;
+        let Some((event, basis)) = own.max_by_key(|(_, basis)| *basis) else { continue };
+        let is_proved = basis == Basis::Proved;
         let mut next = vec![
             command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
                 .suggest(say!(shows_configuration_contains)),
@@ -54,7 +55,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         }
         res.push(
             Candidate::critical(say!(title, name = it.name))
-                .confidence(confidence)
+                .confidence(if is_proved { Confidence::Certain } else { Confidence::Likely })
                 .about(service)
                 .also(event.object.iter().cloned().collect())
                 .why(say!(why, namespace))
@@ -65,19 +66,6 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         );
     }
     res
-}
-
-/// The confidence that a Service selects the pods of a refused controller; `None` if it does not.
-fn serves(cluster: &Cluster, refused: &ObjectRef, service: &ObjectRef) -> Option<Confidence> {
-    if refused.namespace != service.namespace {
-        return None;
-    }
-    let name = refused.workload().1;
-    let selected = cluster.graph.selected_workloads(cluster, service);
-    if selected.is_empty() {
-        return webhook::is_named_alike(name, &service.name).then_some(Confidence::Likely);
-    }
-    selected.iter().any(|workload| workload.id.workload().1 == name).then_some(Confidence::Certain)
 }
 
 const SAME: Because = |_, cause, effect| (cause.subject == effect.subject).then(|| say!(webhook_blocks_own));

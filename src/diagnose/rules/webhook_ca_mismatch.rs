@@ -1,6 +1,5 @@
 //! A webhook presents a certificate that the API server does not trust.
 
-use crate::diagnose::families::refused_pods::rejected_by_webhook;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_ca_mismatch as texts;
@@ -11,7 +10,6 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Service],
     check,
-    explains: &[Link::new("deploy-rollout-stuck", rejected_by_webhook)],
     ..Rule::DEFAULT
 };
 

@@ -12,21 +12,8 @@ use crate::model::query::pods::pod_line;
 use crate::model::query::workload::workload_name;
 use crate::model::workload::Replicas;
 
-pub(super) const RULE: Rule = Rule {
-    summary: texts::summary(),
-    needs: "kubectl get deploy,sts,ds -A",
-    depth: Depth::Outcome,
-    check,
-    explains: &[
-        Link::new("log-refused-joined", crate::diagnose::families::service_links::link_called_service),
-        Link::new("webhook-backend-down", crate::diagnose::families::webhook::link_service),
-        Link::new("svc-no-endpoints", |_, cause, effect| {
-            let named = |id: &ObjectRef| id.namespace == effect.subject.namespace && id.name == effect.subject.name;
-            cause.also.iter().chain([&cause.subject]).any(named).then(|| say!(workload_name_no))
-        }),
-    ],
-    ..Rule::DEFAULT
-};
+pub(super) const RULE: Rule =
+    Rule { summary: texts::summary(), needs: "kubectl get deploy,sts,ds -A", depth: Depth::Outcome, check, ..Rule::DEFAULT };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<Short<'_>>> = BTreeMap::new();

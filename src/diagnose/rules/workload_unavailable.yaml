@@ -1,6 +1,5 @@
 en:
   summary: A Deployment, StatefulSet or DaemonSet has fewer ready pods than desired.
-  workload_name_no: the workload with that name has no ready pods
   note_ready: '{ready} of {wanted} ready'
   shows_conditions_events: which condition is False, and any Warning event
   shows_pods_not: which pods are not ready, and on which nodes
@@ -18,7 +17,6 @@ en:
   title_workloads_too: '{n} workloads have too few ready pods: {parts}'
 zh:
   summary: Deployment、StatefulSet 或 DaemonSet 的就绪 Pod 少于期望。
-  workload_name_no: 同名的工作负载没有就绪的 Pod
   note_ready: 就绪 {ready}，期望 {wanted}
   shows_conditions_events: 哪个状况为 False，以及有无 Warning 事件
   shows_pods_not: 哪些 Pod 未就绪，在哪些节点上

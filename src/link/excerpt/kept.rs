@@ -6,8 +6,8 @@ use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
-use crate::diagnose::typed_command::{is_same_host, node_of_host};
 use crate::model::graph::Relation;
+use crate::model::identity::{is_same_host, node_of_host};
 use crate::report::Report;
 
 /// Lines by source and number.

@@ -147,7 +147,7 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
     let first = stamp(&["firstTimestamp", "deprecatedFirstTimestamp", "eventTime"]);
     let span = it.span(it.value.get("message").or_else(|| it.value.get("note")).unwrap_or(it.value));
     part.observed(last, span);
-    Event {
+    let event = Event {
         object,
         kind: own(&["type"]).unwrap_or_default(),
         reason: own(&["reason"]).unwrap_or_default(),
@@ -158,7 +158,9 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
         count: number(&["series.count", "count", "deprecatedCount"]),
         source: own(&["source.component", "reportingComponent", "reportingController"]),
         span,
-    }
+    };
+    part.uids.add_event(&event, about);
+    event
 }
 
 /// The output of `kubectl describe event`.

@@ -15,6 +15,7 @@ use crate::model::build::observed::{Observation, Observed, merge};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::partition::partition;
+use crate::model::build::uids::events_of_predecessors;
 use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
@@ -151,6 +152,8 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     cluster.changes = changes;
     cluster.access = access(parts, at);
     cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, ..Provenance::default() };
+    let uids: Vec<_> = parts.all.iter().filter(|part| part.cluster == at).map(|part| &part.uids).collect();
+    cluster.provenance.events_of_predecessors = events_of_predecessors(&uids);
     cluster.scope.dumps = dumps(parts, at);
     if !parts.is_partial {
         scope::whole_dump(&mut cluster.scope);
@@ -214,6 +217,7 @@ fn complete(cluster: &mut Cluster) {
         .events
         .iter()
         .enumerate()
+        .filter(|(_, event)| !cluster.provenance.is_of_predecessor(event.span))
         .filter_map(|(at, event)| Some((event.object.clone().filter(|id| id.kind == Kind::Pod)?, at)))
         .collect();
     about.order();

@@ -6,9 +6,11 @@ use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::graph::Address;
+use crate::model::log_fact::LogFact;
 use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
+use crate::model::query::pods::pod_reason;
 use crate::model::query::services::selector;
 use crate::model::query::workload::group_name;
 use crate::model::recognise::base_name;
@@ -111,7 +113,9 @@ pub(super) fn name(cluster: &mut Cluster) {
         .iter()
         .map(|log| {
             let owner = log.name.is_none().then(|| fitting(cluster, Stage::Running, log.program.as_deref())).flatten();
-            owner.filter(|id| !cluster.pods.get(id).is_some_and(|pod| is_called(cluster, pod, &log.message)))
+            owner.filter(|id| {
+                !cluster.pods.get(id).is_some_and(|pod| is_called(cluster, pod, &log.message) || !can_have_logged(cluster, pod, log))
+            })
         })
         .collect();
     for (log, owner) in cluster.logs.iter_mut().zip(owners) {
@@ -128,6 +132,15 @@ pub(super) fn name(cluster: &mut Cluster) {
     {
         pod.absorb(part, &mut Vec::new());
     }
+}
+
+/// The line after a command is that command's answer, and a container that was never created has no log.
+fn can_have_logged(cluster: &Cluster, pod: &Pod, log: &LogFact) -> bool {
+    let origin = cluster.provenance.origin(log.span).filter(|origin| !origin.command.is_empty() && !origin.command.contains("log"));
+    let is_answer = origin.is_some_and(|origin| origin.command_line + 1 == log.span.line && !origin.command.contains(&pod.id.name));
+    // The kubelet's reason for that state is pasted without a time.
+    let is_never_created = pod_reason(pod).starts_with("CreateContainer") && log.last.is_some();
+    !is_answer && !is_never_created
 }
 
 /// Whether a message is about a call to a pod, or to a Service in front of it. Then another program wrote it.

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
+use crate::model::build::uids::Uids;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::parse::format::Context;
@@ -29,6 +30,7 @@ pub(super) struct Part<C = Context> {
     pub cluster: usize,
     /// The pod of events without an object, once one of them has named it.
     pub about: Option<ObjectRef>,
+    pub uids: Uids,
 }
 
 /// How many node names are enough to identify a cluster.
@@ -38,8 +40,8 @@ const MAX_NODE_NAMES: usize = 5_000;
 impl<C> Part<C> {
     /// The same part with its context in another form.
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
-        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about } = self;
-        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about }
+        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids } = self;
+        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids }
     }
 }
 
@@ -54,6 +56,7 @@ impl Part {
             has_labelled_log: false,
             cluster: 0,
             about: None,
+            uids: Uids::default(),
         }
     }
 

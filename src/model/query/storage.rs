@@ -130,3 +130,20 @@ pub fn event_driver(event: &Event) -> Option<&str> {
     // A provisioner signs its events `<driver>_<pod>_<uid>`.
     event.source.as_deref()?.split('_').next().filter(|it| it.contains(['.', '/']))
 }
+
+/// The nodes or zones that a volume is tied to. Source: the API, `spec.nodeAffinity.required`.
+pub(crate) fn places_of(volume: &Other) -> impl Iterator<Item = &str> {
+    // `Term 0:  kubernetes.io/hostname in [node-4]`
+    let described = volume.label("spec.nodeAffinity.required").and_then(|term| term.value.split(['[', ']']).nth(1));
+    let values = volume.below("spec.nodeAffinity").filter(|(path, _)| path.contains(".values."));
+    described.into_iter().chain(values.map(|(_, field)| field.value.as_str()))
+}
+
+/// The same for the volumes of a pod's claims.
+pub(crate) fn places_of_volumes(cluster: &Cluster, pod: &Pod) -> Vec<String> {
+    let volume_of = |name: String| {
+        let claim = cluster.others.get(&ObjectRef { kind: Kind::PersistentVolumeClaim, namespace: pod.id.namespace.clone(), name })?;
+        cluster.others.get(&ObjectRef::cluster_scoped(Kind::PersistentVolume, claim.text_at("spec.volumeName")))
+    };
+    claims_of(cluster, pod).into_iter().filter_map(volume_of).flat_map(places_of).map(str::to_owned).collect()
+}

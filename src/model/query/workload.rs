@@ -85,7 +85,7 @@ pub fn any_status(_: &Pod) -> &'static str {
 }
 
 /// Whether the pods of an owner are replicas. Static pods belong to their node, and the steps of a workflow differ.
-fn makes_equal(owner: &ObjectRef) -> bool {
+pub(crate) fn makes_equal(owner: &ObjectRef) -> bool {
     matches!(owner.kind, Kind::ReplicationController | Kind::Job) || owner.kind.name().ends_with("Set")
 }
 

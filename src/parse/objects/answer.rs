@@ -60,6 +60,14 @@ pub(crate) fn holds_error(key: &str) -> bool {
     ["failureMessage", "errorMessage", "lastError", "failureReason"].contains(&key)
 }
 
+/// Whether a field of a stored record, such as a ticket, can hold the result of a program. Its other fields only mention errors.
+fn may_report(key: &str) -> bool {
+    let key = key.to_ascii_lowercase();
+    ["err", "fail", "message", "msg", "reason", "cause", "exception", "detail", "log", "out", "stat", "result"]
+        .iter()
+        .any(|word| key.contains(word))
+}
+
 /// Whether a value is a container state as defined by the API.
 fn is_state(value: Value<'_>) -> bool {
     ["terminated", "waiting", "running"].iter().any(|key| value.get(key).is_some_and(|it| it.sort() == Sort::Map))
@@ -114,7 +122,11 @@ impl Found<'_> {
                 self.state.extend(value.get(key).and_then(|it| self.field(name, it)));
             }
         }
+        let is_data = value.get("id").is_some();
         for child in value.children().filter(|it| !failed || it.key() != "message") {
+            if is_data && child.str().is_some() && !may_report(child.key()) {
+                continue;
+            }
             let before = self.containers.len();
             self.visit(child, depth_left - 1, sink);
             if child.key() == "initContainerStatuses" {

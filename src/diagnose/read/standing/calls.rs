@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::kind::Kind;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::standing::logs::{goes_on, is_steady};
@@ -13,7 +14,7 @@ use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, Link, Relation};
 use crate::model::object_ref::ObjectRef;
-use crate::model::spec::Node;
+use crate::model::spec::{Form, Node, Spec};
 
 /// A shorter name begins the name of a package by chance.
 const MIN_PRODUCT_LEN: usize = 5;
@@ -44,7 +45,8 @@ pub(in crate::diagnose::read) fn mark_failing_calls(cluster: &Cluster, messages:
     }
 }
 
-fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Item = &'a Link> + use<'a> {
+/// The calls that a workload is configured to make or has logged.
+pub(crate) fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Item = &'a Link> + use<'a> {
     cluster.graph.links_from(workload).iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects))
 }
 
@@ -94,4 +96,27 @@ fn services_of_product<'a>(cluster: &'a Cluster, caller: &ObjectRef, error: &str
     let own = cluster.graph.workload_of(cluster, caller).map(|it| &it.id);
     let servers = beside.filter(|it| Some(&it.id) != own && it.containers().iter().filter_map(|it| it.get("image")).any(is_named));
     servers.flat_map(|it| cluster.graph.services_of(&it.id)).collect()
+}
+
+/// The Service that a client names without an address, as the client of a service registry does.
+pub(crate) fn service_in_slot<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<&'a ObjectRef> {
+    let name = message.chain.as_ref()?.cause().slot("service")?.to_ascii_lowercase();
+    let caller = message.statement.object.as_ref()?;
+    Some(&cluster.graph.find("Service", caller.namespace.as_deref(), &name)?.id)
+}
+
+/// The Service in the text whose correct name a pod could not resolve.
+pub(crate) fn unresolved_service<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<&'a Spec> {
+    if message.speaker != Some(Speaker::Pod) || !calls(message, Site::Dns) {
+        return None;
+    }
+    let host = message.chain.as_ref()?.cause().slot("host")?;
+    let short = host.trim_end_matches('.').trim_end_matches(".svc.cluster.local").trim_end_matches(".svc");
+    let (name, namespace) = match short.split_once('.') {
+        Some(parts) => parts,
+        None if short == host => (short, message.statement.object.as_ref()?.namespace.as_deref()?),
+        None => return None,
+    };
+    let service = cluster.graph.spec(&ObjectRef::namespaced(Kind::Service, namespace, name))?;
+    (service.form != Form::Manifest && !service.is_external_name()).then_some(service)
 }

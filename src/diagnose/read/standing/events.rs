@@ -3,7 +3,7 @@
 use crate::base::kind::Kind;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
-use crate::model::cluster::{Cluster, Other};
+use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::query::pods::{on_lost_node, pod_reason};
@@ -100,15 +100,9 @@ impl Timeline<'_> {
         if event.reason == "FailedCreate" && later.iter().any(|other| has_replaced(other, event)) {
             return Some(Resolution::Superseded);
         }
-        if event.reason == "FailedCreate"
-            && let Some(lacks_pods) = object.and_then(|id| self.cluster.others.get(id)).and_then(lacks_pods)
-        {
-            return (!lacks_pods).then_some(Resolution::Healthy);
-        }
-        if event.reason == "CIDRAssignmentFailed"
-            && object.and_then(|id| self.cluster.nodes.get(&id.name)).is_some_and(|it| it.fields.contains_key("spec.podCIDR"))
-        {
-            return Some(Resolution::Succeeded);
+        // Other pods may have been created since, but some are still missing.
+        if event.reason == "FailedCreate" && object.and_then(|id| self.cluster.others.get(id)?.replicas()?.created).is_some() {
+            return None;
         }
         let succeeded = success_reasons(event).is_some_and(|reasons| later.iter().any(|other| reasons.contains(&other.reason.as_str())));
         if succeeded && !still_waits(self.cluster, event) {
@@ -133,7 +127,9 @@ impl Timeline<'_> {
         if event.reason.contains("Metric") && later.iter().any(|other| other.reason == "FailedGetScale" && newer_by(other) > 0) {
             return Some(Resolution::Superseded);
         }
-        let is_success = |other: &Event| other.kind == "Normal" && other.reason.contains("Succe") && !other.reason.contains("Delete");
+        let is_success = |other: &Event| {
+            other.kind == "Normal" && (other.reason == event.reason || other.reason.contains("Succe") && !other.reason.contains("Delete"))
+        };
         if state != State::Harmed && later.iter().any(|other| is_success(other) && newer_by(other) > 0) {
             return Some(Resolution::Succeeded);
         }
@@ -177,12 +173,6 @@ fn still_waits(cluster: &Cluster, event: &Event) -> bool {
     let has_failed_to_start = |reason: &str| !matches!(reason, "Running" | "Completed" | "CrashLoopBackOff" | "Error" | "OOMKilled" | "");
     matches!(event.reason.as_str(), "Failed" | "BackOff" | "ErrImageNeverPull" | "InspectFailed")
         && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
-}
-
-/// Whether a controller has created fewer pods than it wants; `None` if the text does not show it.
-fn lacks_pods(workload: &Other) -> Option<bool> {
-    let replicas = workload.replicas()?;
-    if replicas.ready >= replicas.wanted { Some(false) } else { Some(replicas.created? < replicas.wanted) }
 }
 
 fn still_mounts(event: &Event, later: &[&Event]) -> bool {

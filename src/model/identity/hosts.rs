@@ -1,4 +1,4 @@
-//! Finds the node on which a command was typed, by the host of its prompt.
+//! Finds the node that the host name of a prompt or a journal means.
 
 use crate::model::cluster::Cluster;
 
@@ -8,9 +8,12 @@ pub(crate) fn is_same_host(one: &str, other: &str) -> bool {
     one.eq_ignore_ascii_case(other) || is_short_for(one, other) || is_short_for(other, one)
 }
 
-/// The node that matches a prompt's host; `None` if the text shows no node of that name.
+/// The node that matches a host name; `None` if the text shows no node of that name.
 pub(crate) fn node_of_host<'a>(cluster: &'a Cluster, host: Option<&str>) -> Option<&'a str> {
     let host = host?;
+    if let Some(node) = cluster.node_of_hostname(host) {
+        return Some(node);
+    }
     let of_control_plane = cluster.topology.control_plane.iter().map(|member| &member.node);
     let mut nodes = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(of_control_plane);
     nodes.find(|node| is_same_host(node, host)).map(String::as_str)

@@ -1,0 +1,52 @@
+en:
+  calls_target: it calls {kind} {name}, which has this fault
+  calls_dependant: what it calls depends on {kind} {name}, which has this fault
+  etcd_member_down: an etcd member counts as down because of this fault
+  needs_node: the command needs this node to work
+  volume_is_held: the pod that holds the volume cannot release it
+  no_controller_manager: no controller manager is running, so pods are not created and endpoints are not updated
+  no_scheduler: no scheduler is running, so new pods are not scheduled
+  device_plugin: this device plugin provides {resource}
+  assigns_addresses: these pods assign load balancer addresses
+  renews_lease: only a running replica renews the lease
+  no_ready_node: no node is Ready to accept new pods
+  cordoned: a cordoned node accepts no new pods
+  kubelet_confirms: only that node's kubelet can confirm that the pods have stopped
+  other_members: the workload's other members are not running
+  all_tainted: every node has this taint
+  pods_of_lost_node: pods on a NotReady node also get this event
+  no_pod_network: pod networking is down there
+  no_dns: no name resolves while cluster DNS is down
+  stale_proxy: kube-proxy keeps the rules that lead from a Service to its pods up to date
+  node_not_ready: a node that is not ready accepts no new pods
+  fails_with_others: it is failing along with other pods on that node
+  sandbox_recreated: its pod is being recreated along with the others on that node
+  unbound_claim: the pod uses this unbound PVC
+  provisions: these pods belong to {driver}, which provisions the volume
+  node_plugin: this is the {driver} plugin on that node
+zh:
+  calls_target: 它调用的 {kind} {name} 存在该故障
+  calls_dependant: 它调用的服务依赖 {kind} {name}，而后者存在该故障
+  etcd_member_down: 该故障使一个 etcd 成员被视为不可用
+  needs_node: 该命令需要这个节点正常工作
+  volume_is_held: 占用该卷的 Pod 无法释放它
+  no_controller_manager: 没有控制器管理器在运行，无法创建 Pod，也无法更新端点
+  no_scheduler: 没有调度器在运行，新 Pod 无法分配节点
+  device_plugin: '{resource} 由这个设备插件提供'
+  assigns_addresses: 负载均衡器地址由这些 Pod 分配
+  renews_lease: 只有正在运行的副本才会续约
+  no_ready_node: 没有 Ready 的节点可以接受新 Pod
+  cordoned: 已标记为不可调度（cordon）的节点不接受新 Pod
+  kubelet_confirms: 只有该节点的 kubelet 能确认它们已停止
+  other_members: 同一工作负载的其他成员没有运行
+  all_tainted: 所有节点都带有该污点
+  pods_of_lost_node: 节点变为 NotReady 时，其上的 Pod 也会收到该事件
+  no_pod_network: 那里的 Pod 都无法获得网络
+  no_dns: 集群 DNS 不可用时，任何名称都无法解析
+  stale_proxy: 从 Service 到其 Pod 的转发规则由 kube-proxy 负责更新
+  node_not_ready: 未就绪的节点不接受新的 Pod
+  fails_with_others: 它与该节点上的其他 Pod 同时出现故障
+  sandbox_recreated: 其 Pod 与该节点上的其他 Pod 一起被重建
+  unbound_claim: 该 Pod 使用的正是这个尚未绑定卷的 PVC
+  provisions: 这些 Pod 属于制备该卷的 {driver}
+  node_plugin: 这是 {driver} 在该节点上的插件

@@ -1,0 +1,58 @@
+//! Looks for state that contradicts a message, before any rule or entry can build an incident on it.
+//!
+//! State refutes only the claim that it contradicts: endpoints refute "no endpoints", and never a failing call.
+
+use crate::base::kind::Kind;
+use crate::catalogue::chain::Chain;
+use crate::diagnose::read::Record;
+use crate::diagnose::read::standing::Resolution;
+use crate::model::cluster::Cluster;
+use crate::model::event::Event;
+use crate::model::health::Health;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
+
+/// Nobody pastes this many lists by hand.
+const MIN_COLLECTED_LISTS: usize = 12;
+
+/// Why the rest of the text refutes a message, if it does.
+pub(super) fn refutation(cluster: &Cluster, record: Record<'_>, chain: Option<&Chain>) -> Option<Resolution> {
+    match record {
+        Record::Event(event) if cluster.provenance.is_of_predecessor(event.span) => Some(Resolution::Superseded),
+        // A probe is about one pod and its address, whatever the state of its successor.
+        Record::Event(Event { reason, object: Some(pod), .. }) if reason == "Unhealthy" && cluster.health(pod) == Health::Gone => {
+            Some(Resolution::Gone)
+        }
+        Record::Event(event) if is_refuted(cluster, event) == Some(true) => Some(Resolution::Healthy),
+        Record::Log(fact) if is_stray(cluster, fact, chain) => Some(Resolution::Unchosen),
+        _ => None,
+    }
+}
+
+/// `None` if the text does not show the state in question.
+fn is_refuted(cluster: &Cluster, event: &Event) -> Option<bool> {
+    let id = event.object.as_ref()?;
+    match event.reason.as_str() {
+        "FailedCreate" => {
+            let replicas = cluster.others.get(id)?.replicas()?;
+            Some(replicas.ready >= replicas.wanted || replicas.created? >= replicas.wanted)
+        }
+        "FailedToCreateEndpoint" => {
+            // The object does not exist yet, so the event is filed in `default`.
+            let (namespace, _) = event.message.split_once("for service ")?.1.split_once('/')?;
+            Some(cluster.health(&ObjectRef::namespaced(Kind::Endpoints, namespace, id.name.as_str())) == Health::Healthy)
+        }
+        "CIDRAssignmentFailed" => Some(cluster.nodes.get(&id.name)?.fields.contains_key("spec.podCIDR")),
+        "OperationCompleted" => {
+            let application = cluster.others.get(id)?;
+            Some(application.at("status.operationState.phase")?.value == "Succeeded")
+        }
+        _ => None,
+    }
+}
+
+/// Whether a line has neither a source nor a specific meaning, in a text that a script has collected.
+fn is_stray(cluster: &Cluster, fact: &LogFact, chain: Option<&Chain>) -> bool {
+    let is_unsigned = fact.name.is_none() && fact.program.is_none() && chain.is_some_and(Chain::is_vague);
+    is_unsigned && cluster.scope.listings.len() >= MIN_COLLECTED_LISTS
+}
