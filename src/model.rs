@@ -43,5 +43,6 @@ pub mod signing;
 pub(crate) mod spec;
 pub mod statement;
 pub mod topology;
+pub(crate) mod traffic;
 pub(crate) mod unit;
 pub mod workload;

@@ -156,6 +156,8 @@ pub(crate) enum Tag {
     Unreachable,
     /// The target of a call answered with an error, or a proxy could not get an answer from it. The reason is at the target.
     CalleeFailed,
+    /// A workload answers most requests with an error, so it is down for its users.
+    FailsRequests,
     /// A program exited, and its own last error is the reason.
     Exit,
     /// No pod on the node can get a sandbox.

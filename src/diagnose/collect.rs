@@ -69,7 +69,8 @@ fn resolution(input: &Input<'_>, candidate: &Candidate) -> Option<Resolution> {
     if candidate.objects().all(|id| is_leftover_pod(input.cluster, id)) {
         return Some(Resolution::Gone);
     }
-    if candidate.severity == Severity::Info {
+    // Failed requests are counted, so their standing is not that of the quoted line.
+    if candidate.severity == Severity::Info || candidate.has_tag(Tag::FailsRequests) {
         return None;
     }
     let lead = lead(input, candidate)?;

@@ -53,17 +53,20 @@ pub(crate) struct Rank {
     pub confidence: Confidence,
 }
 
-/// Severity follows the loss: an incident is critical if it leaves a Service without a ready pod that something calls or routes to.
+/// Severity follows the loss: an incident is critical if it leaves a Service without a ready pod that something calls or routes to,
+/// or fails the requests of users.
 pub(super) fn raise_outages(cluster: &Cluster, candidates: &mut [Candidate], cascades: &[Cascade]) {
     let graph = &cluster.graph;
     let is_used = |service: &ObjectRef| {
         let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
         graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
+    let mut usage = Usage::new(cluster);
     for cascade in cascades {
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
+        let fails_users = members.clone().any(|member| member.has_tag(Tag::FailsRequests) && usage.loss(&member.subject) >= Loss::Entry);
         let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
-        let is_outage = services.iter().any(|it| graph.is_down(cluster, it) && is_used(it));
+        let is_outage = fails_users || services.iter().any(|it| graph.is_down(cluster, it) && is_used(it));
         if let Some(root) = candidates.get_mut(cascade.root).filter(|it| is_outage && it.is_alarm() && it.confidence > Confidence::Possible)
         {
             root.severity = Severity::Critical;
@@ -88,8 +91,9 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, ca
     let members: Vec<&Candidate> = cascade.members().filter_map(|at| candidates.get(at)).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
     let down = pods_down(cluster, members.iter().filter(|it| it.is_alarm()).flat_map(|it| it.objects()));
-    let is_outage =
-        replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty()) || objects().any(|id| has_no_ready_pod(cluster, id));
+    let is_outage = replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty())
+        || objects().any(|id| has_no_ready_pod(cluster, id))
+        || members.iter().any(|member| member.has_tag(Tag::FailsRequests));
     let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
     let is_spare = !is_outage && !down.is_empty() && nodes * MANY_NODES < cluster.nodes.len();
     // A warning without an object shows a loss of the control plane only if a rule found errors. A refused command does not, and neither

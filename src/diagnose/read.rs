@@ -42,6 +42,8 @@ pub(crate) struct Message<'a> {
     pub standing: Standing,
     /// Whether its pod is ready, but calls from or to that pod keep failing with it.
     pub fails_calls: bool,
+    /// Whether a ready application keeps logging this error up to the end of its collected log.
+    pub continues: bool,
 }
 
 /// The part of the model that a statement was made from.
@@ -79,7 +81,7 @@ impl<'a> Input<'a> {
             }
             let chain = chain_of(cluster, &statement, record, speaker);
             let standing = timeline.standing(&statement, record, chain.as_ref());
-            Message { statement, record, origin, speaker, chain, standing, fails_calls: false }
+            Message { statement, record, origin, speaker, chain, standing, fails_calls: false, continues: false }
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
         all.order_by_key(|it| (it.statement.span.source, it.statement.span.start));

@@ -59,9 +59,12 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         not_judged.retain(|it| it.step.command != gap.step.command);
         not_judged.insert(0, gap);
     }
+    if let Some(Doubt::Object(id, _)) = &judgement.doubt {
+        not_judged.splice(..0, missing_input::about_pod(input, id));
+    }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
         Doubt::Note(at) => Some(findings.get(*at)?.title.clone()),
-        Doubt::Own(wording) => Some(subjects.headline(wording).phrase()),
+        Doubt::Own(wording) | Doubt::Object(_, wording) => Some(subjects.headline(wording).phrase()),
     });
     let mut diagnosis = Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),

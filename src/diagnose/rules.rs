@@ -157,6 +157,7 @@ rules! {
     pods_hang_together,
     pods_fail_on_one_node,
     pods_left_over,
+    requests_failing,
     pod_terminating_stuck,
     pod_terminating_node_lost,
     restarts_recent,

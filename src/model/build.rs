@@ -41,6 +41,7 @@ mod pod_printed;
 mod pod_row;
 mod roots;
 mod scope;
+mod sink;
 mod specs;
 mod topology;
 mod uids;
@@ -49,24 +50,19 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub(crate) use self::roots::{Builders, Placement};
-use crate::base::i18n::Phrase;
 use crate::base::kind::{Kind, is_foreign};
 use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Clock;
-use crate::model::build::budget::{Budget, Resource};
+use crate::model::build::budget::Budget;
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
-use crate::model::cluster::{Check, Cluster, KubectlMessage};
+use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::spec::SyntaxError;
 use crate::parse::cell::is_name;
-use crate::parse::format::{Context, Sink};
 use crate::parse::outline::{Field, find};
-use crate::parse::record::{Described, Object, Record, Row};
+use crate::parse::record::{Described, Object, Row};
 use crate::parse::unit_report::UnitReport;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
@@ -265,131 +261,4 @@ fn id(resource: &str, namespace: Option<&str>, name: &str) -> ObjectRef {
     let kind = if matches!(resource, "pods" | "Pod") { Kind::Pod } else { Kind::parse(resource) };
     let namespace = namespace.filter(|_| kind.namespaced() != Some(false)).map(str::to_owned);
     ObjectRef { kind, namespace, name: name.to_owned() }
-}
-
-impl Sink for Builder {
-    fn begin(&mut self, at: Span, context: &Context) {
-        if !self.admit_part(context) {
-            return;
-        }
-        self.parts.push(Part::new(at, context));
-        let program = &context.asked.program;
-        if !program.is_empty() && self.program != *program {
-            self.program.clone_from(program);
-            self.first_program.get_or_insert(self.seen.len());
-            self.see(Observation::Program(Box::new(Seen::new(program.clone(), at))));
-        }
-    }
-
-    fn end(&mut self, issues: usize) {
-        self.budget.take(Resource::Blocks, 1);
-        self.budget.take(Resource::Issues, issues);
-    }
-
-    fn log_time(&mut self, clock: Option<Clock>, from_journal: bool) {
-        self.logs.next_line = (clock, from_journal);
-    }
-
-    fn log_values(&mut self, values: Vec<(&'static str, String)>) {
-        self.logs.next_values = Some(values).filter(|_| !self.ignored());
-    }
-
-    fn unit(&mut self, report: UnitReport) {
-        if !self.ignored() && self.budget.take(Resource::Objects, 1) {
-            self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));
-        }
-    }
-
-    fn yaml_error(&mut self, line: Span, reason: Phrase) {
-        if !self.ignored() && self.budget.take(Resource::Issues, 1) {
-            self.specs.notes.syntax_errors.push(SyntaxError { span: line, reason });
-        }
-    }
-
-    fn incomplete_yaml(&mut self, lines: Span) {
-        self.specs.incomplete = Some(lines);
-    }
-
-    fn kustomization(&mut self, line: Span) {
-        if !self.ignored() {
-            self.specs.notes.kustomization.get_or_insert(line);
-        }
-    }
-
-    fn template(&mut self, line: Span) {
-        if !self.ignored() {
-            self.specs.notes.template.get_or_insert(line);
-        }
-    }
-
-    fn record(&mut self, record: Record<'_>) {
-        if self.ignored() {
-            return;
-        }
-        match record {
-            Record::Row(row) => self.row(row),
-            Record::Usage(row) => self.usage(row),
-            Record::Described(it) => self.described(it),
-            Record::Object(it) => self.object(it),
-            Record::Listed(listed) => {
-                let Some(part) = self.parts.last_mut() else { return };
-                let listing = scope::listing_of(listed, &part.context);
-                part.lists_nodes |= listing.kind == Kind::Node && listing.complete && listing.objects > 0;
-                self.charge_node_list();
-                self.see(Observation::Listing(Box::new(listing)));
-            }
-            Record::Event(line) => {
-                let Some(part) = self.parts.last_mut() else { return };
-                if let Some((line, object)) = events::split_leading_object(line, &part.context) {
-                    return self.see(Observation::Event(Box::new(events::line_event(line, Some(object)))));
-                }
-                part.about =
-                    events::object_of_command(&part.context).or_else(|| events::scheduled_pod(line.message)).or_else(|| part.about.take());
-                let about = part.about.clone();
-                self.see(Observation::Event(Box::new(events::line_event(line, about))));
-            }
-            Record::Address(address) => {
-                if let Some(endpoint) = endpoint::endpoint_address(address) {
-                    self.see(Observation::Endpoint(Box::new(endpoint)));
-                }
-            }
-            Record::Message(message) => {
-                let Some(part) = self.parts.last() else { return };
-                let what = match scope::message(message, &part.context) {
-                    Some(listing) => Observation::Listing(Box::new(listing)),
-                    None => {
-                        let resource = part.context.resource().map(str::to_owned);
-                        let namespace = part.context.namespace().map(str::to_owned);
-                        let text = message.text.to_owned();
-                        Observation::Message(Box::new(KubectlMessage {
-                            class: message.class,
-                            resource,
-                            namespace,
-                            text,
-                            span: message.span,
-                        }))
-                    }
-                };
-                self.see(what);
-            }
-            Record::Version(version) => {
-                let seen = Box::new(Seen::new(version.version.to_owned(), version.span));
-                self.see(if version.server { Observation::ServerVersion(seen) } else { Observation::ClientVersion(seen) });
-            }
-            Record::Check(check) => {
-                self.see(Observation::Check(Box::new(Check { name: check.name.to_owned(), passed: check.passed, span: check.span })));
-            }
-            Record::Log(line) => {
-                let Some(part) = self.parts.last_mut() else { return };
-                part.observed(line.at, line.span);
-                let part = u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX);
-                self.logs.add(line, part);
-            }
-            Record::LogPeer(of, peer, span) => self.logs.add_peer(of, peer, span, self.parts.len()),
-            Record::LogAgain(times) => self.logs.repeat_last(times),
-            Record::LogListener(of, ip, port, span) => self.logs.add_listener(of, ip, port, span, self.parts.len()),
-            Record::LogRead(log) => self.logs.read(log, &mut self.parts),
-            Record::Program(name, span) => self.see(Observation::Program(Box::new(Seen::new(name.to_owned(), span)))),
-        }
-    }
 }

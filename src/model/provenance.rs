@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::span::{SourceId, Span};
 use crate::base::time::Clock;
+use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 
 /// The provenance of everything that was read about a cluster.
@@ -13,6 +14,8 @@ pub struct Provenance {
     pub(crate) origins: Vec<Origin>,
     /// Sorted by first line.
     pub(crate) series: Vec<Series>,
+    /// The last requests in each log, sorted by the pod's name.
+    pub(crate) traffic: Vec<Traffic>,
     /// The systemd units whose state the text shows.
     pub(crate) units: Vec<Unit>,
     /// The events whose UID is that of an earlier object with the same name, sorted.

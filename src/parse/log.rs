@@ -1,5 +1,6 @@
 //! Logs: of control-plane parts, kubelets, etcd, CoreDNS, network agents and applications.
 
+pub(crate) mod access;
 pub mod begin;
 pub mod clock;
 pub mod event;

@@ -13,6 +13,7 @@ mod sharing;
 mod strangers;
 mod substitution;
 mod twins;
+mod unknown_programs;
 
 use porthole::base::kind::Kind;
 use porthole::diagnose::diagnosis::Diagnosis;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::span::Seen;
 use crate::diagnose::advise::reverted::{Reverted, reverted};
 use crate::diagnose::candidate::FixCommands;
+use crate::diagnose::duration::duration;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_rollback as texts;
@@ -64,6 +65,18 @@ pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(FixComman
     let fields = fields.join(", ");
     let offer = if has_masked_values { say!(roll_back_masked, previous, fields) } else { say!(roll_back, previous, fields) };
     Some((FixCommands { object: deployment.id.clone(), commands: vec![command] }, sentences.then(&offer)))
+}
+
+/// Which fields the current revision of a failing Deployment changed, if it is recent. This is a fact, and need not be the cause.
+pub(super) fn last_change(cluster: &Cluster, root: &Candidate) -> Option<Wording> {
+    let deployment = cluster.graph.workload_of(cluster, &root.subject).filter(|workload| workload.id.kind == Kind::Deployment)?;
+    let [(_, old), (current, new)] = *revisions(cluster, deployment).last_chunk()?;
+    let (old, new) = (cluster.others.get(&old.id)?, cluster.others.get(&new.id)?);
+    // A rollback reuses an older ReplicaSet, whose age is not that of the change.
+    let age = cluster.age_of(new).filter(|age| *age <= MAX_AGE_SECS && Some(*age) < cluster.age_of(old))?;
+    let fields = reverted(old, new).fields.join(", ");
+    let has_templates = [old, new].iter().all(|set| set.below("spec.template").next().is_some());
+    (has_templates && !fields.is_empty()).then(|| say!(last_change, current, fields, age = duration(age)))
 }
 
 /// The earlier revision that still serves the most pods. If none does, the last one, unless it may have failed too.

@@ -46,6 +46,8 @@ pub(crate) enum Doubt {
     /// The index of a candidate that is only a note.
     Note(usize),
     Own(Wording),
+    /// An object whose state is not good, and that state in words.
+    Object(ObjectRef, Wording),
 }
 
 /// The limit, with what is in doubt if the limit is about one object or event.
@@ -63,7 +65,7 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>) -> (Option<Limit>, Option<Doubt>) {
         return (Some(Limit::TooLarge), Some(Doubt::Own(doubt)));
     }
     // Beside an incident, a doubt adds nothing.
-    let doubt = || open_warning(ranked).or_else(|| unsettled_object(ranked));
+    let doubt = || open_warning(ranked).or_else(|| unsettled_object(ranked)).or_else(|| continuing_error(ranked));
     if let Some(doubt) = (!ranked.has_incidents).then(doubt).flatten() {
         return (Some(Limit::Unsettled), Some(doubt));
     }
@@ -150,7 +152,12 @@ fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let id = nodes.map(|it| &it.id).chain(harmed).find(|id| !dismissed.contains(&whole_of(cluster, id)))?;
     let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture());
     let note = notes.find(|(_, it)| it.objects().any(|own| own == id) && (it.subject.kind != Kind::Cluster || id.kind != Kind::Node));
-    Some(note.map_or_else(|| Doubt::Own(state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))
+    Some(note.map_or_else(|| Doubt::Object(id.clone(), state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))
+}
+
+/// The note about a known error that a ready application keeps logging. An unknown one is among the unexplained errors.
+fn continuing_error(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    ranked.candidates.iter().position(|note| note.quotes(ranked.input).any(|message| message.continues)).map(Doubt::Note)
 }
 
 fn state_in_words(cluster: &Cluster, id: &ObjectRef) -> Wording {

@@ -43,7 +43,11 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let explained: BTreeSet<_> = known.map(|it| &it.statement.object).collect();
     let fails_calls = |it: &Message<'_>| it.fails_calls && !explained.contains(&it.statement.object);
     let is_ordinary = |it: &Message<'_>| {
-        it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected() && !fails_calls(it)
+        it.standing == Standing::Recurring
+            && it.statement.carrier == Carrier::Log
+            && it.is_collected()
+            && !fails_calls(it)
+            && (!it.continues || ranked.has_incidents)
     };
     let mut groups = by_shape(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it)));
     // Without any other error, use a sentence in which the author reports a problem.

@@ -99,7 +99,7 @@ impl Input<'_> {
         own.is_some_and(|it| matches!(it.standing, Standing::Resolved(resolution) if resolution != Resolution::Isolated))
     }
 
-    fn starting_at(&self, span: Span) -> impl Iterator<Item = &Message<'_>> {
+    pub(crate) fn starting_at(&self, span: Span) -> impl Iterator<Item = &Message<'_>> {
         let start = |it: &Message<'_>| (it.statement.span.source, it.statement.span.start);
         let first = self.messages.partition_point(|it| start(it) < (span.source, span.start));
         self.messages.iter().skip(first).take_while(move |it| start(it) == (span.source, span.start))

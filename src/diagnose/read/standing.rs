@@ -6,6 +6,7 @@ mod drains;
 mod events;
 pub(crate) mod evictions;
 mod logs;
+pub(crate) mod requests;
 mod rollouts;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -9,13 +9,31 @@ use crate::diagnose::families::wiring::can_be_described;
 use crate::diagnose::render::checked_links;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::{pod_status, pods_of};
 use crate::phrase;
 
 /// The gaps, most useful first.
 pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
     let mut gaps = of_state(cluster);
     gaps.extend(checked_links::not_pasted(cluster));
+    gaps
+}
+
+/// What would show why a pod is in doubt.
+pub(super) fn about_pod(cluster: &Cluster, id: &ObjectRef) -> Vec<Gap> {
+    let Some(pod) = cluster.pods.get(id).filter(|_| can_be_described(id)) else { return Vec::new() };
+    let (name, of) = (id.name.as_str(), namespace_flag(id));
+    let mut gaps = Vec::new();
+    if pod.containers.is_empty() {
+        let step = Command::describe("pod", id).step(phrase!("the state of its containers, and its events", "各容器的状态及其事件"));
+        gaps.push(Gap { what: phrase!("Why {name} is not ready.", "{name} 未就绪的原因。", name = name), step });
+    }
+    if pod_status(pod) == "Running" && cluster.log_texts.iter().all(|log| log.name.as_deref() != Some(name)) {
+        let step =
+            command!("kubectl logs{of} {name} --all-containers --tail=50", of, name).step(phrase!("errors at the end", "末尾的错误"));
+        gaps.push(Gap { what: phrase!("The log of {name}.", "{name} 的日志。", name = name), step });
+    }
     gaps
 }
 

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
+use crate::diagnose::families::log_findings::worst_line;
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_failed as texts;
 use crate::model::query::pods::pod_line;
@@ -40,7 +42,8 @@ fn is_rerun(cluster: &Cluster, failed: &ObjectRef, other: &Other) -> bool {
     family != failed.name && (is_manual || other.id.workload().1 == family) && ages.is_some_and(|(new, old)| new < old)
 }
 
-fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Candidate {
+fn finding(input: &Input<'_>, job: &ObjectRef, reason: &str, span: Span) -> Candidate {
+    let cluster = input.cluster;
     let name = job.name.as_str();
     let of = namespace_flag(job);
     // After a later successful run of the same CronJob, this is only a note.
@@ -63,11 +66,21 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Cand
         evidence = evidence.and(*it, say!(note_later_run));
     }
     // Source: k8s.io/api batch/v1/types.go, `backoffLimit`.
-    let why = match reason {
+    let mut why = match reason {
         "DeadlineExceeded" => say!(why_job_exceeded),
         "BackoffLimitExceeded" => say!(why_job_pods),
         _ => say!(why_failed_job),
     };
+    let mut fix = say!(fix_read_log);
+    let by_job = ObjectRef { name: format!("job/{name}"), ..job.clone() };
+    // A known error has a finding of its own.
+    let error =
+        pods.iter().map(|pod| &pod.id).chain([&by_job]).find_map(|id| worst_line(input, id)).filter(|line| line.signature.is_empty());
+    if let Some(error) = error {
+        evidence = evidence.and(error.last_span, say!(note_log));
+        why = why.then(&say!(why_log_shows, message = shorten_message(&error.message)));
+        fix = say!(fix_logged_error);
+    }
     // The last run of a CronJob matters however old it is.
     let days = cluster.others.get(job).and_then(|it| cluster.age_of(it)).map(|secs| secs / 86_400);
     let old = days.filter(|days| *days > OLD_DAYS && scheduled_run(name).is_none());
@@ -80,7 +93,7 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Cand
         .about(job)
         .also(pods.iter().map(|pod| pod.id.clone()).collect())
         .why(why)
-        .fix(if later.is_some() { say!(fix_no_action) } else { say!(fix_read_log) })
+        .fix(if later.is_some() { say!(fix_no_action) } else { fix })
         .run(command!("kubectl logs{of} job/{name} --tail=50", of, name).suggest(say!(shows_why_pod)))
         .run(command!("kubectl describe job{of} {name}", of, name).suggest(say!(shows_attempts_limits)))
         .proof(evidence)

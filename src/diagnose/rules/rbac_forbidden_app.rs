@@ -38,7 +38,7 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<C
     let sub = if sub.is_empty() { Command::default() } else { command!(" --subresource={sub}", sub) };
     let scope = within.map_or_else(|| command!(" -A"), |within| command!(" -n {within}", within));
     let place = match within {
-        Some(within) => say!(namespace, within),
+        Some(within) => say!(namespace, namespace = within),
         None => say!(cluster_wide),
     };
     let title = say!(title, account, verb, resource, place);

@@ -1,6 +1,6 @@
 en:
   summary: A service account lacks a permission that its application needs.
-  namespace: in namespace {within}
+  namespace: in namespace {namespace}
   cluster_wide: cluster-wide
   title: Service account {account} is forbidden to {verb} {resource} {place}
   why: 'No Role bound to the application''s service account, {namespace}:{account}, allows this request. Common causes: the chart was installed without its RBAC objects, `serviceAccountName` is unset so the pod uses `default`, or a new version needs more permissions.'
@@ -9,7 +9,7 @@ en:
   shows_all_permissions: all permissions of the service account
 zh:
   summary: ServiceAccount 缺少程序所需的权限。
-  namespace: 命名空间 {within} 中
+  namespace: 命名空间 {namespace} 中
   cluster_wide: 整个集群范围内
   title: ServiceAccount {account} 无权 {verb} {resource}（{place}）
   why: 程序使用的 ServiceAccount 是 {namespace}:{account}，绑定到它的 Role 都不允许此操作。常见原因：安装 chart 时关闭了 RBAC、没有设置 `serviceAccountName` 而使用了 `default`，或新版本需要更多权限。

@@ -33,6 +33,8 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut logs = builder.logs;
     let texts = std::mem::take(&mut logs.texts);
     let calls = std::mem::take(&mut logs.calls);
+    let mut traffic = std::mem::take(&mut logs.traffic);
+    traffic.order_by(|(_, a), (_, b)| a.pod.name.cmp(&b.pod.name));
     let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
@@ -66,6 +68,12 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     for (part, text) in texts {
         if let Some(cluster) = parts.get(part).and_then(|part| clusters.get_mut(part.cluster)) {
             cluster.log_texts.push(text);
+        }
+    }
+    for (part, own) in traffic {
+        let part = parts.get(part).filter(|part| !duplicates.contains(&part.first.source.0));
+        if let Some(cluster) = part.and_then(|part| clusters.get_mut(part.cluster)) {
+            cluster.provenance.traffic.push(own);
         }
     }
     let mut specs = builder.specs;

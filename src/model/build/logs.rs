@@ -15,6 +15,7 @@ use crate::model::masking;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
+use crate::model::traffic::{Answered, Traffic};
 use crate::parse::record::{Level, LogLine, LogOf, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
@@ -32,6 +33,8 @@ pub(super) struct Logs {
     pub texts: Vec<(u32, LogText)>,
     /// The addresses that logs call or listen on, each with its part.
     pub calls: Vec<(u32, LoggedAddress)>,
+    /// The requests in each log, with its part.
+    pub traffic: Vec<(u32, Traffic)>,
     /// The time of the next line, and whether it is from a journal.
     pub next_line: (Option<Clock>, bool),
     /// The values of the next line, if its reader has recognised it.
@@ -152,6 +155,18 @@ impl Logs {
         self.calls.extend(pod.map(|pod| (part, LoggedAddress::listener(pod, ip, port, span))));
     }
 
+    /// The same for a request that it has answered.
+    pub fn add_request(&mut self, of: LogOf<'_>, request: Answered, parts: usize) {
+        let (part, Some(pod)) = (last_index(parts), of.name) else { return };
+        let mut recent = self.traffic.iter_mut().rev().take(RECENT_FACTS);
+        if let Some((_, traffic)) = recent.find(|(own, traffic)| *own == part && traffic.pod.name == pod.rsplit('/').next().unwrap_or(pod))
+        {
+            traffic.push(request);
+        } else if self.traffic.len() < MAX_FACTS {
+            self.traffic.push((part, Traffic::new(ObjectRef::pod(of.namespace, pod), request)));
+        }
+    }
+
     /// Ends the log of the last part.
     pub fn read(&mut self, log: LogRead<'_>, parts: &mut [Part]) {
         let (end, _) = std::mem::take(&mut self.next_line);
@@ -186,6 +201,8 @@ impl Logs {
         self.facts.extend(facts.map(|group| Group { part: group.part.saturating_add(first_part), ..group }));
         let texts = next.texts.into_iter().take(MAX_FACTS.saturating_sub(self.texts.len()));
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
+        let traffic = next.traffic.into_iter().take(MAX_FACTS.saturating_sub(self.traffic.len()));
+        self.traffic.extend(traffic.map(|(part, traffic)| (part.saturating_add(first_part), traffic)));
         let calls = next.calls.into_iter().take(MAX_FACTS.saturating_sub(self.calls.len()));
         self.calls.extend(calls.map(|(part, call)| (part.saturating_add(first_part), call)));
     }

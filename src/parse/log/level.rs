@@ -92,14 +92,20 @@ pub fn reports_failure(text: &str) -> bool {
         }
         let Some((before, after)) = rest.split_once(':') else { return false };
         let mut words = before.split_whitespace().rev();
-        // `error: 0` and `error: <nil>` report no error.
-        let nothing = matches!(after.trim(), "" | "0" | "nil" | "<nil>" | "null" | "none" | "None");
+        // `error: 0`, `error: <nil>` and the field `fatal: false` report no error.
+        let nothing = matches!(after.trim(), "" | "0" | "nil" | "<nil>" | "null" | "none" | "None" | "false" | "false," | "true" | "true,");
         if words.next().is_some_and(failure) && words.count() < 3 {
             return !nothing;
         }
         rest = after.trim_start();
     }
     false
+}
+
+/// The level of a message whose line has the level `outer`. A supervisor relays the fatal errors of its workers as notices.
+pub(crate) fn level_of_message(outer: Level, message: &str) -> Level {
+    let may_be_error = outer == Level::Unknown || outer == Level::Info && message.contains("atal error:");
+    if may_be_error && reports_failure(message) { Level::Error } else { outer }
 }
 
 #[cfg(test)]

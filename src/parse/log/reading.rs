@@ -7,9 +7,10 @@ use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink}
 use crate::parse::formats;
 use crate::parse::formats::health::ENDS;
 use crate::parse::formats::{installer, unfinished};
+use crate::parse::log::access::Request;
 use crate::parse::log::begin::{LogEvidence, is_prose};
 use crate::parse::log::event::warning;
-use crate::parse::log::level::reports_failure;
+use crate::parse::log::level::{level_of_message, reports_failure};
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::listener::listener;
 use crate::parse::log::meaning::{describes_option, repeated, signature};
@@ -226,10 +227,13 @@ impl LogReading {
             sink.record(Record::Event(EventLine { kind: "Warning", reason, age: "", from, message, span }));
             return;
         }
+        if let Some(Request { status, .. }) = Request::read(text, line.body) {
+            sink.request(self.owner.owner_of(line), status, if status >= 500 { clock_of(text, line) } else { None }, span);
+        }
         if line.level == Level::Debug || describes_option(line.rest) {
             return;
         }
-        let level = if line.level == Level::Unknown && reports_failure(line.rest) { Level::Error } else { line.level };
+        let level = level_of_message(line.level, line.rest);
         let of = self.owner.owner_of(line);
         let may_name_peer =
             of.name.is_some() && (self.rows <= MAX_STARTUP_LINES || level >= Level::Warning) && self.peers.len() < MAX_PEERS;

@@ -30,7 +30,7 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     for effect in faults.all.iter().filter(|effect| effect.reading.is_some() || effect.is_open()) {
         let Some(call) = &effect.call else { continue };
         // A target with ready pods accepts connections, whatever is wrong behind it.
-        let was_answered = effect.reading.is_some() && !effect.has_tag(Tag::Unreachable);
+        let was_answered = effect.reading.is_some() && !effect.has_tag(Tag::Unreachable) || effect.has_tag(Tag::FailsRequests);
         let mut seen: BTreeSet<&ObjectRef> = call.to.iter().collect();
         let mut open: VecDeque<(&ObjectRef, bool)> = call.to.iter().map(|id| (id, true)).collect();
         while let Some((id, is_direct)) = open.pop_front() {
@@ -77,5 +77,5 @@ fn is_error_of_ready_pod(input: &Input<'_>, fault: &Fault<'_>) -> bool {
     let logged = fault.quotes(input).filter(|message| message.is_open() && message.speaker == Some(Speaker::Pod));
     let mut writers = logged.filter_map(|message| input.pods.get(message.statement.object.as_ref()?));
     let is_wrong_call = fault.call.is_some() && fault.reading.is_none() && !fault.is_open();
-    is_wrong_call || writers.any(|pod| pod.is_ready() == Some(true))
+    is_wrong_call || fault.has_tag(Tag::FailsRequests) || writers.any(|pod| pod.is_ready() == Some(true))
 }

@@ -1,18 +1,21 @@
 //! Ready does not mean working: finds the errors of ready pods that fail calls within the cluster.
 //!
 //! Healthy clusters are full of recurring errors, so in collected logs they are at most notes. These are the exceptions: a call to
-//! something in the cluster that keeps failing, and any error that keeps recurring in the target of such a call or behind it.
+//! something in the cluster that keeps failing, and any error that keeps recurring in a workload that fails calls or requests, or behind it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::standing::logs::{goes_on, is_steady};
+use crate::diagnose::read::standing::requests::failing_workloads;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, Link, Relation};
+use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Form, Node, Spec};
 
@@ -24,7 +27,9 @@ pub(in crate::diagnose::read) fn mark_failing_calls(cluster: &Cluster, messages:
     let recurs = |it: &Message<'_>| matches!(it.record, Record::Log(fact) if it.speaker == Some(Speaker::Pod) && is_steady(cluster, fact) && goes_on(cluster, fact) == Some(true));
     let mut recurring: Vec<&mut Message<'_>> =
         messages.iter_mut().filter(|it| it.is_collected() && may_be_open(it) && recurs(it)).collect();
-    let mut failing: BTreeSet<&ObjectRef> = BTreeSet::new();
+    let unserved = failing_workloads(cluster);
+    let pods = unserved.values().flat_map(BTreeMap::keys);
+    let mut failing: BTreeSet<&ObjectRef> = pods.flat_map(|pod| cluster.graph.services_behind(cluster, pod)).collect();
     for message in &mut recurring {
         let targets = if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() };
         message.fails_calls = !targets.is_empty() || calls(message, Site::ApiServer);
@@ -38,8 +43,12 @@ pub(in crate::diagnose::read) fn mark_failing_calls(cluster: &Cluster, messages:
     }
     for message in recurring {
         let services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
-        message.fails_calls |= message.statement.level >= Level::Error && services.into_iter().any(|it| failing.contains(it));
-        if message.fails_calls {
+        let is_error = message.statement.level >= Level::Error;
+        let fails_requests = message.statement.object.as_ref().is_some_and(|id| unserved.contains_key(&whole_of(cluster, id)));
+        message.fails_calls |= is_error && (fails_requests || services.into_iter().any(|it| failing.contains(it)));
+        let is_harmless = message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info));
+        message.continues = is_error && !is_harmless && message.is_of_application(cluster);
+        if message.fails_calls || message.continues {
             message.standing = Standing::Recurring;
         }
     }

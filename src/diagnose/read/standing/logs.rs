@@ -6,7 +6,9 @@ use crate::base::strings::without_minute;
 use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
-use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
+use crate::diagnose::read::standing::{
+    MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, requests, state_of,
+};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
@@ -30,6 +32,10 @@ const MIN_LASTED_SECS: i64 = 10;
 /// An error has stopped when it has failed to appear this many times in a row, and for at least this long.
 const MISSED_REPEATS: i64 = 3;
 const MIN_SILENT_SECS: i64 = 30;
+/// An error is also over after this long, if requests have succeeded since.
+const RECOVERED_SECS: i64 = 90;
+/// The fetched lines of a busy program cover only seconds, so this many repetitions up to their end are no burst.
+const MIN_BUSY_REPEATS: u64 = 30;
 /// In a bundle, a message from a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
@@ -93,17 +99,25 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
 pub(super) fn goes_on(cluster: &Cluster, fact: &LogFact) -> Option<bool> {
     let origin = cluster.provenance.origin(fact.last_span);
     let series = cluster.provenance.series(fact.span).filter(|_| !origin.is_some_and(|it| it.previous_run))?;
-    // A dump reads the logs after the objects, so they can be newer than "now".
-    let age = Clock::Exact(Stamp(cluster.now.as_ref()?.value.0.saturating_add(RECENT_SECS))).since(series.last?)? - RECENT_SECS;
+    let age = age_of(cluster, series.last?)?;
     // Other collectors take minutes, so only the end of the log itself shows when they read it.
     let silent = if origin.is_some_and(Origin::is_fetched_log) { age } else { series.silent_secs.unwrap_or_default() };
     let interval = series.lasted_secs?.checked_div(i64::try_from(series.repeats.saturating_sub(1)).ok()?).unwrap_or_default();
-    Some(age <= RECENT_SECS && silent <= interval.saturating_mul(MISSED_REPEATS).max(MIN_SILENT_SECS))
+    let has_recovered = silent > RECOVERED_SECS && requests::succeed_after(cluster, fact);
+    Some(!has_recovered && age <= RECENT_SECS && silent <= interval.saturating_mul(MISSED_REPEATS).max(MIN_SILENT_SECS))
+}
+
+/// Seconds since a time in a log. A dump reads the logs after the objects, so they can be newer than "now".
+pub(super) fn age_of(cluster: &Cluster, time: Clock) -> Option<i64> {
+    Some(Clock::Exact(Stamp(cluster.now.as_ref()?.value.0.saturating_add(RECENT_SECS))).since(time)? - RECENT_SECS)
 }
 
 /// Whether a line is repeated often and long enough to be no accident.
 pub(super) fn is_steady(cluster: &Cluster, fact: &LogFact) -> bool {
-    cluster.provenance.series(fact.span).is_some_and(|series| keeps_failing(fact, series))
+    let is_fetched = cluster.provenance.origin(fact.last_span).is_some_and(Origin::is_fetched_log);
+    cluster.provenance.series(fact.span).is_some_and(|series| {
+        keeps_failing(fact, series) || is_fetched && series.repeats >= MIN_BUSY_REPEATS && series.lines_after < MIN_LINES_AFTER
+    })
 }
 
 /// Whether a line is repeated, other than in the burst of warnings with which many programs start.
