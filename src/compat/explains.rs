@@ -11,7 +11,6 @@ macro_rules! with_dependants {
 }
 
 #[rustfmt::skip]
-#[expect(clippy::too_many_lines, reason = "a table")]
 pub(crate) const fn effects_of(rule: &str) -> &'static [&'static str] {
     match rule.as_bytes() {
         b"apiserver-cert-expired" => &["kubectl-unauthorized", "node-all-notready-same-time"],

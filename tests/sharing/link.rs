@@ -80,8 +80,8 @@ fn a_link_gives_the_same_report() {
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
             changes.push(name);
         }
-        // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
-        let quoted = !name.ends_with("mangled");
+        // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ. Requests are reduced.
+        let quoted = !name.ends_with("mangled") && !name.contains("requests-failing");
         let (before, after) = (describe(&session, &report, quoted), describe(&again, &same, quoted));
         if before != after {
             let only = |these: &[String], those: &[String], sign| {

@@ -1,11 +1,13 @@
 //! Finishes a title: its subject, its first letter and its end.
 
 use crate::base::i18n::Phrase;
+use crate::diagnose::wording::Wording;
 use crate::phrase;
 
 /// Prefixes the title with its subject; `who` is empty if the subject is unknown. A container often has the name of its
 /// workload, so that name in the title does not stand for a pod.
-pub(super) fn with_subject(title: Phrase, who: &Phrase, is_pod: bool, is_harmless: bool) -> Phrase {
+pub(super) fn with_subject(title: Phrase, who: &Wording, is_harmless: bool) -> Phrase {
+    let (is_pod, who) = (matches!(who, Wording::Object(_)), who.phrase());
     // The titles of harmless entries begin with that word.
     let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| is_harmless);
     match harmless {

@@ -41,9 +41,7 @@ impl Wording {
                     Joint::Reason => with_reason(first, &second),
                 }
             }
-            Self::About { title, who, is_harmless } => {
-                with_subject(title.phrase(), &who.phrase(), matches!(**who, Self::Object(_)), *is_harmless)
-            }
+            Self::About { title, who, is_harmless } => with_subject(title.phrase(), who, *is_harmless),
             Self::Finished(phrase) => phrase.clone(),
         }
     }

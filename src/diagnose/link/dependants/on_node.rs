@@ -125,7 +125,9 @@ pub(super) fn sandbox(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<E
     })?;
     match node_of(input, &effect.subject) {
         Some(own) => {
-            found.causes.retain(|at| providers.all.get(*at).and_then(|cause| node_of(input, &cause.subject)).is_none_or(|node| node == own))
+            found
+                .causes
+                .retain(|at| providers.all.get(*at).and_then(|cause| node_of(input, &cause.subject)).is_none_or(|node| node == own));
         }
         None => found.basis = Basis::Guessed,
     }
