@@ -37,7 +37,8 @@ fn an_unknown_error_is_quoted_with_its_workload() {
     check(&failures.map(|(name, text)| (name.to_owned(), text)), "[b-h]{5} [k-p]{6} [q-z]{4}", |text, words| {
         let diagnosis = diagnose(&[&text.replace("WORDS", &words)]);
         let why = diagnosis.incidents.first().map_or("", |incident| &diagnosis.findings[incident.root].why.en);
-        let answer = format!("{} {why}", diagnosis.headline().title.en);
+        let listed = diagnosis.unexplained.first().filter(|_| why.is_empty()).map_or("", |error| &error.subject.name);
+        let answer = format!("{} {why} {listed}", diagnosis.headline().title.en);
         (!answer.contains("dock") || !answer.contains(&words)).then_some(answer)
     });
 }
