@@ -59,7 +59,7 @@ fn main() -> ExitCode {
 
 fn generate() -> Result<()> {
     let (definitions, texts) = (catalogue::parse(&read_folder("src/catalogue/entries")?)?, read_tree(Path::new("src/diagnose"))?);
-    write("causes.bin", causes::compile(&read("src/catalogue/causes.yaml")?, &definitions, &texts)?)?;
+    write("causes.bin", causes::compile(&read_folder("src/catalogue/causes")?, &definitions, &texts)?)?;
     let (entries, index) = catalogue::compile(definitions)?;
     write("catalogue.json", entries)?;
     write("catalogue.index", index)?;

@@ -1,25 +1,40 @@
-//! Checks `causes.yaml`, and resolves the fixes that its lists replace.
+//! Checks the lists of causes, and resolves the fixes that they replace.
+
+use std::collections::BTreeSet;
 
 use super::cause::Causes;
-use super::code::{File, Result};
+use super::code::{File, Result, capitalised};
 use super::schema::Definition;
 
 /// `texts` are the YAML files of the rules.
-pub(crate) fn compile(file: &File, entries: &[Definition], texts: &[File]) -> Result<Vec<u8>> {
-    file.convert(|mut lists: Vec<Causes>| {
-        for list in &mut lists {
-            for name in &mut list.replaces {
-                *name = template(name, entries, texts).ok_or_else(|| format!("no fix is called {name}"))?;
-            }
-            for cause in &mut list.causes {
-                if cause.cause.iter().chain(cause.fix.iter().filter(|_| list.rule.is_empty())).any(String::is_empty) {
-                    return Err(format!("{:?} lacks a text", cause.cause).into());
+pub(crate) fn compile(files: &[File], entries: &[Definition], texts: &[File]) -> Result<Vec<u8>> {
+    let mut all = Vec::new();
+    let mut replaced = BTreeSet::new();
+    for file in files {
+        all.extend(file.convert(|mut lists: Vec<Causes>| {
+            for list in &mut lists {
+                for name in &mut list.replaces {
+                    if !replaced.insert(name.clone()) {
+                        return Err(format!("two lists replace {name}").into());
+                    }
+                    *name = template(name, entries, texts).ok_or_else(|| format!("no fix is called {name}"))?;
                 }
-                cause.capitalised = [&cause.cause, &cause.fix].map(|[english, _]| capitalised(english));
+                complete_causes(list)?;
             }
+            Ok(lists)
+        })?);
+    }
+    Ok(postcard::to_allocvec(&all).map_err(|error| error.to_string())?)
+}
+
+fn complete_causes(list: &mut Causes) -> Result<()> {
+    for cause in &mut list.causes {
+        if cause.cause.iter().chain(cause.fix.iter().filter(|_| list.rule.is_empty())).any(String::is_empty) {
+            return Err(format!("{:?} lacks a text", cause.cause).into());
         }
-        Ok(postcard::to_allocvec(&lists).map_err(|error| error.to_string())?)
-    })
+        cause.capitalised = [&cause.cause, &cause.fix].map(|[english, _]| capitalised(english));
+    }
+    Ok(())
 }
 
 fn template(name: &str, entries: &[Definition], texts: &[File]) -> Option<String> {
@@ -28,8 +43,4 @@ fn template(name: &str, entries: &[Definition], texts: &[File]) -> Option<String
     };
     let file: serde_yaml_ng::Value = serde_yaml_ng::from_str(&texts.iter().find(|file| file.stem() == stem)?.text).ok()?;
     Some(file.get("en")?.get(key)?.as_str()?.to_owned())
-}
-
-fn capitalised(clause: &str) -> String {
-    clause.chars().take(1).map(|first| first.to_ascii_uppercase()).chain(clause.chars().skip(1)).collect()
 }

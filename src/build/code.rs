@@ -97,5 +97,9 @@ pub(crate) fn slice<T>(items: impl IntoIterator<Item = T>, element: impl FnMut(T
 
 /// The name of an enum variant: `api-server` gives `ApiServer`. The compiler rejects a variant that does not exist.
 pub(crate) fn variant(name: &str) -> String {
-    name.split('-').flat_map(|word| word.chars().take(1).map(|first| first.to_ascii_uppercase()).chain(word.chars().skip(1))).collect()
+    name.split('-').map(capitalised).collect()
+}
+
+pub(crate) fn capitalised(text: &str) -> String {
+    text.chars().take(1).map(|first| first.to_ascii_uppercase()).chain(text.chars().skip(1)).collect()
 }
