@@ -15,7 +15,9 @@
       fix:
         - use `SERVICE.NAMESPACE.svc`
         - 使用 `SERVICE.NAMESPACE.svc`
+      check: kubectl get svc -A
     - only: [says=.svc]
+      unless: [target_ready]
       cause:
         - the Service is missing, or is headless and has no ready pod
         - 该 Service 不存在，或是没有就绪 Pod 的无头 Service
@@ -57,12 +59,14 @@
         - check the nameservers in its /etc/resolv.conf, and that port 53 is open to them
         - 检查本机 /etc/resolv.conf 中的域名服务器，以及到它们的 53 端口是否放行
     - only: [product=karpenter]
+      unless: [dns_ready]
       cause:
         - the CoreDNS pods are waiting for a node from Karpenter
         - 集群的 CoreDNS 正在等待 Karpenter 提供节点
       fix:
         - 'install Karpenter with `dnsPolicy: Default`'
         - '安装 Karpenter 时设置 `dnsPolicy: Default`'
+      check: kubectl get pods -n kube-system -l k8s-app=kube-dns
     - unless: [dns_ready]
       cause:
         - the CoreDNS pods are not ready
@@ -70,6 +74,7 @@
       fix:
         - fix them first
         - 先修复它们
+      check: kubectl get pods -n kube-system -l k8s-app=kube-dns
     - unless: [not network_policy]
       cause:
         - a NetworkPolicy restricts egress
@@ -108,19 +113,22 @@
       fix:
         - read the kubelet's journal on that node
         - 在该节点上查看 kubelet 的日志
-    - cause:
+    - unless: [target_ready]
+      confirmed_by: [not target_ready]
+      cause:
         - the server at {address|that address} is not running or not ready
         - 位于 {address|该地址} 的服务器没有运行或未就绪
       fix:
-        - read its log and fix it first
-        - 先查看它的日志并修复
+        - read the log of the server at {address|that address}, and fix it first so that it is running and ready
+        - 先查看位于 {address|该地址} 的服务器的日志并修复，使其运行并就绪
+      check: kubectl get pods,svc,endpoints{all}
     - unless: [not in_cluster]
       cause:
         - the server is ready
         - 服务器已就绪
       fix:
-        - compare the port with its Service and with the port that it listens on
-        - 把所用端口与它的 Service 及实际监听端口核对一下
+        - compare the port that the client uses with the server's Service and with the port that it listens on
+        - 把客户端所用端口与服务器的 Service 及实际监听端口核对一下
     - only: [not in_cluster]
       cause:
         - the server is running
@@ -170,12 +178,14 @@
       fix:
         - use an IPv4 address, or add IPv6 connectivity
         - 改用 IPv4 地址，或开通 IPv6 连接
-    - cause:
+    - unless: [target_ready]
+      cause:
         - '{address|the address} is out of date or its host is down'
         - 所用的 {address|地址} 已过时，或其主机已停机
       fix:
         - correct the address or start the host
         - 更正地址，或启动该主机
+      check: kubectl get pods -A -o wide
     - unless: [not in_cluster]
       cause:
         - the target is a pod on another node
@@ -222,35 +232,67 @@
 
 - replaces: [aws-api-silent]
   causes:
-    - only: [port=9000]
+    - when: [port=9000, not says=amazonaws.com|api.aws|169.254.|fd00:ec2]
+      cause:
+        - the endpoint is a self-hosted or third-party server
+        - 该端点是自建或第三方的服务器
+      fix:
+        - check that the storage server at {address|that endpoint} is running and reachable from the client; if it runs in the cluster, check its pods and Service
+        - 确认位于 {address|该端点} 的存储服务器在运行，且客户端可以访问；如果它运行在集群中，检查其 Pod 和 Service
+    - when: [says=minio|.svc|rook-ceph|seaweedfs, not says=amazonaws.com|api.aws|169.254.|fd00:ec2]
+      cause:
+        - the endpoint is a self-hosted or third-party server
+        - 该端点是自建或第三方的服务器
+      fix:
+        - check that the storage server at {address|that endpoint} is running and reachable from the client; if it runs in the cluster, check its pods and Service
+        - 确认位于 {address|该端点} 的存储服务器在运行，且客户端可以访问；如果它运行在集群中，检查其 Pod 和 Service
+    - when: ['says=get "http|get \"http|put "http|put \"http|post "http|post \"http|head "http|head \"http', not says=amazonaws.com|api.aws|169.254.|fd00:ec2]
+      cause:
+        - the endpoint is a self-hosted or third-party server
+        - 该端点是自建或第三方的服务器
+      fix:
+        - check that the storage server at {address|that endpoint} is running and reachable from the client; if it runs in the cluster, check its pods and Service
+        - 确认位于 {address|该端点} 的存储服务器在运行，且客户端可以访问；如果它运行在集群中，检查其 Pod 和 Service
+    - cause:
+        - the endpoint belongs to AWS
+        - 该端点属于 AWS
+      fix:
+        - check the routes, security groups and NAT gateway or VPC endpoint for the AWS service in the message, such as ec2 or sts
+        - 针对消息中的 AWS 服务（如 ec2 或 sts）检查路由、安全组，以及 NAT 网关或 VPC 终端节点
+    - unless: [says=amazonaws.com|api.aws|169.254.|fd00:ec2|operation error ec2|operation error sts]
       cause:
         - the storage is self-hosted
         - 存储是自建的
       fix:
-        - check that the storage server at {address|that address} is running and reachable from the pod
-        - 确认位于 {address|该地址} 的存储服务器在运行，且 Pod 可以访问
+        - check its pods and Service
+        - 检查其 Pod 和 Service
 
 - replaces: [svc_no_endpoints.fix]
   causes:
-    - cause:
+    - unless: [target_ready, not target_ready]
+      cause:
         - the Service's selector differs from the pod labels
         - 该 Service 的选择器与 Pod 标签不一致
       fix:
-        - correct the selector
-        - 更正选择器
-    - cause:
+        - correct the Service's selector
+        - 更正 Service 的选择器
+      check: kubectl get pods{all} --show-labels
+    - unless: [target_ready]
+      confirmed_by: [not target_ready]
+      cause:
         - the selected pods are not ready
         - 被选中的 Pod 未就绪
       fix:
-        - fix them first
-        - 先修复它们
+        - fix the Service's pods that are not ready
+        - 修复该 Service 未就绪的 Pod
       check: kubectl get pods{all} -o wide
     - cause:
         - the targetPort is a name
         - 所用的 targetPort 是名称
       fix:
-        - compare it with the container's port names
-        - 把它与容器的端口名称核对一下
+        - compare the Service's targetPort with the container's port names
+        - 把 Service 的 targetPort 与容器的端口名称核对一下
+      check: kubectl get services{all} -o yaml
 
 - replaces: [path-not-found-page]
   causes:
@@ -315,3 +357,177 @@
       fix:
         - raise grpc_server_max_recv_msg_size, or send smaller batches
         - 调高 grpc_server_max_recv_msg_size，或减小批量
+
+- replaces: [dns-lookup-failed]
+  causes:
+    - cause:
+        - only {host|this name} fails
+        - 只有 {host|这个名称} 解析失败
+      fix:
+        - check its spelling and the upstream DNS server of its zone
+        - 检查拼写及其区域的上游 DNS 服务器
+    - cause:
+        - no name resolves
+        - 所有名称都无法解析
+      fix:
+        - check that the nameservers in `/etc/resolv.conf` are correct and reachable from the failing pod or host
+        - 确认 `/etc/resolv.conf` 中的域名服务器正确，且出错的 Pod 或主机可以访问它们
+
+- replaces: [dns-answers-failure]
+  causes:
+    - unless: [says=.svc]
+      cause:
+        - the upstream servers also fail when queried directly from a node
+        - 从节点直接查询上游服务器也失败
+      fix:
+        - list working servers after `forward .` in the Corefile
+        - 在 Corefile 的 `forward .` 之后列出可用的服务器
+    - cause:
+        - the name is that of a Service, or the upstream servers respond
+        - 这是 Service 的名称，或上游服务器能正常应答
+      fix:
+        - check the CoreDNS logs for errors from the API server or the upstream servers
+        - 在 CoreDNS 日志中查找与 API 服务器或上游服务器有关的错误
+      check: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=50
+
+- replaces: [reflector-unreachable]
+  causes:
+    - only: [says=conversion webhook]
+      cause:
+        - the API server cannot reach a conversion webhook
+        - 转换 Webhook 无法从 API 服务器访问
+      fix:
+        - check the pods and the Service of the conversion webhook in the message
+        - 检查消息中转换 Webhook 的 Pod 和 Service
+    - unless: [says=conversion webhook]
+      cause:
+        - other clients fail too
+        - 其他客户端也失败
+      fix:
+        - check that kube-apiserver is running, and read its log
+        - 确认 kube-apiserver 在运行，并查看它的日志
+      check: kubectl get --raw='/readyz?verbose'
+    - unless: [says=conversion webhook, outside_pods]
+      cause:
+        - only this pod is affected
+        - 只有该 Pod 受影响
+      fix:
+        - check the pod network and kube-proxy on its node
+        - 检查其节点上的 Pod 网络和 kube-proxy
+    - only: [outside_pods]
+      unless: [says=conversion webhook]
+      cause:
+        - only this host is affected
+        - 只有本机受影响
+      fix:
+        - check the server address in its kubeconfig, and the network and firewall on the way
+        - 检查其 kubeconfig 中的服务器地址，以及沿途的网络和防火墙
+
+- replaces: [connection-reset]
+  causes:
+    - cause:
+        - the peer restarted or logged an error at that time
+        - 对端当时重启过或记录了错误
+      fix:
+        - fix the error in the peer's log
+        - 修复对端日志中的错误
+    - cause:
+        - only idle connections are reset
+        - 只有空闲连接被重置
+      fix:
+        - set the client's idle timeout below those of the server and any proxy
+        - 把客户端的空闲超时设得比服务器和代理的更短
+    - cause:
+        - every connection is reset
+        - 每个连接都被重置
+      fix:
+        - compare the TLS settings on both sides
+        - 核对两端的 TLS 设置
+  always:
+    - Occasional resets need no action.
+    - 偶尔出现的重置无需处理。
+
+- replaces: [address-not-here]
+  causes:
+    - only: ['says=[::1]']
+      cause:
+        - IPv6 is disabled
+        - 未启用 IPv6
+      fix:
+        - listen on 127.0.0.1 instead of [::1]
+        - 改为监听 127.0.0.1，而不是 [::1]
+    - unless: ['says=[::1]']
+      cause:
+        - '{address|the address} is out of date or belongs to another host or a Service'
+        - 所用的 {address|地址} 已过时，或属于其他主机或 Service
+      fix:
+        - set the listen address to one of the machine's or pod's own addresses
+        - 把监听地址设为本机或 Pod 自己的地址
+    - unless: ['says=[::1]', outside_pods, sets=hostNetwork:true]
+      cause:
+        - the program runs in a pod and the address is the node's
+        - 程序运行在 Pod 中，而该地址属于节点
+      fix:
+        - listen on the pod's IP address instead
+        - 改为监听 Pod 的 IP 地址
+      check: kubectl get pod {pod} -o wide
+    - unless: ['says=[::1]']
+      cause:
+        - the interface comes up later
+        - 网络接口稍后才启用
+      fix:
+        - start the program after the interface has its address
+        - 等接口获得地址后再启动程序
+  always:
+    - 0.0.0.0 also works, but exposes the port on every interface.
+    - 也可以用 0.0.0.0，但这会在所有接口上暴露该端口。
+
+- replaces: [listen-address-foreign]
+  causes:
+    - cause:
+        - the error occurs when the program starts listening
+        - 错误发生在程序开始监听时
+      fix:
+        - 'listen on 0.0.0.0 (or :: for IPv6)'
+        - 监听 0.0.0.0（IPv6 用 ::）
+    - unless: [says=listen eaddrnotavail|bind() to]
+      cause:
+        - a client connects to localhost by mistake
+        - 客户端误连了 localhost
+      fix:
+        - correct the target address
+        - 更正目标地址
+    - unless: [says=listen eaddrnotavail|bind() to]
+      cause:
+        - a client fails only under load
+        - 客户端只在高负载时失败
+      fix:
+        - reuse connections instead of opening new ones
+        - 复用连接，不要每次新建
+
+- replaces: [service-no-ready-pod]
+  causes:
+    - unless: [target_ready, not target_ready]
+      cause:
+        - the selector of {service|the Service} matches no pods
+        - 所访问的 {service|Service} 的选择器没有匹配任何 Pod
+      fix:
+        - correct the Service's selector or the pod labels
+        - 更正 Service 的选择器或 Pod 标签
+      check: kubectl get pods -A --show-labels
+    - unless: [target_ready]
+      confirmed_by: [not target_ready]
+      cause:
+        - the selected pods are not ready
+        - 被选中的 Pod 未就绪
+      fix:
+        - fix the pods of {service|the Service} that are not ready
+        - 修复 {service|该 Service} 未就绪的 Pod
+      check: kubectl get pods,svc,endpoints -A
+    - unless: [not target_ready]
+      cause:
+        - the pods are ready
+        - 这些 Pod 已就绪
+      fix:
+        - request a port that {service|the Service} has; a proxy URL must include the port if it has a name
+        - 请求 {service|该 Service} 实际提供的端口；端口有名称时，代理 URL 必须包含该端口
