@@ -6,9 +6,11 @@
         - pods request more than they use
         - 各 Pod 的请求量高于实际用量
       fix:
-        - lower their requests
-        - 调低请求量
-    - cause:
+        - lower the requests of the pods that use less than they request
+        - 调低用量低于请求量的 Pod 的请求量
+      check: kubectl top pods -A --containers
+    - confirmed_by: [nodes_busy]
+      cause:
         - the nodes are really full
         - 节点确实已满
       fix:
@@ -24,15 +26,81 @@
       fix:
         - delete them
         - 删除这些对象
+      check: kubectl describe resourcequota{all}
     - cause:
         - the workload requests more than it needs
         - 工作负载的请求量超出所需
       fix:
         - lower its requests or replicas
         - 调低请求量或副本数
+      check: kubectl top pods{all} --containers
     - cause:
         - the namespace needs all of it
         - 命名空间确实需要这些资源
       fix:
         - raise the quota
         - 调高配额
+
+- replaces: [sched_untolerated_taint.fix_add_toleration_taint]
+  causes:
+    - cause:
+        - the pod belongs on the tainted nodes
+        - 该 Pod 应当运行在带污点的节点上
+      fix:
+        - add a toleration to the workload
+        - 为工作负载添加容忍度
+    - cause:
+        - the taint was set by mistake
+        - 污点是误加的
+      fix:
+        - remove the taint from the node
+        - 从节点上移除该污点
+    - cause:
+        - the taint starts with `node.kubernetes.io/`
+        - 污点以 `node.kubernetes.io/` 开头
+      fix:
+        - fix the node; Kubernetes removes its own taints when the node recovers
+        - 修复节点；节点恢复后 Kubernetes 会自动移除自己添加的污点
+      check: kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints
+
+- replaces: [sched_insufficient.fix_no_node]
+  causes:
+    - cause:
+        - no node offers {resource|the resource}
+        - 没有节点提供 {resource|该资源}
+      fix:
+        - check the hardware and the device plugin pods
+        - 检查硬件和设备插件的 Pod
+      check: kubectl describe nodes
+    - cause:
+        - all of {resource|the resource} is in use
+        - 所有 {resource|该类资源} 都已被占用
+      fix:
+        - wait for a pod to finish, or add a node with the device
+        - 等待其他 Pod 结束，或添加带有该设备的节点
+      check: kubectl describe nodes
+
+- replaces: [sched_insufficient.fix_delete_unneeded]
+  causes:
+    - cause:
+        - the nodes run pods that are no longer needed
+        - 节点上运行着不再需要的 Pod
+      fix:
+        - delete the unneeded pods
+        - 删除不需要的 Pod
+      check: kubectl get pods -A -o wide
+    - unless: [nodes_busy]
+      cause:
+        - the nodes have CPU, memory and pod addresses to spare
+        - 节点的 CPU、内存和 Pod 地址都有富余
+      fix:
+        - raise the kubelet's `maxPods`
+        - 调高 kubelet 的 `maxPods`
+      check: kubectl top nodes
+    - cause:
+        - the nodes are really full
+        - 节点确实已满
+      fix:
+        - add a node
+        - 添加节点
+      check: kubectl top nodes
