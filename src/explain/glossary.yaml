@@ -741,7 +741,7 @@
       zh: 标记为不可调度的节点不再接收新的 Pod，已有的继续运行。用 `kubectl uncordon` 解除。
     - words: [drain, drained, 腾空]
       en: Prepares a node for maintenance by cordoning it and evicting its Pods, subject to their PDBs.
-      zh: 为维护清空节点：标记为不可调度，并在 PDB 允许的范围内驱逐其上的 Pod。
+      zh: 为维护排空节点：标记为不可调度，并在 PDB 允许的范围内驱逐其上的 Pod。
     - words: [finalizers, finalizer]
       en: A marker that blocks an object's deletion until cleanup has finished and the marker is removed.
       zh: 对象上的标记，表示还有清理工作未完成。标记移除之前，对象不会被删除。

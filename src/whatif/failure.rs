@@ -137,7 +137,7 @@ impl Failure {
             What::Power => phrase!("{of} loses power", "{of} 断电", of = of),
             What::CutOff => phrase!("{of} loses network connectivity", "{of} 断网", of = of),
             What::Zone => phrase!("zone {of} loses power", "可用区 {of} 断电", of = of),
-            What::Drain => phrase!("{of} is drained", "清空 {of}", of = of),
+            What::Drain => phrase!("{of} is drained", "排空 {of}", of = of),
             What::Etcd => phrase!("etcd on {of} stops", "{of} 上的 etcd 停止", of = of),
             What::ApiServer => phrase!("the API server on {of} stops", "{of} 上的 API 服务器停止", of = of),
             What::Scheduler => phrase!("the active scheduler stops", "当前的调度器停止"),

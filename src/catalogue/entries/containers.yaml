@@ -2688,7 +2688,7 @@
     fix: Raise activeDeadlineSeconds, or find out why the work takes so long.
   zh:
     title: 'Pod 运行时间超过限制，已被终止'
-    why: 它在节点上的时间超过了 `activeDeadlineSeconds`，拉取镜像和运行 init 容器的时间也计算在内。
+    why: 它在节点上的时间超过了 `activeDeadlineSeconds`，拉取镜像和运行 Init 容器的时间也计算在内。
     fix: 调高 activeDeadlineSeconds，或查明任务为何耗时过长。
   next:
     - kubectl logs {pod}

@@ -5397,7 +5397,7 @@
     fix: Check the model path. In KServe, check storageUri and the storage-initializer log; if that container is missing, check the KServe controller and use a namespace without the control-plane label.
   zh:
     title: 模型服务器找不到模型文件
-    why: 通常是模型路径或 storageUri 有误。也可能是 KServe 没有注入 storage-initializer 初始化容器，例如因为命名空间带有 control-plane 标签。
+    why: 通常是模型路径或 storageUri 有误。也可能是 KServe 没有注入 storage-initializer Init 容器，例如因为命名空间带有 control-plane 标签。
     fix: 检查模型路径。在 KServe 中，检查 storageUri 和 storage-initializer 的日志；如果没有该容器，检查 KServe 控制器，并使用不带 control-plane 标签的命名空间。
   next:
     - kubectl get namespaces --show-labels

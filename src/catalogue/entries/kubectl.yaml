@@ -3185,8 +3185,8 @@
         fix: 'Find the init container that is running or failing, and read its log with `kubectl logs -c`.'
       zh:
         title: '暂无日志：容器 {container} 正在等待启动'
-        why: 'Pod 的 init 容器尚未完成，或它们完成后镜像仍在拉取。'
-        fix: '找到仍在运行或失败的 init 容器，用 `kubectl logs -c` 查看它的日志。'
+        why: 'Pod 的 Init 容器尚未完成，或它们完成后镜像仍在拉取。'
+        fix: '找到仍在运行或失败的 Init 容器，用 `kubectl logs -c` 查看它的日志。'
   samples:
     - 'Error from server (BadRequest): container "web" in pod "web-7d4b9c6f5-x2x4z" is waiting to start: ContainerCreating'
 

@@ -2226,7 +2226,7 @@
   zh:
     title: 节点上缺少某个 iptables 链或内核模块
     why: 通常是 firewalld 或其他工具重启时清除了 Docker 或 kube-proxy 的规则，或者某个内核模块未加载。
-    fix: 重启该链所属的组件（Docker 或 kube-proxy）。对于 Istio 的 init 容器，请在节点上加载 xt_REDIRECT、xt_owner 和 iptable_nat 模块。
+    fix: 重启该链所属的组件（Docker 或 kube-proxy）。对于 Istio 的 Init 容器，请在节点上加载 xt_REDIRECT、xt_owner 和 iptable_nat 模块。
   samples:
     - 'iptables failed: iptables --wait -t nat -A DOCKER -p tcp -d 0/0 --dport 8080 -j DNAT: iptables: No chain/target/match by that name.'
 

@@ -7,7 +7,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/cluster-administration/addons.
 what:
   en: An add-on provides a feature that is not built into Kubernetes.
-  zh: 它为集群补充 Kubernetes 自身没有的功能。
+  zh: 附加组件为集群补充 Kubernetes 自身没有的功能。
 check:
   en: Its Pods are ready and their restart counts are stable.
   zh: 它的 Pod 就绪，重启次数不再增加。

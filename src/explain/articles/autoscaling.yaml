@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes/autoscaler README.md.
 what:
   en: Autoscalers adjust the number or size of Pods or nodes to match the load. Related maintenance tools move Pods or reboot nodes one at a time.
-  zh: 它按负载调整 Pod 或节点的数量或规格。也有一些组件负责维护：迁移 Pod，或逐个重启节点。
+  zh: 自动扩缩组件按负载调整 Pod 或节点的数量或规格。也有一些组件负责维护：迁移 Pod，或逐个重启节点。
 check:
   en: Its Pods are ready, and its events show each decision and the reason for it.
   zh: 它的 Pod 就绪，事件里能看到它做了什么决定、为什么。

@@ -7,7 +7,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/overview/components.
 what:
   en: The cloud controller manager calls the cloud provider's API to create load balancers for Services and routes between nodes. It also checks whether the machine behind an unreachable node still exists.
-  zh: 它调用云平台的 API，创建 Service 的负载均衡器和节点之间的路由。节点失联时，它还会查明那台机器是否还存在。
+  zh: cloud-controller-manager 调用云平台的 API，创建 Service 的负载均衡器和节点之间的路由。节点失联时，它还会查明那台机器是否还存在。
 # Source: kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration.
 check:
   en: LoadBalancer Services get an external address, and the taint `node.cloudprovider.kubernetes.io/uninitialized` is removed from new nodes soon after they join.

@@ -6,7 +6,7 @@ picture:
   zh: 负责管理 Pod 网络。
 what:
   en: This part of the network plugin carries no traffic. It allocates IP addresses, distributes policies or installs the node agents.
-  zh: 它属于 Pod 网络，但不转发流量：负责分配地址、下发策略，或安装每个节点上的代理。
+  zh: 网络控制组件属于 Pod 网络，但不转发流量：负责分配地址、下发策略，或安装每个节点上的代理。
 check:
   en: Its Pods are ready and their restart counts are stable.
   zh: 它的 Pod 就绪，重启次数不再增加。

@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/configuration/configmap, tasks/configure-pod-container/configure-pod-configmap.
 what:
   en: A ConfigMap keeps settings out of the image, so the same image can run in test and production. Pods read it as files or environment variables. Mounted files usually update within a minute or two; environment variables and `subPath` mounts update only on a restart.
-  zh: 它把配置放在镜像之外，同一个镜像就能用于测试和生产。Pod 以文件或环境变量的形式读取配置。修改之后，文件通常一两分钟内更新，环境变量和 `subPath` 挂载要重启才会更新。
+  zh: ConfigMap 把配置放在镜像之外，同一个镜像就能用于测试和生产。Pod 以文件或环境变量的形式读取配置。修改之后，文件通常一两分钟内更新，环境变量和 `subPath` 挂载要重启才会更新。
 check:
   en: "`kubectl describe configmap NAME` shows the keys and values. The Pod must be in the same namespace and reference the exact names."
   zh: "`kubectl describe configmap NAME` 会显示键和值。Pod 中引用的名称必须与之完全一致，并且在同一个命名空间。"

@@ -7,7 +7,7 @@ picture:
 # Source: kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers.
 what:
   en: CoreDNS answers DNS queries from Pods. It resolves cluster names such as `my-service.my-namespace.svc.cluster.local` from API data and forwards other queries upstream. Pods reach it through the `kube-dns` Service.
-  zh: 它回答 Pod 的所有域名查询。像 `my-service.my-namespace.svc.cluster.local` 这样的名字，它从 API 得知；其他域名则去问外部 DNS。Pod 通过 `kube-dns` 这个 Service 访问它。
+  zh: CoreDNS 回答 Pod 的所有域名查询。像 `my-service.my-namespace.svc.cluster.local` 这样的名字，它从 API 得知；其他域名则去问外部 DNS。Pod 通过 `kube-dns` 这个 Service 访问它。
 check:
   en: At least two replicas are ready, ideally on different nodes.
   zh: 至少两个副本，全部就绪，最好分布在不同节点上。

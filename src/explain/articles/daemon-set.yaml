@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/workloads/controllers/daemonset.
 what:
   en: A DaemonSet runs one Pod on each node, typically a network, storage, logging or monitoring agent. New nodes get the Pod automatically. Node selectors and taints can exclude nodes.
-  zh: 它在每个节点上运行一个 Pod，用于网络、存储、日志或监控等。新节点加入后会自动得到自己的 Pod。节点选择算符或污点可以把某些节点排除在外。
+  zh: DaemonSet 在每个节点上运行一个 Pod，用于网络、存储、日志或监控等。新节点加入后会自动得到自己的 Pod。节点选择算符或污点可以把某些节点排除在外。
 check:
   en: In `kubectl get daemonsets -A`, READY equals DESIRED.
   zh: "`kubectl get daemonsets -A` 中，READY 与 DESIRED 相等。"

@@ -6,7 +6,7 @@ picture:
   zh: 提供域名解析。
 what:
   en: This component helps resolve names for Pods or for external clients. In most clusters, CoreDNS answers queries from Pods.
-  zh: 它参与域名解析，服务对象是集群外部的客户端或 Pod。多数集群由 CoreDNS 应答 Pod 的查询。
+  zh: DNS 组件参与域名解析，服务对象是集群外部的客户端或 Pod。多数集群由 CoreDNS 应答 Pod 的查询。
 check:
   en: Its Pods are ready, and DNS lookups from inside a Pod succeed.
   zh: 它的 Pod 就绪，从 Pod 里查询域名能得到结果。

@@ -3,7 +3,7 @@ name:
   zh: Ingress 控制器
 picture:
   en: Like a receptionist who directs visitors to the right office.
-  zh: 门房：把外来的访客带到正确的门口。
+  zh: 好比前台：把访客引导到正确的办公室。
 # Source: kubernetes.io/docs/concepts/services-networking/ingress.
 what:
   en: An Ingress maps hostnames and paths to Services. The controller reads these rules and routes external HTTP requests accordingly. Gateway objects work the same way. Neither has any effect without a controller.

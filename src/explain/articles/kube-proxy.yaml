@@ -7,7 +7,7 @@ picture:
 # Source: kubernetes.io/docs/reference/networking/virtual-ips.
 what:
   en: kube-proxy maintains the kernel rules on each node that translate a Service's virtual IP to the IP of one of its Pods. Traffic does not pass through kube-proxy itself.
-  zh: 它在每个节点上维护内核规则，把 Service 的虚拟 IP 转换成后端某个 Pod 的地址。流量本身并不经过它。
+  zh: kube-proxy 在每个节点上维护内核规则，把 Service 的虚拟 IP 转换成后端某个 Pod 的地址。流量本身并不经过它。
 check:
   en: Each node has one ready kube-proxy Pod. There are none if a network plugin such as Cilium replaces it.
   zh: 有几个节点就该有几个 Pod，而且全部就绪。Cilium 等网络插件可以取代它，那样就一个都没有。

@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/overview/working-with-objects/namespaces.
 what:
   en: A namespace is a scope for names, permissions and quotas. `web` in `test` and `web` in `production` are different objects. Namespaces do not isolate network traffic; use a NetworkPolicy for that.
-  zh: 它是集群中的一个分区，名称、权限和配额各自独立。`test` 里的 `web` 和 `production` 里的 `web` 是两样东西。网络并没有隔开，那需要 NetworkPolicy。
+  zh: 命名空间是集群中的一个分区，名称、权限和配额各自独立。`test` 里的 `web` 和 `production` 里的 `web` 是两样东西。网络并没有隔开，那需要 NetworkPolicy。
 check:
   en: "`kubectl get namespaces` lists them. Add `-n NAME` to a command to select one namespace, or `-A` for all."
   zh: "`kubectl get namespaces` 会列出它们。在命令后加 `-n NAME` 查看其中一个，加 `-A` 查看全部。"

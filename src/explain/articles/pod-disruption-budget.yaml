@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/workloads/pods/disruptions.
 what:
   en: A PDB limits how many of an application's Pods can be unavailable during voluntary disruptions such as node maintenance. `kubectl drain` waits until the budget allows the next eviction. Budgets do not protect against failures.
-  zh: 它限制清空节点做维护时，同一应用最多可以少几个 Pod。`kubectl drain` 会等到允许驱逐下一个 Pod 为止。它防不了故障。
+  zh: PodDisruptionBudget 限制排空节点做维护时，同一应用最多可以少几个 Pod。`kubectl drain` 会等到允许驱逐下一个 Pod 为止。PDB 不能防止故障造成的中断。
 check:
   en: In `kubectl get pdb -A`, ALLOWED DISRUPTIONS is at least 1.
   zh: "`kubectl get pdb -A` 中，ALLOWED DISRUPTIONS 至少为 1。"

@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/services-networking/service.
 what:
   en: A Service gives a group of Pods a stable name and IP address. It selects the Pods by label. The ready Pods are its endpoints, and each connection goes to one of them.
-  zh: 它为一组 Pod 提供固定的名称和地址。它的选择算符按标签挑选 Pod。其中已就绪的 Pod 的地址就是它的端点，每个连接会发往其中一个。
+  zh: Service 为一组 Pod 提供固定的名称和地址。它的选择算符按标签挑选 Pod。其中已就绪的 Pod 的地址就是它的端点，每个连接会发往其中一个。
 check:
   en: "`kubectl describe service NAME` lists the endpoints. If there are none, the selector matches no Pods or none of them are ready."
   zh: "`kubectl describe service NAME` 会列出端点（Endpoints）。如果为空，说明选择算符没有匹配到 Pod，或没有一个就绪。"

@@ -8,7 +8,7 @@ picture:
 # Source: kubernetes.io/docs/concepts/workloads/controllers/statefulset.
 what:
   en: A StatefulSet's Pods have stable names, such as `db-0` and `db-1`. Each can have its own volume, which is kept when the Pod is replaced. By default, the Pods start in order. Databases usually run this way.
-  zh: 它的 Pod 名称固定，例如 `db-0`、`db-1`。每个 Pod 可以有自己的卷，重建之后仍用原来的卷。默认情况下它们依次启动。数据库通常这样运行。
+  zh: StatefulSet 的 Pod 名称固定，例如 `db-0`、`db-1`。每个 Pod 可以有自己的卷，重建之后仍用原来的卷。默认情况下它们依次启动。数据库通常这样运行。
 check:
   en: READY shows all replicas. If not, start with the lowest-numbered Pod that is not ready, as it may be blocking the others.
   zh: READY 列显示全部副本。如果不是，先看编号最小的未就绪 Pod：后面的可能都在等它。

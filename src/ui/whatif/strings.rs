@@ -56,7 +56,7 @@ pub const fn act(what: What) -> Text {
     match what {
         What::Power | What::Zone => text!("Power off", "断电"),
         What::CutOff => text!("Disconnect network", "断网"),
-        What::Drain => text!("Drain", "清空"),
+        What::Drain => text!("Drain", "排空"),
         What::Network => text!("Stop the network agent", "停止网络代理"),
         What::Etcd => text!("Stop etcd", "停止 etcd"),
         What::ApiServer => text!("Stop the API server", "停止 API 服务器"),

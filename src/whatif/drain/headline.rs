@@ -90,26 +90,26 @@ fn verdict(plan: &Plan<'_>, on: &str) -> Phrase {
     match obstacle {
         Obstacle::Bare(pod) => phrase!(
             "The drain of {on} fails without `--force`: {name} has no controller.",
-            "不加 `--force` 时，清空 {on} 会失败：{name} 没有控制器。",
+            "不加 `--force` 时，排空 {on} 会失败：{name} 没有控制器。",
             on = on,
             name = pod.id.name
         ),
         Obstacle::Overlap(pod) => phrase!(
             "The drain of {on} fails: {name} has more than one PodDisruptionBudget.",
-            "清空 {on} 会失败：{name} 被多个 PodDisruptionBudget 覆盖。",
+            "排空 {on} 会失败：{name} 被多个 PodDisruptionBudget 覆盖。",
             on = on,
             name = pod.id.name
         ),
         Obstacle::Budget(name) => phrase!(
             "The drain of {on} hangs: the PodDisruptionBudget {name} blocks an eviction.",
-            "清空 {on} 会卡住：PodDisruptionBudget {name} 阻止了驱逐。",
+            "排空 {on} 会卡住：PodDisruptionBudget {name} 阻止了驱逐。",
             on = on,
             name = name
         ),
         Obstacle::Replacement(budget, pod) => phrase!(
             "The drain of {on} probably hangs: the PodDisruptionBudget {budget} waits for a ready replacement, \
              but {name}, which has the same template, is failing.",
-            "清空 {on} 很可能会卡住：PodDisruptionBudget {budget} 要等替代 Pod 就绪，但使用同一模板的 {name} 正处于故障状态。",
+            "排空 {on} 很可能会卡住：PodDisruptionBudget {budget} 要等替代 Pod 就绪，但使用同一模板的 {name} 正处于故障状态。",
             on = on,
             budget = budget,
             name = pod.id.name
@@ -121,7 +121,7 @@ fn verdict(plan: &Plan<'_>, on: &str) -> Phrase {
         ),
         Obstacle::Finalizer(pod, finalizer) => phrase!(
             "The drain of {on} hangs until the finalizer {finalizer} is removed from {name}.",
-            "清空 {on} 会卡住，直到 {name} 的 finalizer {finalizer} 被移除。",
+            "排空 {on} 会卡住，直到 {name} 的 finalizer {finalizer} 被移除。",
             on = on,
             finalizer = finalizer,
             name = pod.id.name
@@ -135,7 +135,7 @@ fn unobstructed(plan: &Plan<'_>, on: &str) -> Phrase {
             return phrase!(
                 "The PodDisruptionBudget {name} may block the drain of {on}: its name matches a workload there. \
                  To confirm, paste the output of `{command}`.",
-                "PodDisruptionBudget {name} 可能会阻止清空 {on}：它与该节点上的一个工作负载同名。请粘贴 `{command}` 的输出来确认。",
+                "PodDisruptionBudget {name} 可能会阻止排空 {on}：它与该节点上的一个工作负载同名。请粘贴 `{command}` 的输出来确认。",
                 name = plan.budget_name(*at),
                 on = on,
                 command = doubt.ask.command
@@ -143,7 +143,7 @@ fn unobstructed(plan: &Plan<'_>, on: &str) -> Phrase {
         }
         return phrase!(
             "Cannot tell whether the drain of {on} completes: {reason}. Paste the output of `{command}`.",
-            "无法判断能否清空 {on}：{reason}。请粘贴 `{command}` 的输出。",
+            "无法判断能否排空 {on}：{reason}。请粘贴 `{command}` 的输出。",
             on = on,
             reason = doubt.reason,
             command = doubt.ask.command
@@ -152,13 +152,13 @@ fn unobstructed(plan: &Plan<'_>, on: &str) -> Phrase {
     if plan.finalizer_check().is_some() {
         phrase!(
             "No PodDisruptionBudget blocks the drain of {on}. It completes unless a pod has a finalizer, which tables do not show.",
-            "没有 PodDisruptionBudget 阻止清空 {on}。drain 可以完成，除非有 Pod 带 finalizer（表格不显示这一项）。",
+            "没有 PodDisruptionBudget 阻止排空 {on}。drain 可以完成，除非有 Pod 带 finalizer（表格不显示这一项）。",
             on = on
         )
     } else if plan.run.evicted.iter().any(|it| matches!(it.to, Some(Err(_)))) {
-        phrase!("The drain of {on} completes, but leaves pods Pending.", "{on} 可以清空，但会有 Pod 停在 Pending。", on = on)
+        phrase!("The drain of {on} completes, but leaves pods Pending.", "{on} 可以排空，但会有 Pod 停在 Pending。", on = on)
     } else {
-        phrase!("The drain of {on} completes.", "{on} 可以清空。", on = on)
+        phrase!("The drain of {on} completes.", "{on} 可以排空。", on = on)
     }
 }
 

@@ -34,7 +34,7 @@ pub const WHATIF: Command = Command {
             ("node NAME", text!("a node loses power", "节点断电")),
             ("cut-off NAME", text!("a node loses its network but keeps running", "节点断网，但继续运行")),
             ("zone NAME", text!("all nodes in a zone lose power", "可用区内所有节点断电")),
-            ("drain NAME", text!("a node is drained", "清空节点")),
+            ("drain NAME", text!("a node is drained", "排空节点")),
             ("etcd NAME", text!("the etcd member on a node stops", "节点上的 etcd 成员停止")),
             ("api-server NAME", text!("the API server on a node stops", "节点上的 API 服务器停止")),
             ("network NAME", text!("the network agent on a node stops", "节点上的网络代理停止")),
