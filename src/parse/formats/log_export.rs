@@ -1,4 +1,6 @@
-//! Records that a log store has exported, as JSON or CSV. Each wraps one line of a container's log, and names its pod.
+//! Records that a log store has exported, as JSON or CSV. Each wraps lines of a container's log, and names its pod.
+
+mod otlp;
 
 use crate::base::strings::contains_word;
 use crate::ingest::clean::indent;
@@ -7,7 +9,7 @@ use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::tailed::Logs;
 use crate::parse::formats::tailed::prefix::Container;
 use crate::parse::log::said::unescape;
-use crate::parse::log::shapes::json::Pairs;
+use crate::parse::log::shapes::json::{Pairs, items};
 use crate::parse::table::delimited::{cells, separator};
 
 pub(crate) const FORMAT: LogExport = LogExport;
@@ -15,20 +17,20 @@ pub(crate) const FORMAT: LogExport = LogExport;
 pub(crate) struct LogExport;
 
 /// The ends of the paths of fields, in lower case and without punctuation. They are those of Fluent Bit, Vector, Filebeat, Loki, Google
-/// Cloud, Azure and OpenTelemetry.
+/// Cloud, Azure, Datadog and OpenTelemetry.
 const POD: [&str; 2] = ["podname", "pod"];
 const NAMESPACE: [&str; 2] = ["namespacename", "namespace"];
 const CONTAINER: [&str; 2] = ["containername", "container"];
 const MESSAGE: [&str; 5] = ["textpayload", "log", "message", "line", "body"];
 /// A program's own record may name another pod, but not below these fields.
-const METADATA: [&str; 4] = ["kubernetes", "k8s", "labels", "logmessage"];
+const METADATA: [&str; 5] = ["kubernetes", "k8s", "labels", "logmessage", "tags"];
 const MAX_DEPTH: usize = 3;
 
 type Fields = Vec<(String, String)>;
 
 struct Exported {
-    container: Container,
-    message: String,
+    messages: Vec<(Container, String)>,
+    /// How many lines of the input it takes.
     lines: usize,
 }
 
@@ -41,6 +43,9 @@ fn flatten(object: &str, path: &str, depth: usize, fields: &mut Fields) {
         let (path, mut text) = (format!("{path}{}", plain(key)), String::new());
         if value.starts_with('{') && depth < MAX_DEPTH && Pairs::new(value).next().is_some() {
             flatten(value, &path, depth + 1, fields);
+        } else if key == "tags" {
+            let tags = items(value).filter_map(|tag| tag.split_once(':'));
+            fields.extend(tags.map(|(name, value)| (format!("{path}{}", plain(name)), value.to_owned())));
         } else {
             unescape(value, &mut text);
             fields.push((path, text));
@@ -53,13 +58,14 @@ fn field<'a>(fields: &'a Fields, ends: &[&str]) -> Option<&'a (String, String)> 
         .find_map(|end| fields.iter().filter(|(path, value)| path.ends_with(end) && !value.is_empty()).min_by_key(|(path, _)| path.len()))
 }
 
-fn exported(fields: &Fields, lines: usize) -> Option<Exported> {
+fn container_of(fields: &Fields) -> Option<Container> {
     let value = |ends: &[&str]| field(fields, ends).map(|(_, value)| value.as_str());
-    Some(Exported {
-        container: Container::new(value(&NAMESPACE), value(&POD)?, value(&CONTAINER))?,
-        message: value(&MESSAGE)?.to_owned(),
-        lines,
-    })
+    Container::new(value(&NAMESPACE), value(&POD)?, value(&CONTAINER))
+}
+
+fn exported(fields: &Fields, lines: usize) -> Option<Exported> {
+    let (_, message) = field(fields, &MESSAGE)?;
+    Some(Exported { messages: vec![(container_of(fields)?, message.clone())], lines })
 }
 
 /// An object on one line, or on as many as the lookahead has.
@@ -70,6 +76,9 @@ fn of_json(look: Lookahead<'_>) -> Option<Exported> {
     let object: String = (0..lines).map(|at| look.text(at).trim()).collect();
     if object.contains("\"apiVersion\"") || !contains_word(&object, "pod") {
         return None;
+    }
+    if let Some(messages) = otlp::messages(&object) {
+        return Some(Exported { messages, lines });
     }
     let mut fields = Vec::new();
     flatten(&object, "", 0, &mut fields);
@@ -117,7 +126,10 @@ impl Reading for Records {
         let Some(record) = self.header.as_ref().map_or_else(|| of_json(look), |header| of_row(header, look.text(0))) else { return 0 };
         let has_message =
             |at: &usize| look.text(*at).split(':').next().is_some_and(|key| MESSAGE.iter().any(|end| plain(key).ends_with(end)));
-        self.logs.add(record.container, &record.message, look.from((0..record.lines).find(has_message).unwrap_or(0)), sink);
+        let place = look.from((0..record.lines).find(has_message).unwrap_or(0));
+        for (container, message) in record.messages {
+            self.logs.add(container, &message, place, sink);
+        }
         record.lines
     }
 

@@ -124,6 +124,17 @@ impl<'a> Iterator for Pairs<'a> {
     }
 }
 
+/// The strings and objects in a list, as [`Pairs`] gives values.
+pub(crate) fn items(list: &str) -> impl Iterator<Item = &str> {
+    let mut rest = list.strip_prefix('[').unwrap_or_default();
+    std::iter::from_fn(move || {
+        let text = rest.trim_start_matches([' ', ',', '\t']);
+        let (item, after) = if text.starts_with('{') { nested(text)? } else { string(text)? };
+        rest = after;
+        Some(item)
+    })
+}
+
 /// The string at the start of a text, and the rest.
 fn string(text: &str) -> Option<(&str, &str)> {
     let inner = text.strip_prefix('"')?;
