@@ -12,6 +12,7 @@ use crate::diagnose::glance::was_run_on_other_node;
 use crate::model::cluster::Cluster;
 use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;
+use crate::parse::skim::MAX_MISSES;
 use crate::parse::table::reading::NO_HEADER;
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
@@ -61,6 +62,19 @@ impl SourceReport {
 /// Why reading was cancelled or which limits it reached, each with what to do. A report shows these before anything else.
 pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
     sources.iter().filter_map(SourceReport::stop_notice)
+}
+
+/// The number of unrecognised lines, if they are so many that most were only skimmed, and a tenth or more of the input.
+pub(crate) fn skimmed_lines(sources: &[SourceReport]) -> Option<usize> {
+    let (mut unknown, mut all) = (0, 0);
+    for block in sources.iter().filter(|source| source.problem.is_none()).flat_map(|source| &source.blocks) {
+        let lines = block.lines.1.saturating_sub(block.lines.0) as usize + 1;
+        all += lines;
+        if block.format == "unknown" {
+            unknown += lines;
+        }
+    }
+    (unknown > MAX_MISSES as usize && unknown >= all / 10).then_some(unknown)
 }
 
 /// How one block of text was interpreted.

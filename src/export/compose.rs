@@ -48,6 +48,7 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     composer.stop_notices();
     if report.understood() {
+        composer.skim_notice();
         composer.clusters(report, |page, cluster, diagnosis| {
             page.diagnosis(diagnosis);
             page.changes(&cluster.changes);

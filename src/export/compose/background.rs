@@ -6,7 +6,7 @@ use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::words;
-use crate::report::{BlockReport, SourceReport, stop_notices};
+use crate::report::{BlockReport, SourceReport, skimmed_lines, stop_notices};
 use crate::{phrase, text};
 
 /// Up to this many unread files are named one by one.
@@ -34,6 +34,13 @@ impl<'a> Composer<'a> {
                 self.heading(INCOMPLETE);
             }
             self.paragraph(notice);
+        }
+    }
+
+    /// Says how much of a long input was not understood.
+    pub(super) fn skim_notice(&mut self) {
+        if let Some(n) = skimmed_lines(self.inputs) {
+            self.paragraph(&phrase!("{n} ‹line was|lines were› not recognised.", "有 {n} 行未能识别。", n = n));
         }
     }
 

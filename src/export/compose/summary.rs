@@ -39,6 +39,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     let mut omitted = Omitted::default();
     page.stop_notices();
+    page.skim_notice();
     page.clusters(report, |page, cluster, diagnosis| {
         page.short(diagnosis, &mut omitted);
         page.few_changes(cluster, &mut omitted);

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::export::words::coverage;
 use crate::layout::diagram::level::Level;
-use crate::report::SourceReport;
+use crate::report::{SourceReport, skimmed_lines};
 use crate::ui::compare::view::compared;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
@@ -86,21 +86,21 @@ pub fn findings(app: &App) -> Html {
     }
 }
 
-/// A button that counts the unrecognised lines and opens the first. Beside an answer, commands and prose do not count.
+/// A button that counts the unrecognised lines and opens the first. Beside an answer, commands and prose count only if they are many.
 fn unread(app: &App, sources: &[SourceReport], has_answer: bool) -> Html {
-    let is_folded = has_many_unread_files(sources);
+    let (is_folded, skimmed) = (has_many_unread_files(sources), skimmed_lines(sources));
     let issues = sources.iter().zip(0..).filter(|(source, _)| !is_folded || source.problem.is_none()).flat_map(|(source, index)| {
         source
             .blocks
             .iter()
-            .filter(move |block| !has_answer || block.may_have_lost_data())
+            .filter(move |block| !has_answer || skimmed.is_some() || block.may_have_lost_data())
             .flat_map(move |block| block.issues.iter().filter(|it| !it.is_read()).map(move |issue| (index, issue.line)))
     });
     let mut issues = issues.peekable();
     let Some(&(source, line)) = issues.peek() else { return Html::default() };
     html! {
         <button type="button" class="unread" onclick={app.on(Msg::Open(source, Some((line, line))))}>
-            { icon(Glyph::Look) }<span>{ app.p(&incidents::unread(issues.count())) }</span>
+            { icon(Glyph::Look) }<span>{ app.p(&incidents::unread(skimmed.unwrap_or_else(|| issues.count()))) }</span>
         </button>
     }
 }
