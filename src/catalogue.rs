@@ -103,7 +103,7 @@ pub(crate) fn look_up_for_application(text: &str, circumstances: Circumstances<'
 /// The id of the entry that a text matches, if that is a fault and its pattern is too long to match by chance.
 pub(crate) fn distinct_fault(text: &str) -> Option<&'static str> {
     let (matches, text) = finder().find_all(text, Circumstances::default());
-    let best = matches.into_iter().filter(|found| !found.is_excluded).min_by_key(|found| std::cmp::Reverse(found.weight))?;
+    let best = chain::heaviest(matches.iter().filter(|found| !found.is_excluded))?;
     let entry = best.meaning.entry;
     let has_words =
         best.literals.len() > 1 || best.literals.iter().any(|(start, end)| text.get(*start..*end).is_some_and(|words| words.contains(' ')));

@@ -11,5 +11,6 @@ pub(crate) mod logs;
 pub mod query;
 pub mod resources;
 pub mod script;
+#[cfg(feature = "internal")]
 pub(crate) mod table;
 pub mod transcript;

@@ -1,4 +1,4 @@
-//! The schema of `causes.yaml`, documented in `docs/catalogue.md`. `build.rs` shares this file.
+//! The schema of the files in `causes/`, documented in `docs/catalogue.md`. `build.rs` shares this file.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +30,8 @@ pub(crate) struct Cause {
     pub unless: Vec<Fact>,
     /// If all of these are true, it is the cause. Otherwise it is left out.
     pub when: Vec<Fact>,
+    /// If all of these are true, it is the cause. Otherwise it stays a possible one.
+    pub confirmed_by: Vec<Fact>,
     /// A clause in English and in Chinese.
     pub cause: [String; 2],
     /// Likewise; it starts with a verb.

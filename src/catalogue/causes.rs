@@ -25,7 +25,11 @@ mod tests {
     #[test]
     fn facts_name_known_terms() {
         assert!(!ALL.is_empty());
-        let facts = ALL.iter().flat_map(|list| &list.causes).flat_map(|cause| [&cause.only, &cause.unless, &cause.when]).flatten();
+        let facts = ALL
+            .iter()
+            .flat_map(|list| &list.causes)
+            .flat_map(|cause| [&cause.only, &cause.unless, &cause.when, &cause.confirmed_by])
+            .flatten();
         for value in facts.filter(|fact| fact.topic <= Topic::Distribution).flat_map(|fact| &fact.values) {
             assert!(TERMS.iter().any(|term| term.id == value), "{value}");
         }

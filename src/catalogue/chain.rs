@@ -137,7 +137,7 @@ pub(crate) fn stated(outer: Meaning, context: Context<'_>) -> Chain {
 /// People surround a message with their own words, and a program or an event reason that an entry asks for is a second sign.
 fn doubt(found: &Match, text: &str, context: Context<'_>) -> Option<Fit> {
     let (entry, Circumstances { program, reason, .. }) = (found.meaning.entry, context.circumstances);
-    let has_second_sign = program.is_some() && !entry.by.is_empty() || reason.is_some();
+    let has_second_sign = program.is_some() && !entry.by.is_empty() || reason.is_some() && !entry.reason.is_empty();
     if !is_alarm(entry) || has_second_sign || context.speaker == Some(Speaker::Person) || is_of_people(text) {
         return None;
     }
@@ -207,7 +207,7 @@ fn cause_inside<'a>(wrapper: &Match, matches: &'a [Match]) -> Option<&'a Match> 
 }
 
 /// Of equally heavy matches, the first in the catalogue.
-fn heaviest<'a>(matches: impl Iterator<Item = &'a Match>) -> Option<&'a Match> {
+pub(super) fn heaviest<'a>(matches: impl Iterator<Item = &'a Match>) -> Option<&'a Match> {
     matches.min_by_key(|it| Reverse(it.weight))
 }
 

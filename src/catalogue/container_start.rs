@@ -31,9 +31,33 @@ pub(crate) fn image(message: &str) -> Option<&str> {
     Some(message.split_once("image \"")?.1.split_once('"')?.0)
 }
 
+/// The container that a message about a restart names.
+pub(crate) fn container(message: &str) -> Option<&str> {
+    if let Some((_, rest)) = message.split_once("restarting failed container") {
+        // An event has `container web in pod`, and a container's state has `container=web pod=`.
+        let (name, rest) = rest.strip_prefix([' ', '='])?.split_once(' ')?;
+        return (rest.starts_with("in pod") || rest.starts_with("pod=")).then_some(name);
+    }
+    let (name, rest) = message.strip_prefix("Container ")?.split_once(' ')?;
+    (rest.starts_with("failed ") && rest.contains(" probe")).then_some(name)
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{Setback, setback};
+    use super::{Setback, container, setback};
+
+    #[test]
+    fn the_container_of_a_restart() {
+        for (message, name) in [
+            ("Back-off restarting failed container migrate in pod loom-0_mill(1f)", Some("migrate")),
+            ("back-off 5m0s restarting failed container=web pod=loom-0_mill(1f)", Some("web")),
+            ("Container proxy failed liveness probe, will be restarted", Some("proxy")),
+            ("Back-off restarting failed container", None),
+            ("Container image \"loom:1\" already present on machine", None),
+        ] {
+            assert_eq!(container(message), name, "{message}");
+        }
+    }
 
     #[test]
     fn names_do_not_change_the_step() {

@@ -29,8 +29,16 @@ pub(crate) enum Topic {
     Port,
     /// Part of the path of a field of the pod's containers.
     Field,
+    /// A field of the spec, or of the pod's spec or a container, with an optional value: `hostNetwork:true`.
+    Sets,
+    /// The container that the message is about.
+    Container,
+    /// A resource of which the object's namespace has at least one: `limitranges`.
+    Listed,
     /// Words of the message, in lower case.
     Says,
+    /// Words of a warning or an error in the object's log, in lower case.
+    Logged,
     /// A word of the typed command.
     Typed,
     /// A slot that has a value.
@@ -46,10 +54,21 @@ pub(crate) enum Topic {
     WorkloadOrResource,
     /// The pod has more than one container.
     SeveralContainers,
+    /// The message is about an init container.
+    InitContainer,
+    Restarted,
+    /// The slot `path` is on one of the pod's volumes.
+    PathOnVolume,
+    /// The Service or pod that was called, or the Service that is the object, has a ready pod.
+    TargetReady,
+    /// Every node uses most of its CPU or memory.
+    NodesBusy,
+    /// A CRD exists for the slots `kind` and `version`.
+    CrdInstalled,
     /// The host or address may be that of a Service or a pod.
     InCluster,
     DnsReady,
-    /// The namespace has a `NetworkPolicy`.
+    /// A `NetworkPolicy` exists in any namespace, since that of the target can also drop a call.
     NetworkPolicy,
     /// A `NetworkPolicy` allows the pod no egress at all.
     EgressDenied,

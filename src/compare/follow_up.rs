@@ -3,8 +3,7 @@
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, follow_up};
-use crate::diagnose::incident::Incident;
+use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, asked_by, follow_up, steps_of};
 use crate::phrase;
 use crate::report::{ANSWER, Report, SourceReport, answered};
 
@@ -64,14 +63,12 @@ fn typed_answer(previous: &Diagnosis, sources: &[SourceReport], first_new: usize
     let source = SourceId(u32::try_from(first_new + at).ok()?);
     let (line, last) = block.lines;
     let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("your answer", "你的回答") };
-    let steps = |incident: &Incident| {
-        let of_findings = incident.findings().filter_map(|at| previous.findings.get(at)).flat_map(|finding| &finding.next);
-        incident.settle.iter().chain(of_findings).cloned().collect::<Vec<_>>()
-    };
-    let asked = previous.incidents.iter().map(steps).find(|steps| steps.iter().any(|step| answered(new, &step.command)))?;
-    let is_own_no = |answer: &&Answer| answer.outcome == Outcome::Unseen && asked.iter().any(|step| step.purpose == answer.was);
+    let is_answered = |command: &str| answered(new, command);
+    let (incident, _) = asked_by(previous, &is_answered)?;
+    let is_own_no =
+        |answer: &&Answer| answer.outcome == Outcome::Unseen && steps_of(previous, incident).any(|step| step.purpose == answer.was);
     let denied = rounds.iter().flat_map(|round| &round.answers).filter(is_own_no).count();
-    answered_by_hand(previous, &|command| answered(new, command), block.rows > 0, line, denied)
+    answered_by_hand(previous, &is_answered, block.rows > 0, line, denied)
 }
 
 #[cfg(test)]

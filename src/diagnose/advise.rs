@@ -22,6 +22,7 @@ use crate::diagnose::link::Causes;
 use crate::diagnose::link::node_groups::{NodeGroup, Shared};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::read::speaker::container_of;
 use crate::diagnose::texts::advise as texts;
 
 /// Maximum length of a probe's response in a title.
@@ -60,12 +61,26 @@ pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
         candidate.title = candidate.title.clone().with_reason(Wording::Value(reason));
     }
     causes::fit(input, candidate);
+    name_container(input, candidate);
     ask_for_whole_line(input, candidate);
     kubeadm::guard(input, candidate);
     safety::settle(input, candidate);
     replace_unnamed(candidate);
     if lacks_metrics(input) {
         candidate.next.retain(|it| it.command.first().and_then(Call::verb) != Some("top"));
+    }
+}
+
+/// Without `-c`, kubectl prints the log of the pod's first container, whichever one has failed.
+fn name_container(input: &Input<'_>, candidate: &mut Candidate) {
+    let mut statements = candidate.messages.iter().filter_map(|at| input.message(*at)).map(|message| &message.statement);
+    let named = statements.find_map(|statement| statement.object.as_ref().zip(container_of(input, statement)));
+    let Some((pod, container)) = named else { return };
+    if input.pods.get(pod).is_some_and(|pod| pod.containers.len() == 1) {
+        return;
+    }
+    for step in &mut candidate.next {
+        step.command.choose_container(&pod.name, container);
     }
 }
 

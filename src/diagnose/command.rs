@@ -73,6 +73,20 @@ impl Command {
         command!("kubectl describe {kind}{of} {name}", kind, of = namespace_flag(id), name = id.name)
     }
 
+    /// Adds `-c` if it is `kubectl logs` of this pod and chooses no container yet.
+    pub(crate) fn choose_container(&mut self, pod: &str, container: &str) {
+        let Some(call) = self.calls.first_mut().filter(|call| call.program() == Program::Kubectl && call.verb() == Some("logs")) else {
+            return;
+        };
+        let is_chosen = call.texts().any(|word| word == "-c" || word.starts_with("--container") || word.starts_with("--all-containers"));
+        // The namespace can have the name of the pod.
+        let before = std::iter::once("").chain(call.texts());
+        let place = before.zip(call.texts()).position(|(before, word)| word == pod && before != "-n");
+        if let Some(at) = place.filter(|_| !is_chosen) {
+            call.replace_word(at, command!("{pod} -c {container}", pod, container));
+        }
+    }
+
     /// The command line, ready for a shell.
     pub(crate) fn render(&self) -> String {
         let words = self.calls.iter().flat_map(|call| &call.words);

@@ -6,7 +6,7 @@ use crate::catalogue::chain::Chain;
 use crate::catalogue::complaint::is_of_people;
 use crate::catalogue::entry::slots;
 use crate::catalogue::schema::Speaker;
-use crate::catalogue::terms::{Family, shown_in};
+use crate::catalogue::terms::{Family, Term, shown_in};
 use crate::diagnose::read::facts::value_about;
 use crate::diagnose::read::innermost_error::{headline, innermost, with_short_paths};
 use crate::diagnose::read::{Input, Message};
@@ -41,11 +41,19 @@ pub(crate) fn slot(input: &Input<'_>, message: &Message<'_>, chain: &Chain, mean
     let is_class = |value: &String| name == "address" && (value.ends_with("Error") || value.ends_with("Exception"));
     let of_pattern = meaning.slot(name).filter(|value| !is_class(value));
     let of_target = || chain.target.slot(name).filter(|_| std::ptr::eq(meaning, chain.cause()) && meaning.entry.is_generic());
-    let store = || {
-        let terms = if name == "store" { shown_in(message.statement.text) } else { Vec::new() };
-        terms.into_iter().find(|term| term.family == Family::Store).map(|term| term.name().to_owned())
-    };
+    let store = || if name == "store" { store_in(message.statement.text, meaning) } else { None };
     of_pattern.or_else(of_target).or_else(store).or_else(|| value_about(input.cluster, message.statement.object.as_ref(), name))
+}
+
+/// The database or broker that a message is about. A user or a database can have the name of another product.
+fn store_in(text: &str, meaning: &Meaning) -> Option<String> {
+    let mut own_words = text.to_owned();
+    for (_, value) in meaning.slots.iter().filter(|(slot, _)| matches!(*slot, "user" | "database")) {
+        own_words = own_words.replace(value, " ");
+    }
+    let stores: Vec<&Term> = shown_in(&own_words).into_iter().filter(|term| term.family == Family::Store).collect();
+    let [only] = stores.as_slice() else { return None };
+    Some(only.name().to_owned())
 }
 
 pub(crate) fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Wording {

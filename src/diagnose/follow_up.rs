@@ -10,7 +10,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity};
+use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity, Step};
 use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
@@ -83,17 +83,28 @@ pub fn answered_by_hand(
     line: Evidence,
     number: usize,
 ) -> Option<Answer> {
-    let own = |it: &Incident| {
-        let effects = it.findings().filter_map(|at| before.findings.get(at)).flat_map(|finding| &finding.next);
-        it.settle.iter().chain(effects).find(|step| is_suggested(&step.command)).map(|step| step.purpose.clone())
-    };
-    let (incident, was) = before.incidents.iter().find_map(|it| Some((it, own(it)?)))?;
+    let (incident, step) = asked_by(before, is_suggested)?;
+    let was = step.purpose.clone();
     let next = || {
         let cause = incident.alternatives.get(number)?;
         Some(phrase!("Also possible: {cause}", "也可能是：{cause}", cause = cause))
     };
     let (outcome, now) = if yes { (Outcome::Seen, None) } else { (Outcome::Unseen, next()) };
     Some(Answer { outcome, was, now, before: line.clone(), after: line })
+}
+
+/// The first incident that suggests a command, with that step.
+pub(crate) fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str) -> bool) -> Option<(&'a Incident, &'a Step)> {
+    diagnosis
+        .incidents
+        .iter()
+        .find_map(|incident| Some((incident, steps_of(diagnosis, incident).find(|step| is_suggested(&step.command))?)))
+}
+
+/// The steps that settle an incident, then those of its findings.
+pub(crate) fn steps_of<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Step> {
+    let of_findings = incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|finding| &finding.next);
+    incident.settle.iter().chain(of_findings)
 }
 
 /// The most severe fault that only the new texts show.

@@ -13,9 +13,13 @@ use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::log_fact::{LogFact, LogText};
+use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::statement::subject_of_log;
+
+const IDLE_PERCENT: u32 = 60;
+const BUSY_PERCENT: u32 = 80;
 
 /// Positions in the lists of a cluster, sorted by a key. Equal keys keep the order of the list.
 #[derive(Default)]
@@ -34,6 +38,9 @@ pub(crate) struct Lookups {
     claims_by_ending: OnceLock<Vec<usize>>,
     slices_by_service: OnceLock<Vec<(ObjectRef, usize)>>,
     has_no_ready_node: OnceLock<bool>,
+    is_eks_auto_mode: OnceLock<Option<bool>>,
+    are_nodes_busy: OnceLock<Option<bool>>,
+    has_dated_pod: OnceLock<bool>,
 }
 
 /// A copy may be changed, so it builds its own indices.
@@ -167,6 +174,29 @@ impl Cluster {
     pub(crate) fn has_no_ready_node(&self) -> bool {
         let scan = || !self.nodes.is_empty() && self.nodes.values().all(|node| node.is_ready() == Some(false));
         *self.graph.lookups.has_no_ready_node.get_or_init(scan)
+    }
+
+    /// Whether all nodes that show their image belong to EKS Auto Mode; `None` if none shows it.
+    pub(crate) fn is_eks_auto_mode(&self) -> Option<bool> {
+        let scan = || self.nodes.values().filter_map(|node| node.os_image.as_ref()).map(|image| image.value.contains("EKS Auto")).min();
+        *self.graph.lookups.is_eks_auto_mode.get_or_init(scan)
+    }
+
+    /// By `kubectl top nodes`: true if every node is short of CPU or memory, and false if one has plenty of both.
+    pub(crate) fn are_nodes_busy(&self) -> Option<bool> {
+        let percent = |node: &Node, field: &str| node.fields.get(field)?.value.trim_end_matches('%').parse::<u32>().ok();
+        let usage = |node: &Node| Some(percent(node, "usage.CPU%")?.max(percent(node, "usage.MEMORY%")?));
+        let scan = || {
+            // Ordinary pods do not run on the control plane, however idle it is.
+            let lowest = self.nodes.values().filter(|node| !node.is_control_plane() || self.nodes.len() == 1).filter_map(usage).min()?;
+            (!(IDLE_PERCENT..BUSY_PERCENT).contains(&lowest)).then_some(lowest >= BUSY_PERCENT)
+        };
+        *self.graph.lookups.are_nodes_busy.get_or_init(scan)
+    }
+
+    /// Whether a pod shows when it was created.
+    pub(crate) fn has_dated_pod(&self) -> bool {
+        *self.graph.lookups.has_dated_pod.get_or_init(|| self.pods.values().any(|pod| pod.created.is_some()))
     }
 
     /// The namespaces of all objects.

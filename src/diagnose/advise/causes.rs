@@ -20,7 +20,7 @@ struct Case<'a> {
 }
 
 pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
-    let (mut why, mut fix, mut checks) = (candidate.why.clone(), candidate.fix.clone(), Vec::new());
+    let (mut why, mut fix, mut open) = (candidate.why.clone(), candidate.fix.clone(), Vec::new());
     let value = |slot: &str| value_of(input, candidate, slot);
     let case = Case::new(input, candidate, &value);
     // An exact change is better than any list.
@@ -28,27 +28,24 @@ pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
         fix.replace_templates(&mut |[english, _], _| {
             let list = replacing(english)?;
             let causes = case.remaining(list);
-            if let Some(shown) = causes.first().filter(|cause| !cause.when.is_empty()) {
-                why = say!(why_shown, cause = case.text(&shown.cause));
+            let fitted = case.fix(list, &causes);
+            match causes.first().filter(|cause| case.is_shown(cause)) {
+                // A cause with `when` is an exception, for which the general explanation is wrong.
+                Some(shown) if !shown.when.is_empty() => why = say!(why_shown, cause = case.text(&shown.cause)),
+                Some(shown) => why = why.then(&say!(why_shown, cause = case.text(&shown.cause))),
+                None => open = causes,
             }
-            checks = causes
-                .iter()
-                .map(|cause| {
-                    case.check(cause)
-                        .map(|command| (command.suggest(say!(shows_whether, cause = case.text(&cause.cause))), case.alternative(cause)))
-                })
-                .collect();
-            case.fix(list, &causes)
+            fitted
         });
     }
     other_products::leave_out(&case.facts, &mut why);
     other_products::leave_out(&case.facts, &mut fix);
+    let (check, alternatives) = case.checks(&open);
     (candidate.why, candidate.fix) = (why, fix);
-    let mut checks = checks.into_iter();
-    if let Some((first, _)) = checks.next().flatten().filter(|(first, _)| candidate.next.iter().all(|step| step.command != first.command)) {
-        candidate.next.push(first);
+    if let Some(check) = check.filter(|check| candidate.next.iter().all(|step| !check.command.was_run_as(&step.command))) {
+        candidate.next.push(check);
     }
-    candidate.other_causes.extend(checks.flatten().map(|(_, alternative)| alternative));
+    candidate.other_causes.extend(alternatives);
 }
 
 /// The other causes of the incident with this root, without those whose ids its rule has ruled out.
@@ -57,7 +54,7 @@ pub(crate) fn alternatives(input: &Input<'_>, root: &Candidate, ruled_out: &[&st
     let case = Case::new(input, root, &value);
     let causes = of_rule(root.id).map(|list| case.remaining(list)).unwrap_or_default();
     let open = causes.into_iter().filter(|cause| !ruled_out.contains(&cause.id.as_str()));
-    open.map(|cause| case.alternative(cause)).chain(root.other_causes.iter().cloned()).collect()
+    open.map(|cause| case.alternative(cause, case.check(cause))).chain(root.other_causes.iter().cloned()).collect()
 }
 
 fn value_of(input: &Input<'_>, candidate: &Candidate, slot: &str) -> Option<String> {
@@ -87,7 +84,29 @@ impl<'a> Case<'a> {
                 && !cause.unless.iter().any(|fact| self.facts.holds(fact))
         };
         let open: Vec<&Cause> = list.causes.iter().filter(fits).collect();
-        open.iter().find(|cause| !cause.when.is_empty()).map_or_else(|| open.clone(), |shown| vec![*shown])
+        match open.iter().find(|cause| self.is_shown(cause)) {
+            Some(shown) => vec![*shown],
+            None => open,
+        }
+    }
+
+    /// Whether the input shows that one of the remaining causes is the real one.
+    fn is_shown(&self, cause: &Cause) -> bool {
+        !cause.when.is_empty() || !cause.confirmed_by.is_empty() && cause.confirmed_by.iter().all(|fact| self.facts.holds(fact))
+    }
+
+    /// The first check of these causes, and sentences for those that have another check or no room in the fix.
+    fn checks(&self, causes: &[&'static Cause]) -> (Option<Suggestion>, Vec<Wording>) {
+        let (mut first, mut alternatives): (Option<Suggestion>, _) = (None, Vec::new());
+        for (rank, cause) in causes.iter().enumerate() {
+            let is_new = |command: &Command| first.as_ref().is_none_or(|first| first.command != *command);
+            match self.check(cause).filter(is_new) {
+                Some(command) if first.is_none() => first = Some(command.suggest(say!(shows_whether, cause = self.text(&cause.cause)))),
+                None if rank < MAX_CAUSES_IN_FIX => {}
+                check => alternatives.push(self.alternative(cause, check)),
+            }
+        }
+        (first, alternatives)
     }
 
     /// `None` if no cause remains, so that the general fix stays.
@@ -104,9 +123,9 @@ impl<'a> Case<'a> {
         Some(list.always.iter().fold(fix, |fix, always| fix.then(&self.text(always))))
     }
 
-    fn alternative(&self, cause: &'static Cause) -> Wording {
+    fn alternative(&self, cause: &'static Cause, check: Option<Command>) -> Wording {
         let sentence = say!(sentence, clause = self.templates([&cause.capitalised[0], &cause.cause[1]]));
-        self.check(cause).iter().fold(sentence, |sentence, command| sentence.then(&say!(to_check, command)))
+        check.iter().fold(sentence, |sentence, command| sentence.then(&say!(to_check, command)))
     }
 
     fn check(&self, cause: &Cause) -> Option<Command> {

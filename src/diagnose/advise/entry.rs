@@ -63,13 +63,10 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
         candidate.next = ask_speaker(message, subject).into_iter().collect();
         return;
     }
-    (candidate.why, candidate.fix, candidate.hazards) = (why, fix(advisor, &wording), hazards(advisor, &wording));
-    candidate.next = Advice { cluster, message, subject, value: &value }.steps(chain);
     // A fallback knows nothing about the operation that failed.
-    if advisor.entry.general && !chain.outer.entry.general {
-        candidate.fix = fix(&chain.outer, &wording);
-        candidate.hazards = hazards(&chain.outer, &wording);
-    }
+    let fixer = if advisor.entry.general && !chain.outer.entry.general { &chain.outer } else { advisor };
+    (candidate.why, candidate.fix, candidate.hazards) = (why, fix(fixer, &wording), hazards(fixer, &wording));
+    candidate.next = Advice { cluster, message, subject, value: &value }.steps(chain);
     if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic())
         && !has_matched(&chain.outer, action)
     {

@@ -24,13 +24,20 @@ pub(crate) fn candidates<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Candi
 }
 
 pub(super) fn candidate(input: &Input<'_>, at: usize, message: &Message<'_>, mut chain: Chain) -> Candidate {
-    if carried_on(input, at, message, &chain) {
+    let has_carried_on = carried_on(input, at, message, &chain);
+    if has_carried_on {
         chain.fit = Fit::Doubtful;
     }
     // "Normal for a minute" stops being normal when the text shows twenty.
     let is_wait = chain.harm() == Harm::Info && chain.outer.entry.role() == Role::State && message.standing != Standing::Recurring;
     let overdue_secs = message.lasted_secs(input.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);
-    let severity = if overdue_secs.is_some() { Severity::Warning } else { severity(input, at, message, &chain) };
+    let severity = if overdue_secs.is_some() {
+        Severity::Warning
+    } else if has_carried_on {
+        Severity::Info
+    } else {
+        severity(input, at, message, &chain)
+    };
     let subject = subject(message, &chain).unwrap_or_else(ObjectRef::cluster);
     let title = entry_title::without_subject(input, message, &chain);
     let draft = Candidate::with_severity(severity, title).confidence(confidence(message, &chain)).about(&subject);
@@ -52,7 +59,6 @@ fn severity(input: &Input<'_>, at: usize, message: &Message<'_>, chain: &Chain) 
         Harm::Info | Harm::None => Severity::Info,
     };
     let ceiling = match message.standing {
-        _ if carried_on(input, at, message, chain) => Severity::Info,
         // A healthy object has no impact yet, and recurring log warnings are ordinary in a bundle.
         Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log && message.harm.is_none() => {
             Severity::Info

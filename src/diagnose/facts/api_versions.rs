@@ -11,9 +11,11 @@ pub(crate) struct Removal {
     pub replacement: &'static str,
     /// The fields that differ in the replacement; empty if none do.
     pub changed_fields: &'static str,
+    /// Whether the experimental channel of the same release still serves it.
+    pub is_still_experimental: bool,
 }
 
-/// API versions | kinds | release | replacement | changed fields.
+/// API versions | kinds | release | replacement | changed fields | `experimental` if that channel still serves it.
 const REMOVALS: &str = "\
 extensions/v1beta1 apps/v1beta1 apps/v1beta2|Deployment DaemonSet ReplicaSet StatefulSet|Kubernetes 1.16|apps/v1|spec.selector
 extensions/v1beta1|NetworkPolicy|Kubernetes 1.16|networking.k8s.io/v1|
@@ -45,9 +47,9 @@ flowcontrol.apiserver.k8s.io/v1beta3|FlowSchema PriorityLevelConfiguration|Kuber
 gateway.networking.k8s.io/v1alpha2|Gateway GatewayClass HTTPRoute|Gateway API 0.8|gateway.networking.k8s.io/v1|
 gateway.networking.k8s.io/v1alpha2|GRPCRoute|Gateway API 1.2|gateway.networking.k8s.io/v1|
 gateway.networking.k8s.io/v1alpha2|ReferenceGrant|Gateway API 1.2|gateway.networking.k8s.io/v1beta1|
-gateway.networking.k8s.io/v1alpha3|BackendTLSPolicy|Gateway API 1.4 (standard channel)|gateway.networking.k8s.io/v1|
-gateway.networking.k8s.io/v1alpha2 gateway.networking.k8s.io/v1alpha3|TLSRoute|Gateway API 1.5 (standard channel)|gateway.networking.k8s.io/v1|
-gateway.networking.k8s.io/v1alpha2|TCPRoute UDPRoute|Gateway API 1.6 (standard channel)|gateway.networking.k8s.io/v1|
+gateway.networking.k8s.io/v1alpha3|BackendTLSPolicy|Gateway API 1.4 (standard channel)|gateway.networking.k8s.io/v1||experimental
+gateway.networking.k8s.io/v1alpha2 gateway.networking.k8s.io/v1alpha3|TLSRoute|Gateway API 1.5 (standard channel)|gateway.networking.k8s.io/v1||experimental
+gateway.networking.k8s.io/v1alpha2|TCPRoute UDPRoute|Gateway API 1.6 (standard channel)|gateway.networking.k8s.io/v1||experimental
 cert-manager.io/v1beta1|Certificate|cert-manager 1.6|cert-manager.io/v1|emailAddresses, uris
 cert-manager.io/v1alpha2 cert-manager.io/v1alpha3|Certificate|cert-manager 1.6|cert-manager.io/v1|privateKey, subject, uris
 cert-manager.io/v1alpha2 cert-manager.io/v1alpha3 cert-manager.io/v1beta1|Issuer ClusterIssuer|cert-manager 1.6|cert-manager.io/v1|";
@@ -60,7 +62,8 @@ pub(crate) fn removal(api_version: &str, kind: &str) -> Option<Removal> {
     REMOVALS.lines().find_map(|line| {
         let mut cells = line.split('|');
         let is_listed = cells.next()?.split(' ').any(|it| it == api_version) && cells.next()?.split(' ').any(|it| it == kind);
-        let removal = Removal { release: cells.next()?, replacement: cells.next()?, changed_fields: cells.next()? };
+        let (release, replacement, changed_fields) = (cells.next()?, cells.next()?, cells.next()?);
+        let removal = Removal { release, replacement, changed_fields, is_still_experimental: cells.next().is_some() };
         is_listed.then_some(removal)
     })
 }

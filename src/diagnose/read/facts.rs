@@ -1,5 +1,7 @@
 //! What the input shows about one message or object. Each fact is true, false or unknown.
 
+mod answers;
+
 use std::cell::OnceCell;
 
 use crate::base::kind::Kind;
@@ -8,7 +10,7 @@ use crate::catalogue::fact::{Fact, Topic};
 use crate::catalogue::schema::Speaker;
 use crate::catalogue::target::Target;
 use crate::catalogue::terms::{Family, TERMS, Term, shown_in};
-use crate::diagnose::read::speaker::is_outside_pods;
+use crate::diagnose::read::speaker::{container_of, is_outside_pods};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
@@ -18,18 +20,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
 use crate::model::recognise::base_name;
 use crate::model::statement::Statement;
-
-/// Paths and tags that only programs on a host print.
-const HOST_SIGNS: [&str; 8] = [
-    "[talos]",
-    "/.minikube/",
-    "/.kube/",
-    "/var/lib/kubelet/",
-    "/var/lib/rancher/",
-    "/var/lib/containerd/",
-    "/var/lib/docker/",
-    "/etc/cni/",
-];
 
 pub(crate) struct Facts<'a> {
     cluster: &'a Cluster,
@@ -92,6 +82,16 @@ impl<'a> Facts<'a> {
                 .map(|container| any(&|part| container.fields.keys().chain(container.probes.keys()).any(|path| path.contains(part))))
                 .max(),
             Topic::Says => self.message.map(|_| any(&|words| contains_word(self.text(), words))),
+            Topic::Logged => answers::has_logged(cluster, self.object?, values),
+            Topic::Sets => values.iter().map(|setting| answers::sets(cluster, self.object?, setting)).reduce(either)?,
+            Topic::Listed => values.iter().map(|resource| answers::is_listed(cluster, self.object?, resource)).reduce(either)?,
+            Topic::Container => self.container().map(is_listed),
+            Topic::InitContainer => Some(self.own_container()?.init),
+            Topic::Restarted => Some(self.pod()?.restarts.as_ref()?.value.count > 0),
+            Topic::PathOnVolume => answers::is_on_volume(self.own_container(), self.pod()?, &(self.value)("path")?),
+            Topic::TargetReady => answers::is_target_ready(cluster, self.object?, self.text(), (self.value)("host")),
+            Topic::NodesBusy => cluster.are_nodes_busy(),
+            Topic::CrdInstalled => answers::has_crd(cluster, &(self.value)("kind")?, &(self.value)("version")?),
             Topic::Typed => Some(self.command().split([' ', '=']).any(is_listed)),
             Topic::Slot => Some(any(&|slot| (self.value)(slot).is_some())),
             Topic::Lasting => Some(self.message?.1.lasted_secs(cluster)? >= RECENT_SECS),
@@ -107,9 +107,7 @@ impl<'a> Facts<'a> {
             Topic::WrongCase => {
                 Some((self.value)("kind")?.starts_with(char::is_lowercase) || (self.value)("version")?.contains(char::is_uppercase))
             }
-            Topic::EksAutoMode => {
-                cluster.nodes.values().filter_map(|node| node.os_image.as_ref()).map(|image| image.value.contains("EKS Auto")).min()
-            }
+            Topic::EksAutoMode => cluster.is_eks_auto_mode(),
         }
     }
 
@@ -146,6 +144,15 @@ impl<'a> Facts<'a> {
         self.cluster.pods.get(self.object?)
     }
 
+    fn container(&self) -> Option<&'a str> {
+        container_of(self.cluster, self.message?.0)
+    }
+
+    fn own_container(&self) -> Option<&'a Container> {
+        let name = self.container()?;
+        self.pod()?.containers.iter().find(|container| container.name == name)
+    }
+
     /// Those that are shown with their image. A fragment of a description proves nothing about their other fields.
     fn containers(&self) -> impl Iterator<Item = &'a Container> {
         self.pod().into_iter().flat_map(|pod| &pod.containers).filter(|container| container.image.is_some() && !container.init)
@@ -160,8 +167,7 @@ impl<'a> Facts<'a> {
         if speaker == Some(Speaker::Pod) {
             return Some(false);
         }
-        let has_sign = HOST_SIGNS.iter().any(|sign| statement.text.contains(sign));
-        (has_sign || is_outside_pods(speaker, statement.carrier, self.cluster.provenance.origin(statement.span))).then_some(true)
+        is_outside_pods(speaker, statement, self.cluster.provenance.origin(statement.span)).then_some(true)
     }
 
     fn has_policy(&self) -> Option<bool> {
@@ -170,6 +176,15 @@ impl<'a> Facts<'a> {
             return Some(true);
         }
         self.cluster.scope.covering(&Kind::parse("networkpolicies"), namespace).map(|_| false)
+    }
+}
+
+/// True if one is true, and false only if both are false.
+fn either(one: Option<bool>, other: Option<bool>) -> Option<bool> {
+    match (one, other) {
+        (Some(true), _) | (_, Some(true)) => Some(true),
+        (Some(false), Some(false)) => Some(false),
+        _ => None,
     }
 }
 

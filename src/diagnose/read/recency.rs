@@ -40,7 +40,7 @@ const DELETION_SECS: i64 = 300;
 pub(crate) fn is_deletion_recent(cluster: &Cluster, it: &Other) -> bool {
     let Some(deleted) = it.at("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value)) else { return false };
     // Beside a table, the deletion is the newest time only because there is no other.
-    let has_other_times = |now: Stamp| now > deleted || cluster.pods.values().any(|pod| pod.created.is_some());
+    let has_other_times = |now: Stamp| now > deleted || cluster.has_dated_pod();
     let by_state =
         || cluster.now.as_ref().filter(|now| cluster.shows_state() && has_other_times(now.value)).map(|now| now.value.0 - deleted.0);
     cluster.since(it, deleted).or_else(by_state).is_some_and(|secs| secs < DELETION_SECS)

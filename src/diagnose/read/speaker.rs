@@ -1,8 +1,8 @@
 //! Who wrote a message, inferred from its carrier.
 
 use crate::base::kind::Kind;
-use crate::catalogue::PEOPLE;
 use crate::catalogue::schema::Speaker;
+use crate::catalogue::{PEOPLE, container_start};
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::object_of_log;
 use crate::model::cluster::Cluster;
@@ -37,11 +37,26 @@ const OF_KUBECTL: [&str; 2] = ["Unable to connect to the server", "The connectio
 const CLIENTS: [&str; 13] =
     ["curl", "wget", "nc", "telnet", "ping", "nslookup", "dig", "grpcurl", "psql", "mysql", "mongosh", "redis-cli", "openssl"];
 
+/// Paths and tags that only programs on a host print.
+const HOST_SIGNS: [&str; 8] = [
+    "[talos]",
+    "/.minikube/",
+    "/.kube/",
+    "/var/lib/kubelet/",
+    "/var/lib/rancher/",
+    "/var/lib/containerd/",
+    "/var/lib/docker/",
+    "/etc/cni/",
+];
+
 /// Whether the speaker runs on a host, where advice about pods, Services and `NetworkPolicies` does not apply.
-pub(super) fn is_outside_pods(speaker: Option<Speaker>, carrier: Carrier, origin: Option<&Origin>) -> bool {
+pub(super) fn is_outside_pods(speaker: Option<Speaker>, statement: &Statement<'_>, origin: Option<&Origin>) -> bool {
+    if HOST_SIGNS.iter().any(|sign| statement.text.contains(sign)) {
+        return true;
+    }
     match speaker {
         Some(Speaker::Installer) => true,
-        Some(Speaker::Node) => carrier == Carrier::Log,
+        Some(Speaker::Node) => statement.carrier == Carrier::Log,
         Some(Speaker::Tool) => origin.is_some_and(|it| !CLIENTS.contains(&&*it.program)),
         _ => false,
     }
@@ -70,6 +85,19 @@ pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record
         // Any program can start a line with `error:`.
         (Carrier::Answer | Carrier::Log, _) => origin.and_then(of_command),
     }
+}
+
+/// The container of its pod that a statement is about: the one that an event names, or the one whose log it is in.
+pub(crate) fn container_of<'a>(cluster: &Cluster, statement: &Statement<'a>) -> Option<&'a str> {
+    let pod = statement.object.as_ref().filter(|id| id.kind == Kind::Pod)?;
+    if statement.carrier != Carrier::Log {
+        return container_start::container(statement.text);
+    }
+    let program = statement.program?;
+    let is_declared = cluster.pods.get(pod).is_some_and(|pod| pod.containers.iter().any(|container| container.name == program));
+    let command = cluster.provenance.origin(statement.span).map_or("", |origin| &origin.command);
+    let was_asked_for = command.split([' ', '=']).skip_while(|word| !matches!(*word, "-c" | "--container")).nth(1) == Some(program);
+    (is_declared || was_asked_for).then_some(program)
 }
 
 /// Whether an application wrote a statement, in its log or as its termination message.

@@ -3,6 +3,7 @@
 use crate::base::i18n::thousands;
 use crate::base::span::Seen;
 use crate::base::strings::truncate;
+use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::last_run::probe_in_time;
@@ -236,7 +237,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
 
 /// The container that the kubelet backs off from.
 fn named_in_events<'a>(input: &'a Input<'_>, pod: &Pod) -> Option<&'a str> {
-    input.events_about(&pod.id).find_map(|event| between(&event.message, "failed container ", " in pod"))
+    input.events_about(&pod.id).find_map(|event| container_start::container(&event.message))
 }
 
 /// What the program wrote to its termination log, or the end of its output.

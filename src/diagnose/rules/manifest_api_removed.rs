@@ -41,7 +41,7 @@ fn finding(cluster: &Cluster, spec: &Spec) -> Option<Candidate> {
 }
 
 fn removed(cluster: &Cluster, spec: &Spec, field: &Node, removal: Removal) -> Option<Candidate> {
-    let Removal { release, replacement, changed_fields } = removal;
+    let Removal { release, replacement, changed_fields, is_still_experimental } = removal;
     let removed_in = release.strip_prefix("Kubernetes ").and_then(minor);
     let running = cluster.version.as_ref().filter(|_| removed_in.is_some()).and_then(|it| Some((minor(&it.value)?, it.span)));
     if running.zip(removed_in).is_some_and(|((running, _), removed_in)| running < removed_in) {
@@ -59,9 +59,8 @@ fn removed(cluster: &Cluster, spec: &Spec, field: &Node, removal: Removal) -> Op
         say!(fix_set_apiversion_update, version = replacement, fields = changed_fields)
     };
     let edit = Edit::set(spec, field, replacement).filter(|_| is_unchanged && !replacement.is_empty());
-    // The experimental channel still serves these versions.
     let (object, version) = (described(&spec.id), field.text()?);
-    let draft = if release.ends_with("channel)") {
+    let draft = if is_still_experimental {
         Candidate::info(say!(title_not_served, object, version, release))
     } else {
         Candidate::warning(say!(title_uses_removed, object, version, release))

@@ -141,20 +141,35 @@ fn missing_variable(workload: &Spec, container: &Node) -> Option<Candidate> {
 fn old_data_path(workload: &Spec, container: &Node) -> Option<Candidate> {
     let (image, tag) = images::of(container)?;
     let major: u32 = tag.split(['.', '-']).next()?.parse().ok()?;
-    let is_default = container.select("command|envFrom.*").is_empty() && !variables(container).contains(&"PGDATA");
+    if image.name != "postgres"
+        || major < 18
+        || !container.select("command|envFrom.*").is_empty()
+        || variables(container).contains(&"PGDATA")
+    {
+        return None;
+    }
     let mounts = container.select("volumeMounts.*.mountPath");
     let mount = mounts.iter().find(|path| path.text().is_some_and(|path| path.trim_end_matches('/') == "/var/lib/postgresql/data"))?;
     let draft = Candidate::warning(say!(title_data_path, workload = described(&workload.id), major)).likely().about(&workload.id);
     let draft = draft.why(say!(why_data_path)).fix(say!(fix_data_path)).run(describe(&workload.id, say!(shows_containers_start)));
     let proof = Proof::new(mount.span, Wording::Empty).and(container.get("image")?.span, Wording::Empty);
-    (image.name == "postgres" && major >= 18 && is_default).then(|| draft.proof(proof))
+    Some(draft.proof(proof))
+}
+
+/// A field of the container's `securityContext`, or else of its pod's.
+fn security_setting<'a>(workload: &'a Spec, container: &'a Node, name: &str) -> Option<&'a Node> {
+    [container, workload.pod_spec()?].into_iter().find_map(|level| level.get("securityContext")?.get(name))
+}
+
+/// The field `runAsNonRoot`, if it is true.
+fn root_forbidden<'a>(workload: &'a Spec, container: &'a Node) -> Option<&'a Node> {
+    security_setting(workload, container, "runAsNonRoot").filter(|policy| policy.text() == Some("true"))
 }
 
 /// This holds for any image.
 fn user_zero(workload: &Spec, container: &Node) -> Option<Candidate> {
-    let setting = |name: &str| [container, workload.pod_spec()?].into_iter().find_map(|level| level.get("securityContext")?.get(name));
-    let user = setting("runAsUser").filter(|user| user.int() == Some(0))?;
-    let policy = setting("runAsNonRoot").filter(|policy| policy.text() == Some("true"))?;
+    let user = security_setting(workload, container, "runAsUser").filter(|user| user.int() == Some(0))?;
+    let policy = root_forbidden(workload, container)?;
     let draft = Candidate::warning(say!(title_user_zero, workload = described(&workload.id))).about(&workload.id);
     let draft = draft.why(say!(why_user_zero)).fix(say!(fix_user_zero)).run(describe(&workload.id, say!(shows_containers_start)));
     Some(draft.proof(Proof::new(user.span, Wording::Empty).and(policy.span, say!(note_root_forbidden))))
@@ -163,10 +178,8 @@ fn user_zero(workload: &Spec, container: &Node) -> Option<Candidate> {
 /// Source: kubernetes/kubernetes, `verifyRunAsNonRoot`. It is a remark because admission may add a user, as OpenShift does.
 fn as_root(workload: &Spec, container: &Node) -> Option<Candidate> {
     let (image, _) = images::of(container)?;
-    let pod = workload.pod_spec()?;
-    let field = container.at("securityContext.runAsNonRoot").or(pod.at("securityContext.runAsNonRoot"))?;
-    let has_user = container.at("securityContext.runAsUser").or(pod.at("securityContext.runAsUser")).is_some();
-    if image.user == User::Numeric || has_user || field.text() != Some("true") {
+    let field = root_forbidden(workload, container)?;
+    if image.user == User::Numeric || security_setting(workload, container, "runAsUser").is_some() {
         return None;
     }
     let (described, name) = (described(&workload.id), image.name);
