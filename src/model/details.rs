@@ -1,14 +1,16 @@
 //! Rarely used fields. For plain JSON they stay unparsed until they are needed, because extracting them takes longer than reading the
 //! object.
 
+mod shared_text;
+
 use std::cell::OnceCell;
 use std::fmt;
 use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use memchr::{memchr, memmem};
-
+pub(crate) use self::shared_text::LastText;
+use self::shared_text::SharedText;
 use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::base::tree::{Place, Tree, Value, json};
@@ -34,6 +36,8 @@ struct Unread {
     from: usize,
     line: usize,
     make: Make,
+    /// The fields that were set since, masked.
+    added: Vec<(String, Seen<String>)>,
 }
 
 /// The text of a part of an object.
@@ -41,7 +45,7 @@ pub struct Kept(Arc<KeptText>);
 
 /// It is shared by `Arc`, so that a pod can be read on another thread.
 struct KeptText {
-    text: Box<str>,
+    text: SharedText,
     begin: Span,
     /// Its original position.
     place: Place,
@@ -50,9 +54,14 @@ struct KeptText {
 impl Kept {
     /// Keeps the text of a value if it can be parsed again.
     pub fn new(value: Value<'_>, places: &dyn Places) -> Option<Rc<Self>> {
+        Self::after(value, places, &mut LastText::default())
+    }
+
+    /// Like [`Self::new`], but shares what it can with the last text.
+    pub(crate) fn after(value: Value<'_>, places: &dyn Places, last: &mut LastText) -> Option<Rc<Self>> {
         places.begin()?;
         let (text, place) = value.as_map_text()?;
-        Some(Rc::new(Self(Arc::new(KeptText { text: text.into(), begin: places.span(place), place }))))
+        Some(Rc::new(Self(Arc::new(KeptText { text: SharedText::new(text, last), begin: places.span(place), place }))))
     }
 }
 
@@ -64,14 +73,18 @@ impl Fields {
             from: place.start.saturating_sub(kept.0.place.start),
             line: place.line.saturating_sub(kept.0.place.line),
             make,
+            added: Vec::new(),
         });
         if unread.is_some() { Self { unread, ..Self::default() } } else { make(value, places).into() }
     }
 
     /// Looks up a field. Rules query every pod for fields that few have, so nothing is extracted if the kept text lacks the key.
     pub fn get(&self, path: &str) -> Option<&Seen<String>> {
-        let unread = self.unread.as_ref().filter(|_| self.made.get().is_none());
-        if unread.is_some_and(|it| it.lacks(path)) { None } else { (**self).get(path) }
+        let Some(unread) = self.unread.as_ref().filter(|_| self.made.get().is_none()) else { return (**self).get(path) };
+        if let Some((_, added)) = unread.added.iter().rfind(|(own, _)| own == path) {
+            return Some(added);
+        }
+        if unread.lacks(path) { None } else { (**self).get(path) }
     }
 
     /// Whether the field exists.
@@ -89,13 +102,22 @@ impl Fields {
         self.made.get()
     }
 
-    /// The length of the text that is kept for it. All fields of a pod share one text.
+    /// The memory of the text that is kept for it. All fields of a pod share one text.
     pub(super) fn kept_len(&self) -> usize {
-        self.unread.as_ref().map_or(0, |it| it.kept.text.len())
+        self.unread.as_ref().map_or(0, |it| it.kept.text.own_bytes)
+    }
+
+    /// The fields that wait to be added to the extracted ones.
+    pub(super) fn added(&self) -> &[(String, Seen<String>)] {
+        self.unread.as_ref().map_or(&[], |it| &it.added)
     }
 
     /// Sets a field.
-    pub fn insert(&mut self, path: String, seen: Seen<String>) {
+    pub fn insert(&mut self, path: String, mut seen: Seen<String>) {
+        if let Some(unread) = self.unread.as_mut().filter(|_| self.made.get().is_none()) {
+            masking::text(&path, &mut seen.value);
+            return unread.added.push((path, seen));
+        }
         let mut all = std::mem::take(self).into_map();
         all.insert(path, seen);
         *self = all.into();
@@ -123,19 +145,19 @@ impl Fields {
 }
 
 impl Unread {
-    /// Whether the text certainly lacks the key. This is only decidable for API keys, which start in lower case, in text without escapes.
+    /// Whether the text certainly lacks the key. This is only decidable for API keys, which start in lower case, in text without escaped letters.
     fn lacks(&self, path: &str) -> bool {
-        let text = self.kept.text.as_bytes();
         let key = path.split('.').next().unwrap_or_default();
-        key.starts_with(|it: char| it.is_ascii_lowercase()) && memmem::find(text, key.as_bytes()).is_none() && memchr(b'\\', text).is_none()
+        key.starts_with(|it: char| it.is_ascii_lowercase()) && !self.kept.text.may_contain(key) && !self.kept.text.may_contain("\\u")
     }
 
     fn read(&self) -> Map<String, Seen<String>> {
-        let mut tree = Tree::default();
+        let (text, mut tree) = (self.kept.text.whole(), Tree::default());
         // Invalid JSON fails at the same place as in the first read.
-        let _ = json::read(&self.kept.text, self.from, self.line, FILTER, &mut tree);
-        let mut made = tree.root(&self.kept.text).map(|value| (self.make)(value, &Straight(self.kept.begin))).unwrap_or_default();
+        let _ = json::read(&text, self.from, self.line, FILTER, &mut tree);
+        let mut made = tree.root(&text).map(|value| (self.make)(value, &Straight(self.kept.begin))).unwrap_or_default();
         masking::fields(&mut made);
+        made.insert_all(self.added.iter().cloned());
         made
     }
 }

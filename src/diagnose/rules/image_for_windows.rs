@@ -22,9 +22,10 @@ const TAGS: [&str; 4] = ["ltsc20", "nanoserver", "servercore", "windows"];
 
 fn misplaced(input: &Input<'_>, pod: &Pod) -> bool {
     // Only a description or an object shows that there is no selector.
-    let none = pod.fields.get("nodeSelector").is_some_and(|it| it.value.is_empty());
+    let lacks_selector = || pod.fields.get("nodeSelector").is_some_and(|it| it.value.is_empty());
     let of_windows = |image: String| image.rsplit_once(':').is_some_and(|(_, tag)| TAGS.iter().any(|it| tag.contains(it)));
-    none && pod_reason(pod).contains("Image")
+    pod_reason(pod).contains("Image")
+        && lacks_selector()
         && image_to_pull(input, pod).is_some_and(of_windows)
         && !pod.node.as_ref().is_some_and(|it| it.value.contains("win"))
 }

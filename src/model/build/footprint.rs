@@ -71,7 +71,7 @@ fn of_texts<const N: usize>(texts: [&Option<Seen<String>>; N]) -> usize {
 }
 
 fn of_extracted(fields: &Fields) -> usize {
-    fields.made().map_or(0, of_fields)
+    fields.made().map_or(0, of_fields) + of_entries(fields.added().iter().map(|(key, it)| key.len() + it.value.len()))
 }
 
 fn of_fields(fields: &Map<String, Seen<String>>) -> usize {

@@ -6,6 +6,7 @@ use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
 use crate::model::build::uids::Uids;
+use crate::model::details::LastText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::parse::format::Context;
@@ -31,6 +32,8 @@ pub(super) struct Part<C = Context> {
     /// The pod of events without an object, once one of them has named it.
     pub about: Option<ObjectRef>,
     pub uids: Uids,
+    /// The spec of a pod, which its siblings share.
+    pub last_spec: LastText,
 }
 
 /// How many node names are enough to identify a cluster.
@@ -40,8 +43,8 @@ const MAX_NODE_NAMES: usize = 5_000;
 impl<C> Part<C> {
     /// The same part with its context in another form.
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
-        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids } = self;
-        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids }
+        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids, last_spec } = self;
+        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids, last_spec }
     }
 }
 
@@ -57,6 +60,7 @@ impl Part {
             cluster: 0,
             about: None,
             uids: Uids::default(),
+            last_spec: LastText::default(),
         }
     }
 

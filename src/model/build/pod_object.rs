@@ -81,7 +81,7 @@ pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
             pod.conditions.insert(kind.to_owned(), Seen::new(value, it.span(line)));
         }
     }
-    let kept = spec.and_then(|spec| Kept::new(spec, it.places));
+    let kept = spec.and_then(|spec| Kept::after(spec, it.places, &mut part.last_spec));
     if let Some(spec) = spec {
         pod.fields = Fields::read_or_defer(spec, it.places, kept.as_ref(), |spec, places| flatten_at(spec, places, TYPED));
     }
