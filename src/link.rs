@@ -84,7 +84,7 @@ impl ShareInput {
 /// incidents, provided that the findings stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
     let whole = verified(session, report, notes);
-    shortened(session, report, notes, &whole.parcel).unwrap_or(whole).trimmed().hidden(session, report, hide)
+    shortened(session, report, notes, &whole.input.parcel).map_or(whole, Reread::new).trimmed().hidden(session, report, hide)
 }
 
 /// A smaller payload, if `whole` is too long and a smaller one gives the same findings.
@@ -135,11 +135,23 @@ pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
     Aliases::new(hide, names)
 }
 
-impl ShareInput {
-    fn trimmed(self) -> Self {
-        Self { parcel: free_text::without_free_text(self.parcel), ..self }
+/// A payload with the report that its recipient will see. Analysing it is the costliest step, so each step passes that on.
+struct Reread {
+    input: ShareInput,
+    report: Report,
+}
+
+impl Reread {
+    fn new(input: ShareInput) -> Self {
+        Self { report: opened(&input.parcel), input }
     }
 
+    fn trimmed(self) -> ShareInput {
+        ShareInput { parcel: free_text::without_free_text(self.input.parcel, self.report), ..self.input }
+    }
+}
+
+impl ShareInput {
     /// Applies the pseudonyms and lists what was replaced.
     fn hidden(mut self, session: &Session, report: &Report, hide: HideOptions) -> Self {
         self.replaced = masked_secrets(session);
@@ -164,15 +176,17 @@ pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
 }
 
 /// The smallest excerpt with all details that gives the same incidents as the input. If none does, the smallest of all.
-fn verified(session: &Session, report: &Report, notes: &Notes) -> ShareInput {
+fn verified(session: &Session, report: &Report, notes: &Notes) -> Reread {
     let with = |extent| payload(session, report, notes, Detail::Whole, extent);
-    let is_faithful = |it: &Payload| !it.is_too_large() && same(&opened(it).diagnosis, &report.diagnosis);
-    let smallest = with(Extent::Used);
-    if smallest.is_too_large() || is_faithful(&smallest) {
-        return ShareInput { parcel: smallest, ..ShareInput::default() };
+    let reread = |parcel| Reread::new(ShareInput { parcel, ..ShareInput::default() });
+    let is_faithful = |excerpt: &Reread| same(&excerpt.report.diagnosis, &report.diagnosis);
+    let mut smallest = reread(with(Extent::Used));
+    if smallest.input.parcel.is_too_large() || is_faithful(&smallest) {
+        return smallest;
     }
-    let larger = [Extent::Quoted, Extent::All].into_iter().map(with).find(is_faithful);
-    ShareInput { differs: larger.is_none(), parcel: larger.unwrap_or(smallest), ..ShareInput::default() }
+    let larger = [Extent::Quoted, Extent::All].into_iter().map(with).filter(|parcel| !parcel.is_too_large()).map(reread).find(is_faithful);
+    smallest.input.differs = true;
+    larger.unwrap_or(smallest)
 }
 
 fn payload(session: &Session, report: &Report, notes: &Notes, detail: Detail, extent: Extent) -> Payload {

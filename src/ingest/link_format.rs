@@ -18,12 +18,14 @@ mod weave;
 
 use flaw::Flaw;
 use named::Named;
-use squeeze::{decompress_body, squeeze, store};
-use weave::{unweave, weave};
+use squeeze::{Effort, decompress_body, squeeze, store};
+use weave::{as_lines, unweave, weave};
 
 /// The version and codec, which precede the dot in a link.
 pub const MARK: &str = "1d";
 
+/// More text than this hardly fits a link, and in a file a few more bytes matter less than seconds of waiting.
+const MAX_LINK_TEXT: usize = 8 << 20;
 /// Length of the checksum in bytes.
 const CHECKSUM_LEN: usize = 3;
 
@@ -44,17 +46,24 @@ impl Payload {
 
     /// Whether [`Self::open`] would refuse it for its size.
     pub fn is_too_large(&self) -> bool {
-        self.texts.iter().map(|it| it.name.len() + it.text.len()).sum::<usize>() > squeeze::MAX_PAYLOAD_LEN
+        self.size() > squeeze::MAX_PAYLOAD_LEN
+    }
+
+    fn size(&self) -> usize {
+        self.texts.iter().map(|it| it.name.len() + it.text.len()).sum()
     }
 
     /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `max_len` bytes.
     fn pack_up_to(&self, max_len: usize) -> Vec<u8> {
+        if self.size() > MAX_LINK_TEXT {
+            return framed(squeeze(&weave(self, true), Effort::Quick, max_len));
+        }
         let plain = weave(self, false);
-        let mut body = squeeze(&plain, max_len);
+        let mut body = squeeze(&plain, Effort::Smallest, max_len);
         // Which layout is smaller depends on how repetitive the text is.
         let woven = weave(self, true);
         if woven != plain {
-            let other = squeeze(&woven, max_len.min(body.len()));
+            let other = squeeze(&woven, Effort::Smallest, max_len.min(body.len()));
             if other.len() < body.len() {
                 body = other;
             }
@@ -64,7 +73,7 @@ impl Payload {
 
     /// Encodes the payload without compression, which is faster.
     fn pack_uncompressed(&self) -> Vec<u8> {
-        framed(store(&weave(self, false)))
+        framed(store(&as_lines(self)))
     }
 
     /// Decodes a payload. Trailing bytes are ignored, because mail and chat programs append dots or brackets to links.

@@ -4,10 +4,13 @@
 
 use std::collections::BTreeSet;
 
+use memchr::memchr3;
+
 use crate::base::kind::is_foreign;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::glance::next_steps;
+use crate::diagnose::read::standing::requests::outages;
 use crate::explain::flags;
 use crate::ingest::link_format::Payload;
 use crate::link::reduce::Reducer;
@@ -19,13 +22,14 @@ use crate::report::{Report, is_redundant};
 
 /// Fields whose keys the user or a driver chooses.
 const FREE_MAPS: [&str; 5] = ["annotations", "parameters", "volumeattributes", "options", "mountoptions"];
+const PROGRAM_KEYS: [&str; 2] = ["command", "args"];
 /// The fields of a custom resource that Kubernetes defines, in YAML and in a description.
 const STANDARD: [&str; 10] =
     ["apiversion", "api version", "kind", "metadata", "name", "namespace", "labels", "annotations", "events", "conditions"];
 
-/// The payload without the free text that its report does not depend on.
-pub(super) fn without_free_text(payload: Payload) -> Payload {
-    let (payload, report) = with_details_withheld(payload);
+/// The payload without the free text that its `report` does not depend on.
+pub(super) fn without_free_text(payload: Payload, report: Report) -> Payload {
+    let (payload, report) = with_details_withheld(payload, report);
     let outline = Outline::new(&payload, &report);
     let fields = free_text(&outline);
     if fields.is_empty() && outline.commands_with_arguments().is_empty() {
@@ -65,7 +69,17 @@ fn is_custom(item: &Item, text: &[&str], has_kind: bool) -> bool {
         || !has_kind && kind.is_none() && value(&["metadata"]).is_none()
 }
 
+/// A quick test that every line passes which begins free text in an object of Kubernetes. Few fields have one, and the others are not split.
+fn may_begin_free_text(line: &&str) -> bool {
+    let words = line.trim_ascii_start().trim_start_matches(['-', ' ', '"', '\'']).as_bytes();
+    let has_key = |key: &&str| words.get(..key.len()).is_some_and(|start| start.eq_ignore_ascii_case(key.as_bytes()));
+    FREE_MAPS.iter().chain(&PROGRAM_KEYS).any(has_key) || memchr3(b'|', b'>', b'\\', words).is_some()
+}
+
 fn collect(field: &Field, text: &[&str], is_custom: bool, found: &mut Vec<Field>) {
+    if !is_custom && !text.get(field.lines.clone()).unwrap_or_default().iter().any(may_begin_free_text) {
+        return;
+    }
     let (key, value) = (field.key(text), field.value(text));
     let inner = field.inner(text);
     let is_script = field.lines.len() > 1 && value.starts_with(['|', '>']) || value.contains("\\n");
@@ -76,7 +90,7 @@ fn collect(field: &Field, text: &[&str], is_custom: bool, found: &mut Vec<Field>
         found.extend(entries.chain([field.clone()]).filter(|_| !is_empty));
     } else if FREE_MAPS.contains(&key.as_str()) {
         found.extend(inner.into_iter().filter(|it| it.lines.len() > 1 || !is_number_or_switch(it.value(text))));
-    } else if matches!(key.as_str(), "command" | "args") {
+    } else if PROGRAM_KEYS.contains(&key.as_str()) {
         // A list in flow style has no fields inside. The first word of a command is the program.
         found.extend(inner.is_empty().then(|| field.clone()));
         let has_program = key == "command" && inner.first().is_some_and(|word| word.lines.len() == 1 && !word.value(text).contains(' '));
@@ -112,6 +126,9 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
     for (cluster, diagnosis) in report.clusters() {
         spans.extend(diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding)).flat_map(proof_spans));
         spans.extend(diagnosis.unexplained.iter().map(|it| it.evidence.span).chain(diagnosis.history.iter().map(|it| it.evidence.span)));
+        // The counts of an outage depend on each of its requests, so trying them one by one is futile.
+        let requests = outages(cluster).into_iter().flat_map(|outage| outage.by_pod.into_values()).flatten();
+        spans.extend(requests.map(|request| request.line));
         // The inspector and the lesson explain the flags of Kubernetes' own components.
         let components =
             cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|component| flags::knows(&component.product)));

@@ -12,7 +12,6 @@ use crate::diagnose::{chain_steps, glance};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::free_text::{free_text, proof_spans, unread_lines};
-use crate::link::opened;
 use crate::link::reduce::outline::Outline;
 use crate::link::reduce::{Reducer, Unit};
 use crate::model::cluster::Cluster;
@@ -33,14 +32,13 @@ pub(super) fn fits_chat(payload: &Payload) -> bool {
     payload.link_length(CHAT_PAYLOAD) <= CHAT_PAYLOAD
 }
 
-/// `whole` reduced to one incident of `original`. `None` if `whole` does not show that incident.
-pub(super) fn payload(original: &Report, incident: usize, whole: &Payload) -> Option<Payload> {
+/// `whole` reduced to one incident of `original`. `None` if `report`, which is that of `whole`, does not show that incident.
+pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, report: &Report) -> Option<Payload> {
     let wanted = original.diagnosis.incidents.get(incident)?;
-    let report = opened(whole);
     let incident =
-        report.diagnosis.incidents.iter().find(|it| it.headline == wanted.headline && is_about_same(&report, it, original, wanted))?;
-    let sender = Sender::new(&report, incident);
-    let outline = Outline::new(whole, &report);
+        report.diagnosis.incidents.iter().find(|it| it.headline == wanted.headline && is_about_same(report, it, original, wanted))?;
+    let sender = Sender::new(report, incident);
+    let outline = Outline::new(whole, report);
     let findings = || incident.findings().filter_map(|at| report.diagnosis.findings.get(at));
     let root_lines = findings().take(1).flat_map(proof_spans);
     let step_lines = chain_steps::lines(&report.diagnosis, incident).into_values().filter_map(|lines| Some(lines.first()?.span));

@@ -36,11 +36,16 @@ impl Scope {
             Self::Needed => return None,
             Self::Everything => ShareInput { parcel: payload(session, report, notes, Detail::Whole, Extent::All), ..ShareInput::default() },
             Self::Incident(at) => {
-                let (whole, _) = with_details_withheld(verified(session, report, notes).parcel);
+                let verified = verified(session, report, notes);
+                let (whole, reread) = with_details_withheld(verified.input.parcel, verified.report);
                 if report.diagnosis.incidents.len() == 1 && one_incident::fits_chat(&whole) {
                     return None;
                 }
-                ShareInput { parcel: one_incident::payload(report, at, &whole)?, detail: Detail::Incidents, ..ShareInput::default() }
+                ShareInput {
+                    parcel: one_incident::payload(report, at, &whole, &reread)?,
+                    detail: Detail::Incidents,
+                    ..ShareInput::default()
+                }
             }
         };
         Some(shared.hidden(session, report, hide))

@@ -1,5 +1,6 @@
 //! Rewrites lines that a report needs only in part: a request loses its client and most of its path, and changed free text its value.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::ingest::link_format::Payload;
@@ -14,10 +15,9 @@ use crate::report::Report;
 type Replacements = BTreeMap<usize, String>;
 
 /// The rewritten payload and its report. Lines stay as they are if an incident depends on the rest of them.
-pub(super) fn with_details_withheld(mut payload: Payload) -> (Payload, Report) {
-    let mut report = opened(&payload);
+pub(super) fn with_details_withheld(mut payload: Payload, mut report: Report) -> (Payload, Report) {
     for replacements in [requests, changed_text] {
-        let replacements = replacements(&Outline::new(&payload, &report), &report);
+        let replacements = replacements(&payload, &report);
         if replacements.is_empty() {
             continue;
         }
@@ -31,7 +31,11 @@ pub(super) fn with_details_withheld(mut payload: Payload) -> (Payload, Report) {
 }
 
 /// A line that the catalogue explains is a message, and stays whole.
-fn requests(outline: &Outline<'_>, report: &Report) -> Replacements {
+fn requests(payload: &Payload, report: &Report) -> Replacements {
+    if report.sources.iter().flat_map(|source| &source.blocks).all(|block| block.format != "log") {
+        return Replacements::new();
+    }
+    let outline = Outline::new(payload, report);
     let facts = report.clusters().into_iter().flat_map(|(cluster, _)| &cluster.logs).filter(|fact| !fact.signature.is_empty());
     let messages: BTreeSet<usize> = facts.flat_map(|fact| [fact.span, fact.last_span]).filter_map(|span| outline.line_of(span)).collect();
     let lines =
@@ -40,8 +44,9 @@ fn requests(outline: &Outline<'_>, report: &Report) -> Replacements {
 }
 
 /// The two revisions still differ afterwards, so that the recipient sees which field has changed.
-fn changed_text(outline: &Outline<'_>, report: &Report) -> Replacements {
+fn changed_text(payload: &Payload, report: &Report) -> Replacements {
     let mut all = Replacements::new();
+    let outline = LazyCell::new(|| Outline::new(payload, report));
     let rollouts = report.clusters().into_iter().flat_map(|(cluster, _)| Rollouts::new(cluster).recent);
     for difference in rollouts.flat_map(|rollout| rollout.differences).filter(|difference| difference.is_free_text) {
         for (values, placeholder) in [(difference.before, "old value withheld"), (difference.after, "new value withheld")] {

@@ -22,6 +22,8 @@ pub struct Provenance {
     pub(crate) events_of_predecessors: Vec<Span>,
     /// Number of lines inside objects and tables that could not be read.
     pub(crate) unread_lines: usize,
+    /// For the link of one incident, the number of pods in the sender's text.
+    pub(crate) pods_of_sender: Option<usize>,
     /// The messages that only the second pass over a small paste has found.
     pub(crate) recovered: Vec<Seen<String>>,
     /// The charts and overlays in the input, which were not read.

@@ -88,3 +88,13 @@ fn the_links_of_a_large_cluster_are_short_and_have_no_other_counts() {
         assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{scope:?}");
     }
 }
+
+#[test]
+fn a_count_of_all_pods_does_not_keep_them_in_the_link() {
+    let (session, report) = read(&vec![("cluster.txt".to_owned(), large_cluster().into_bytes())]);
+    let counts_all = |at: &usize| answer(&report, *at).iter().any(|sentence| sentence.contains("of the 1202 listed pods"));
+    let at = (0..report.diagnosis.incidents.len()).find(counts_all).unwrap();
+    let (_, received) = opened(&Scope::Incident(at).link(&session, &report, &Notes::default(), HideOptions::default()));
+    assert_eq!(answer(&received, 0), answer(&report, at));
+    assert!(received.cluster.pods.len() < 1_000, "{}", received.cluster.pods.len());
+}

@@ -178,7 +178,7 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
     }
     let mut counts: Vec<(&str, usize)> = by_namespace.into_iter().collect();
     counts.order_by_key(|(namespace, _)| is_system(namespace));
-    let (pods, known) = (down.len(), cluster.pods.len());
+    let (pods, known) = (down.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
     match (counts.as_slice(), workloads) {
         ([], _) => phrase!(
             "{pods} of the {known} listed pods are unavailable.",

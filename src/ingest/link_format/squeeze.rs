@@ -10,9 +10,16 @@ pub(super) const MAX_PAYLOAD_LEN: usize = 256 << 20;
 /// How much the output buffer grows at a time.
 const STEP: usize = 64 << 10;
 
+/// The level of compression.
+#[derive(Clone, Copy)]
+pub(super) enum Effort {
+    Quick = 2,
+    Smallest = 10,
+}
+
 /// Deflates the bytes. Stops with an incomplete result once the output exceeds `max_len` bytes.
-pub fn squeeze(bytes: &[u8], max_len: usize) -> Vec<u8> {
-    let mut deflate = Compress::new(Compression::new(10), false);
+pub(super) fn squeeze(bytes: &[u8], effort: Effort, max_len: usize) -> Vec<u8> {
+    let mut deflate = Compress::new(Compression::new(effort as u32), false);
     drop(run(&mut deflate, DICTIONARY, FlushCompress::Sync, usize::MAX));
     run(&mut deflate, bytes, FlushCompress::Finish, max_len)
 }

@@ -35,6 +35,18 @@ pub fn weave(payload: &Payload, by_key: bool) -> Vec<u8> {
     out
 }
 
+/// Serialises a payload line by line, for when its size does not matter.
+pub(super) fn as_lines(payload: &Payload) -> Vec<u8> {
+    let mut out = Vec::with_capacity(payload.size());
+    word(&payload.notes, &mut out);
+    for it in &payload.texts {
+        word(&it.name, &mut out);
+        between(&plain(&it.text).lines().collect::<Vec<_>>(), false, &mut out);
+        out.push(END);
+    }
+    out
+}
+
 /// The inverse of [`weave`]; `None` if the data is malformed.
 pub fn unweave(mut from: &[u8]) -> Option<Payload> {
     let mut payload = Payload { notes: read_word(&mut from)?, texts: Vec::new() };
@@ -95,5 +107,5 @@ fn read_word(from: &mut &[u8]) -> Option<String> {
 /// Removes the marker bytes, which do not occur in real output.
 fn plain(text: &str) -> std::borrow::Cow<'_, str> {
     let sign = |c: char| c <= '\u{2}';
-    if text.contains(sign) { text.replace(sign, "").into() } else { text.into() }
+    if memchr::memchr3(END, TABLE, KEYED, text.as_bytes()).is_some() { text.replace(sign, "").into() } else { text.into() }
 }

@@ -76,7 +76,8 @@ fn split(text: &[&str], lines: Lines, column: usize, follows_dash: bool, parent:
         match fields.last_mut() {
             // The items of a YAML list can have the indentation of their key.
             Some(open)
-                if this.trim().is_empty()
+                if this.as_bytes().get(column) == Some(&b' ')
+                    || this.trim().is_empty()
                     || indent(this) != column
                     || is_closing(this)
                     || is_item(at) && (open.follows_dash || !is_item(open.lines.start)) =>
