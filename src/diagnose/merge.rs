@@ -24,8 +24,6 @@ use crate::diagnose::trace::{Decision, Trace};
 
 /// A message that is normal for a short time is a fault once it has been repeated this often.
 const MAX_PASSING_COUNT: u64 = 20;
-/// How many findings of one rule are searched for a name that a message mentions.
-const MAX_SEARCHED_CHECKS: usize = 256;
 
 /// The candidates that remain, the most severe first.
 pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
@@ -45,8 +43,8 @@ pub(super) fn merge(input: &Input<'_>, candidates: Vec<Candidate>, trace: &mut T
     for candidate in &mut all {
         shared_target::name_shared_target(input, candidate);
         failing_call::add(input, candidate);
-        scale_up::await_node(input, candidate);
     }
+    scale_up::await_nodes(input, &mut all);
     all.order_by(|a, b| order(a).cmp(&order(b)));
     duplicates::join_same_words(all)
 }
@@ -169,17 +167,21 @@ fn better_check(
     let chain = &reading.chain;
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
-    let is_named = |it: &Candidate| it.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
     let node = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id)?.node.as_ref());
-    let is_about_node = |it: &Candidate| it.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
-    let on_node = node.map_or(&[][..], |node| index.about(input.cluster, &ObjectRef::node(node.value.as_str())));
-    let first = ids.iter().flat_map(|id| index.with_id(id).iter().take(MAX_SEARCHED_CHECKS));
-    let near = first.chain(on_line).chain(on_workload).chain(on_node).filter_map(|at| Some((*at, checks.get(*at)?)));
-    let mut declared = near.filter(|(_, it)| ids.contains(&it.id));
-    let applies = |(at, it): &(usize, &Candidate)| {
-        on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it) || is_about_node(it)
+    let is_about_node = |at: &&usize| {
+        checks
+            .get(**at)
+            .is_some_and(|check| check.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name)))
     };
-    declared.find(applies).map(|(at, _)| at)
+    let on_node = node.map_or(&[][..], |node| index.about(input.cluster, &ObjectRef::node(node.value.as_str())));
+    ids.iter().find_map(|id| {
+        if message.statement.object.is_none() {
+            return index.with_id(id).first().copied();
+        }
+        let named = chain.outer.slots.iter().filter_map(|(_, value)| index.first_naming(id, value));
+        let near = on_line.iter().chain(on_workload).chain(on_node.iter().filter(is_about_node)).copied();
+        near.filter(|at| checks.get(*at).is_some_and(|check| check.id == *id)).chain(named).min()
+    })
 }
 
 /// Drops the entries that another entry about the same object supersedes.

@@ -153,6 +153,11 @@ impl Graph {
         pods.filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
     }
 
+    /// The Service or node with an IP address.
+    pub(crate) fn owner_of_ip(&self, ip: &str) -> Option<&ObjectRef> {
+        self.by_ip.get(ip)
+    }
+
     /// Where the programs of a pod listen, according to its logs.
     pub(crate) fn listeners(&self, pod: &ObjectRef) -> &[Listener] {
         self.listeners.get(pod).map_or(&[], Vec::as_slice)

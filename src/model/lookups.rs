@@ -2,7 +2,7 @@
 //! through all of them for each would take quadratic time. Each index is built when it is first needed.
 
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
@@ -12,6 +12,7 @@ use crate::base::span::SourceId;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
+use crate::model::graph::{Direction, End, Policies, Verdict};
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -41,6 +42,7 @@ pub(crate) struct Lookups {
     is_eks_auto_mode: OnceLock<Option<bool>>,
     are_nodes_busy: OnceLock<Option<bool>>,
     has_dated_pod: OnceLock<bool>,
+    egress_denials: OnceLock<BTreeMap<ObjectRef, String>>,
 }
 
 /// A copy may be changed, so it builds its own indices.
@@ -192,6 +194,21 @@ impl Cluster {
             (!(IDLE_PERCENT..BUSY_PERCENT).contains(&lowest)).then_some(lowest >= BUSY_PERCENT)
         };
         *self.graph.lookups.are_nodes_busy.get_or_init(scan)
+    }
+
+    /// The name of the `NetworkPolicy` that allows a pod no egress at all.
+    pub(crate) fn policy_denying_egress(&self, pod: &ObjectRef) -> Option<&str> {
+        Policies::all(self).next()?;
+        let scan = || {
+            let policies = Policies::new(self);
+            let denial = |pod| {
+                let Verdict::Blocked(block) = policies.check_dns(&End::new(self, pod)) else { return None };
+                let has_no_rules = block.policies.iter().all(|policy| Direction::Egress.rules(policy).is_empty());
+                (block.direction == Direction::Egress && has_no_rules).then(|| (ObjectRef::clone(pod), block.policy.name().to_owned()))
+            };
+            self.pods.keys().filter_map(denial).collect()
+        };
+        self.graph.lookups.egress_denials.get_or_init(scan).get(pod).map(String::as_str)
     }
 
     /// Whether a pod shows when it was created.

@@ -1,9 +1,11 @@
 //! Questions about a cluster that the diagnosis, the pictures and what-if share. They return facts, never findings.
 
+pub(crate) mod demands;
 pub mod node_fit;
 pub mod pdb;
 pub mod pods;
 pub mod replicas;
 pub mod services;
 pub mod storage;
+pub(crate) mod templates;
 pub mod workload;

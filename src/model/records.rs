@@ -1,5 +1,8 @@
 //! What each known component does, from the folder `components`. A product has one record, and so has each of its parts.
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use crate::base::i18n::Text;
 use crate::base::kind::stem_of;
 use crate::base::order::equal_range;
@@ -38,6 +41,22 @@ struct Application {
     id: &'static str,
     endings: &'static str,
     images: &'static str,
+}
+
+/// The first application with each word of one of its lists.
+type ApplicationIndex = LazyLock<BTreeMap<&'static str, usize>>;
+
+static BY_ENDING: ApplicationIndex = LazyLock::new(|| index_applications(|application| application.endings));
+static BY_IMAGE: ApplicationIndex = LazyLock::new(|| index_applications(|application| application.images));
+
+fn index_applications(list: fn(&Application) -> &'static str) -> BTreeMap<&'static str, usize> {
+    let mut index = BTreeMap::new();
+    for (at, application) in APPLICATIONS.iter().enumerate() {
+        for word in list(application).split_whitespace() {
+            index.entry(word).or_insert(at);
+        }
+    }
+    index
 }
 
 pub(crate) struct CustomKind {
@@ -113,12 +132,12 @@ fn of_recognised(product_id: Option<&str>, name: &str, images: &[&str]) -> Optio
 /// The first image decides. Without one, the end of the workload's name does: `cart-redis`, but not `redis-client`.
 fn application(name: &str, images: &[&str]) -> Option<&'static str> {
     let workload = without_ordinal(name).unwrap_or_else(|| without_generated(name, true));
-    let ends_in = |ending: &str| workload.strip_suffix(ending).is_some_and(|rest| rest.is_empty() || rest.ends_with('-'));
-    let is_match = |application: &&Application| match images.first().filter(|_| !application.images.is_empty()) {
-        Some(image) => application.images.split(' ').any(|known| known == base_name(image)),
-        None => application.endings.split_whitespace().any(ends_in),
-    };
-    APPLICATIONS.iter().find(is_match).map(|application| application.id)
+    let image = images.first().map(|image| base_name(image));
+    let by_image = image.and_then(|image| BY_IMAGE.get(image).copied());
+    let endings = std::iter::once(workload).chain(workload.match_indices('-').filter_map(|(at, _)| workload.get(at + 1..)));
+    let by_ending = endings.filter_map(|ending| BY_ENDING.get(ending).copied());
+    let can_use_name = |at: &usize| image.is_none() || APPLICATIONS.get(*at).is_some_and(|application| application.images.is_empty());
+    APPLICATIONS.get(by_ending.filter(can_use_name).chain(by_image).min()?).map(|application| application.id)
 }
 
 #[cfg(test)]

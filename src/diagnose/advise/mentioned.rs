@@ -24,8 +24,7 @@ pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Wording, Span)
         let sentence = say!(why_pod_node, host, pod = pod.id.name, node);
         return Some((sentence, queries::pod_line(pod)));
     }
-    let own = |it: &&Other| it.at("spec.clusterIP").is_some_and(|field| field.value == host);
-    let service = cluster.others_of(&Kind::Service).find(own)?;
+    let service = cluster.others.get(cluster.graph.owner_of_ip(host).filter(|id| id.kind == Kind::Service)?)?;
     let sentence = say!(why_service, host, service = service.id.name);
     Some((sentence, *service.sightings.first()?))
 }

@@ -1,6 +1,5 @@
 //! Jobs and their pods.
 
-use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
@@ -23,9 +22,9 @@ pub fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) ->
 
 /// Whether the text shows that the Job of a pod has finished.
 pub fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
-    let own =
-        |job: &&Other| job.id.kind == Kind::Job && pod.id.name.strip_prefix(job.id.name.as_str()).is_some_and(|it| it.starts_with('-'));
-    input.others.values().filter(own).any(|job| job_failure(input, &job.id, Some(job)).is_some() || is_complete(job))
+    let names = pod.id.name.match_indices('-').filter_map(|(end, _)| pod.id.name.get(..end));
+    let mut jobs = names.flat_map(|name| input.graph.named("Job", name)).filter_map(|job| input.others.get(&job.id));
+    jobs.any(|job| job_failure(input, &job.id, Some(job)).is_some() || is_complete(job))
 }
 
 /// Whether a Job has completed.

@@ -6,6 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
 use crate::diagnose::texts::families_pending as texts;
 use crate::model::node::Node;
+use crate::model::query::demands::Demands;
 use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 use crate::model::query::pods::pod_status;
 use crate::model::query::storage::places_of_volumes;
@@ -49,18 +50,30 @@ pub struct Stuck<'a> {
     pub refusal: Refusal<'a>,
 }
 
+/// Waiting pods with the same situation get the same verdict: the scheduler's words, and what they demand.
+pub type Situation<'a> = (&'a str, Demands<'a>);
+
+impl Verdict {
+    /// Whether the explanation follows from a [`Situation`] alone, and not from the pod's own volumes, ports or siblings.
+    fn is_of_situation(self) -> bool {
+        matches!(self, Self::ExceedsLargest | Self::NotOffered | Self::Insufficient | Self::Taint | Self::Selector | Self::Unschedulable)
+    }
+}
+
+impl<'a> Stuck<'a> {
+    fn situation(&self) -> Situation<'a> {
+        (self.refusal.words, Demands::of(self.pod))
+    }
+}
+
 /// All pods that wait for a node, by workload, with the scheduler's reason for one of them if the text has it.
 pub fn pending_groups(cluster: &Cluster) -> Vec<(Group<'_>, Option<(&Pod, Refusal<'_>)>)> {
-    let all = groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some()));
-    let refused_at = |group: &Group<'_>| -> Option<usize> {
-        std::iter::once(group.first).chain(group.rest.iter().copied()).position(|pod| refusal(pod).is_some())
-    };
-    let with = |group| {
-        let at = refused_at(&group);
-        let pod: Option<&Pod> = at.and_then(|at| if at == 0 { Some(group.first) } else { group.rest.get(at - 1).copied() });
-        (group, pod.and_then(|pod| Some((pod, refusal(pod)?))))
-    };
-    all.into_iter().map(with).collect()
+    let mut found = Vec::new();
+    for group in groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some())) {
+        let refused = std::iter::once(group.first).chain(group.rest.iter().copied()).find_map(|pod| Some((pod, refusal(pod)?)));
+        found.push((group, refused));
+    }
+    found
 }
 
 /// The pods of one verdict, by workload.
@@ -69,7 +82,14 @@ pub fn pending_by_verdict(cluster: &Cluster, wanted: Verdict) -> Vec<Stuck<'_>> 
         let (pod, refusal) = refused?;
         Some(Stuck { group, pod, refusal })
     });
-    refused.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted).collect()
+    with_verdict(cluster, refused, wanted)
+}
+
+fn with_verdict<'a>(cluster: &Cluster, waiting: impl Iterator<Item = Stuck<'a>>, wanted: Verdict) -> Vec<Stuck<'a>> {
+    let mut verdicts: BTreeMap<Situation<'a>, Verdict> = BTreeMap::new();
+    waiting
+        .filter(|stuck| *verdicts.entry(stuck.situation()).or_insert_with(|| verdict(cluster, stuck.pod, &stuck.refusal)) == wanted)
+        .collect()
 }
 
 /// Pods that only appear in the scheduler's events.
@@ -91,14 +111,15 @@ fn unlisted(input: &Input<'_>) -> Vec<Pod> {
 pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
     let unlisted = unlisted(input);
     let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
-    let unlisted_stuck = unlisted_stuck.filter(|it| verdict(input, it.pod, &it.refusal) == wanted);
-    let all = pending_by_verdict(input, wanted).into_iter().chain(unlisted_stuck);
+    let all = pending_by_verdict(input, wanted).into_iter().chain(with_verdict(input, unlisted_stuck, wanted));
     // Each volume has its own place, so such pods wait for different reasons.
     let can_join = wanted != Verdict::Volume;
     let mut apart = Vec::new();
     let mut by_reason: BTreeMap<(Wording, Wording), Vec<Candidate>> = BTreeMap::new();
+    let mut explained: BTreeMap<Situation<'_>, Words> = BTreeMap::new();
     for stuck in all {
-        let words = words(input, &stuck);
+        let explain = || words(input, &stuck);
+        let words = if wanted.is_of_situation() { explained.entry(stuck.situation()).or_insert_with(explain).clone() } else { explain() };
         let reason = (words.tail.clone(), words.fix.clone());
         let found = finding(input, &stuck, words);
         // Pods of the cluster's own services have effects of their own.
@@ -271,6 +292,7 @@ fn title(stuck: &Stuck<'_>, tail: &Wording) -> Wording {
 }
 
 /// The texts of a rule about waiting pods.
+#[derive(Clone)]
 pub struct Words {
     /// The end of the title: why no node takes them.
     pub tail: Wording,

@@ -64,7 +64,7 @@ enum Shared {
 
 struct Providers<'a> {
     faults: &'a Faults<'a>,
-    services_down: Vec<node_services::Service<'a>>,
+    services_down: node_services::Services<'a>,
     known: RefCell<BTreeMap<Shared, Option<Explanation>>>,
 }
 

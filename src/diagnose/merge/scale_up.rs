@@ -5,11 +5,18 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::texts::merge_scale_up as texts;
 use crate::model::event::Event;
 
-pub(super) fn await_node(input: &Input<'_>, candidate: &mut Candidate) {
+pub(super) fn await_nodes(input: &Input<'_>, candidates: &mut [Candidate]) {
+    let of_unnamed_pod = scale_up(&input.cluster.events.iter().filter(|event| event.object.is_none()).collect::<Vec<_>>());
+    for candidate in candidates {
+        await_node(input, candidate, of_unnamed_pod);
+    }
+}
+
+fn await_node(input: &Input<'_>, candidate: &mut Candidate, of_unnamed_pod: Option<&Event>) {
     let Some(message) = candidate.lead(input).filter(|message| message.statement.reason == Some("FailedScheduling")) else { return };
     let event = match &message.statement.object {
         Some(pod) => scale_up(&input.cluster.events_about(pod).collect::<Vec<_>>()),
-        None => scale_up(&input.cluster.events.iter().filter(|event| event.object.is_none()).collect::<Vec<_>>()),
+        None => of_unnamed_pod,
     };
     let is_served = |id: &ObjectRef| id.kind != Kind::Pod || scale_up(&input.cluster.events_about(id).collect::<Vec<_>>()).is_some();
     let Some(event) = event.filter(|_| candidate.also.iter().all(is_served)) else { return };

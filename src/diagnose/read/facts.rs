@@ -15,7 +15,7 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::graph::{Direction, End, Policies, Verdict};
+use crate::model::graph::Policies;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
 use crate::model::recognise::base_name;
@@ -103,7 +103,7 @@ impl<'a> Facts<'a> {
             Topic::InCluster => is_in_cluster(&(self.value)("host").or_else(|| self.address())?),
             Topic::DnsReady => cluster.pods_of(Role::Dns).map(Pod::is_ready).min()?,
             Topic::NetworkPolicy => self.has_policy(),
-            Topic::EgressDenied => denying_policy(cluster, self.object?).map(|_| true),
+            Topic::EgressDenied => cluster.policy_denying_egress(self.object?).map(|_| true),
             Topic::WrongCase => {
                 Some((self.value)("kind")?.starts_with(char::is_lowercase) || (self.value)("version")?.contains(char::is_uppercase))
             }
@@ -208,16 +208,9 @@ fn is_in_cluster(address: &str) -> Option<bool> {
 pub(crate) fn value_about(cluster: &Cluster, object: Option<&ObjectRef>, slot: &str) -> Option<String> {
     match slot {
         "pull_secret" => pull_secret(cluster, object?),
-        "denying_policy" => denying_policy(cluster, object?),
+        "denying_policy" => cluster.policy_denying_egress(object?).map(str::to_owned),
         _ => None,
     }
-}
-
-fn denying_policy(cluster: &Cluster, pod: &ObjectRef) -> Option<String> {
-    Policies::all(cluster).next().zip(cluster.pods.get(pod))?;
-    let Verdict::Blocked(block) = Policies::new(cluster).check_dns(&End::new(cluster, pod)) else { return None };
-    let denies_all = block.direction == Direction::Egress && block.policies.iter().all(|policy| Direction::Egress.rules(policy).is_empty());
-    denies_all.then(|| block.policy.name().to_owned())
 }
 
 fn pull_secret(cluster: &Cluster, object: &ObjectRef) -> Option<String> {

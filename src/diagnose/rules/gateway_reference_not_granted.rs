@@ -1,7 +1,7 @@
 //! A route or a Gateway uses an object of another namespace without a `ReferenceGrant`.
 //! Source: kubernetes-sigs/gateway-api, `apis/v1beta1/referencegrant_types.go`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
@@ -27,8 +27,46 @@ const REFERENCES: [(&str, &str, &str); 3] = [
     ("Gateway", "spec.listeners.*.tls.certificateRefs.*", "Secret"),
 ];
 
-/// The pasted grants by their namespace; under `None` if it may be any.
-type Grants<'a> = BTreeMap<Option<&'a str>, Vec<&'a Spec>>;
+/// The group, kind and namespace of a source.
+type Source<'a> = (&'a str, &'a str, &'a str);
+/// The group, kind and name of a target. Without a name, it is every object of that kind.
+type Target<'a> = (&'a str, &'a str, Option<&'a str>);
+
+/// What the pasted grants of one namespace allow.
+struct Granted<'a> {
+    first: &'a Spec,
+    pairs: BTreeSet<(Source<'a>, Target<'a>)>,
+    /// Whether one of them was not pasted whole, or has a placeholder.
+    may_allow_anything: bool,
+}
+
+/// By the namespace of the grants; under `None` if it may be any.
+type Grants<'a> = BTreeMap<Option<&'a str>, Granted<'a>>;
+
+/// The API server refuses a grant with more sources or more targets.
+const MAX_ITEMS: usize = 16;
+
+impl<'a> Granted<'a> {
+    fn add(&mut self, grant: &'a Spec) {
+        let (sources, targets) = (grant.root.select("spec.from.*"), grant.root.select("spec.to.*"));
+        if !grant.is_complete() || grant.root.get("spec").is_some_and(Node::has_placeholder) || sources.len().max(targets.len()) > MAX_ITEMS
+        {
+            self.may_allow_anything = true;
+            return;
+        }
+        let text = |item: &'a Node, key: &str| item.text_at(key).unwrap_or_default();
+        for source in sources {
+            let source = (text(source, "group"), text(source, "kind"), text(source, "namespace"));
+            self.pairs.extend(targets.iter().map(|target| (source, (text(target, "group"), text(target, "kind"), target.text_at("name")))));
+        }
+    }
+
+    fn may_allow(&self, crossing: &Crossing<'a>) -> bool {
+        let source = (GROUP, crossing.holder.kind(), crossing.from);
+        let allows = |name| self.pairs.contains(&(source, (crossing.group, crossing.kind, name)));
+        self.may_allow_anything || allows(None) || allows(Some(crossing.name))
+    }
+}
 
 /// A reference that crosses namespaces.
 struct Crossing<'a> {
@@ -45,7 +83,8 @@ struct Crossing<'a> {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut grants = Grants::new();
     for grant in input.graph.of_kind("ReferenceGrant") {
-        grants.entry(grant.namespace().filter(|it| !is_placeholder(it))).or_default().push(grant);
+        let empty = || Granted { first: grant, pairs: BTreeSet::new(), may_allow_anything: false };
+        grants.entry(grant.namespace().filter(|it| !is_placeholder(it))).or_insert_with(empty).add(grant);
     }
     let mut found = Vec::new();
     for (kinds, path, kind) in REFERENCES {
@@ -73,24 +112,14 @@ impl<'a> Crossing<'a> {
         let (group, kind) = (reference.text_at("group").unwrap_or_default(), reference.text_at("kind").unwrap_or(default_kind));
         Some(Self { holder, from, field, to, group, kind, name: reference.text_at("name")? })
     }
-
-    /// Whether a grant in the namespace of the target may allow it.
-    fn may_be_allowed_by(&self, grant: &Spec) -> bool {
-        let is = |it: &Node, group: &str, kind: &str| it.text_at("group").unwrap_or_default() == group && it.text_at("kind") == Some(kind);
-        let is_source = |it: &Node| is(it, GROUP, self.holder.kind()) && it.text_at("namespace") == Some(self.from);
-        let is_target = |it: &Node| is(it, self.group, self.kind) && it.text_at("name").is_none_or(|name| name == self.name);
-        !grant.is_complete()
-            || grant.root.get("spec").is_some_and(Node::has_placeholder)
-            || grant.root.select("spec.from.*").into_iter().any(is_source) && grant.root.select("spec.to.*").into_iter().any(is_target)
-    }
 }
 
-fn finding(cluster: &Cluster, grants: &Grants<'_>, it: &Crossing<'_>) -> Option<Candidate> {
-    let beside: Vec<&Spec> = [Some(it.to), None].iter().filter_map(|key| grants.get(key)).flatten().copied().collect();
-    if beside.iter().any(|grant| it.may_be_allowed_by(grant)) {
+fn finding<'a>(cluster: &'a Cluster, grants: &Grants<'a>, it: &Crossing<'a>) -> Option<Candidate> {
+    let beside: Vec<&Granted<'a>> = [Some(it.to), None].iter().filter_map(|key| grants.get(key)).collect();
+    if beside.iter().any(|granted| granted.may_allow(it)) {
         return None;
     }
-    let nearest = beside.first().copied().or(cluster.graph.of_kind("ReferenceGrant").first());
+    let nearest = beside.first().map(|granted| granted.first).or(cluster.graph.of_kind("ReferenceGrant").first());
     let (target, to) = (truncate(&format!("{} {}", it.kind, it.name), 80), truncate(it.to, 80));
     let mut proof = Proof::new(it.field.span, say!(note_cross_namespace));
     if let Some(grant) = nearest {

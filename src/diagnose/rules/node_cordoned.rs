@@ -1,11 +1,15 @@
 //! Nodes that were marked as unschedulable.
 
-use crate::diagnose::families::pending::blocking_cordons;
+use std::collections::BTreeMap;
+
+use crate::diagnose::families::pending::{Situation, blocking_cordons};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::refusal;
 use crate::diagnose::texts::rules_node_cordoned as texts;
 use crate::model::node::Node;
+use crate::model::query::demands::Demands;
 use crate::model::query::pods::list_names;
+use crate::model::query::storage::places_of_volumes;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -24,10 +28,17 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         return Vec::new();
     }
     let (mut waiting, mut blocking, mut others) = (Vec::new(), Vec::new(), nodes);
+    let mut is_blocked: BTreeMap<(Situation<'_>, Vec<String>), bool> = BTreeMap::new();
     for pod in input.noteworthy_pods() {
-        let Some(is_blocking) = blocking_cordons(input, pod) else { continue };
-        blocking.extend(others.extract_if(.., |node| is_blocking(node)));
-        waiting.extend(Some(pod).filter(|_| blocking.iter().copied().any(is_blocking)));
+        let Some(refusal) = refusal(pod) else { continue };
+        let compare_with_nodes = || {
+            let Some(is_blocking) = blocking_cordons(input, pod) else { return false };
+            blocking.extend(others.extract_if(.., |node| is_blocking(node)));
+            blocking.iter().copied().any(is_blocking)
+        };
+        if *is_blocked.entry(((refusal.words, Demands::of(pod)), places_of_volumes(input, pod))).or_insert_with(compare_with_nodes) {
+            waiting.push(pod);
+        }
     }
     blocking.order_by_key(|node| &node.id);
     finding(&blocking, &waiting).into_iter().chain(finding(&others, &[])).collect()

@@ -8,7 +8,8 @@ use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;
 use crate::model::query::pods::{on_lost_node, pod_line};
-use crate::model::query::services::{Template, is_external_name, may_select_any, pods_beside, selector, stopped_beside};
+use crate::model::query::services::{is_external_name, may_select_any, pods_beside, selector, stopped_beside};
+use crate::model::query::templates::Templates;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -33,7 +34,7 @@ struct Neighbours<'a> {
     /// How many pods should run.
     pods: usize,
     has_broken_pod: bool,
-    scaled_to_zero: Vec<Template<'a>>,
+    scaled_to_zero: Templates<'a>,
 }
 
 impl<'a> Neighbours<'a> {

@@ -4,7 +4,8 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
 use crate::model::identity::is_dns_service;
 use crate::model::query::replicas::{matches_pod, shown_selector};
-use crate::model::query::services::{Template, is_external_name, is_zero, pods_beside, selector, workloads_beside};
+use crate::model::query::services::{is_external_name, is_zero, selector, workloads_beside};
+use crate::model::query::templates::{Template, Templates};
 use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
@@ -21,33 +22,50 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
     for services in services.chunk_by(|a, b| a.id.namespace == b.id.namespace) {
         let workloads = services.first().into_iter().flat_map(|it| workloads_beside(input, it));
-        let (stopped, running): (Vec<_>, Vec<_>) = workloads.map(Template::of).partition(|it| is_zero(it.workload));
+        let (stopped, running): (Vec<_>, Vec<_>) = workloads.partition(|it| is_zero(it));
+        if stopped.is_empty() {
+            continue;
+        }
+        let (stopped, running) = (Templates::new(stopped), Templates::new(running));
         found.extend(services.iter().filter_map(|service| finding(input, service, &stopped, &running)));
     }
     found
 }
 
-fn finding(cluster: &Cluster, service: &Other, stopped: &[Template<'_>], running: &[Template<'_>]) -> Option<Candidate> {
+/// Whether other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand. Where their labels are not
+/// shown, a name that begins with one of `prefixes` counts.
+fn has_other_backend(cluster: &Cluster, service: &Other, running: &Templates<'_>, prefixes: [&str; 2]) -> bool {
+    let selector = shown_selector(cluster, &service.id);
+    if selector.as_ref().is_some_and(|selector| running.first_selected(selector).is_some())
+        || cluster.graph.selected_pods(cluster, &service.id).any(|pod| pod.id.namespace == service.id.namespace)
+    {
+        return true;
+    }
+    let is_unknown = |template: &Template<'_>| selector.as_ref().and_then(|selector| template.matches(selector)).is_none();
+    let may_serve = |pod: &&Pod| !pod.has_finished() && selector.as_ref().and_then(|selector| matches_pod(selector, pod)).is_none();
+    prefixes.into_iter().any(|prefix| {
+        let mut pods = cluster.pods_related(service.id.namespace.as_deref(), prefix).filter(may_serve);
+        running.starting(prefix).any(is_unknown) || pods.any(|pod| workload_of(pod).starts_with(prefix))
+    })
+}
+
+fn finding(cluster: &Cluster, service: &Other, stopped: &Templates<'_>, running: &Templates<'_>) -> Option<Candidate> {
     let (pairs, span) = selector(service).filter(|(pairs, _)| !pairs.is_empty())?;
     let name = service.id.name.as_str();
-    // Where the labels of a workload are not shown, a selector value that equals its name counts.
-    let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
     let selector = shown_selector(cluster, &service.id);
     let is_selected = |it: &Template<'_>| it.matches(selector.as_ref()?);
-    let template = stopped.iter().find(|it| is_selected(it).unwrap_or_else(|| named(it.workload)))?;
+    // Where the labels of a workload are not shown, a selector value that equals its name counts.
+    let named = || pairs.iter().filter_map(|(_, value)| stopped.named(value)).find(|it| is_selected(it).is_none());
+    let template = selector.as_ref().and_then(|selector| stopped.first_selected(selector)).or_else(named)?;
     let zero = template.workload;
     let workload = zero.id.name.as_str();
-    // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
-    let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);
-    let other = running.iter().any(|it| is_selected(it).unwrap_or_else(|| alike(&it.workload.id.name)));
-    let selects = |pod: &Pod| matches_pod(selector.as_ref()?, pod);
-    let pod = pods_beside(cluster, service).any(|pod| selects(pod).unwrap_or_else(|| alike(&workload_of(pod))));
+    let other = has_other_backend(cluster, service, running, [name, workload]);
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() });
     let shown = endpoints.and_then(|it| it.column("summary.endpoints")).or_else(|| service.label("summary.endpoints"));
     let served = shown.is_some_and(|it| !matches!(it.value.as_str(), "" | "<none>"));
     // Knative scales idle revisions to zero and starts them at the next request.
     let knative = workload.ends_with("-deployment") && name.ends_with("-private");
-    if other || pod || served || knative || cluster.is_kept_idle(&zero.id) || is_external_name(service) {
+    if other || served || knative || cluster.is_kept_idle(&zero.id) || is_external_name(service) {
         return None;
     }
     let proof = zero.at("summary.replicas").or(zero.at("spec.replicas"))?.span;

@@ -1,11 +1,14 @@
 //! The selector of a Service matches no pod: all pods of its namespace are shown with their labels, or an evident target is left unused.
 
+use std::collections::BTreeMap;
+
 use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_selector_no_pods as texts;
 use crate::model::health::Health;
-use crate::model::query::services::scaled_to_zero;
+use crate::model::query::services::{may_select_any, stopped_beside};
+use crate::model::query::templates::Templates;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
@@ -13,17 +16,26 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl get pods --show-labels",
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
-    check: |input| input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service)).collect(),
+    check,
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
+/// The workloads of each namespace that are scaled to 0.
+type Stopped<'a> = BTreeMap<Option<&'a str>, Templates<'a>>;
+
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut stopped = Stopped::new();
+    input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service, &mut stopped)).collect()
+}
+
+fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a>) -> Option<Candidate> {
     let it = mismatch(cluster, service, cluster.graph.selection(&service.id)?)?;
     let other = cluster.others.get(&service.id)?;
     let endpoints = ObjectRef { kind: Kind::Endpoints, ..service.id.clone() };
     let has_endpoints = cluster.health(&endpoints) == Health::Healthy
         || other.label("summary.endpoints").is_some() && cluster.no_endpoints(other).is_none();
-    if has_endpoints || it.target.is_none() && scaled_to_zero(cluster, other) {
+    let stopped = stopped.entry(service.namespace()).or_insert_with(|| stopped_beside(cluster, other));
+    if has_endpoints || it.target.is_none() && may_select_any(cluster, other, stopped) {
         return None;
     }
     // Support bundles leave pods out, which `cluster-info dump` does not.

@@ -32,8 +32,8 @@ impl Graph {
     /// The pasted Service, node or pod that a host resolves to in a namespace.
     pub(crate) fn resolve<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, address: &Address<'_>) -> Option<&'a ObjectRef> {
         if address.is_ip() {
-            let has_ip = |pod: &&crate::model::pod::Pod| !pod.has_finished() && pod.ip.as_ref().is_some_and(|it| it.value == address.host);
-            return self.by_ip.get(address.host).or_else(|| cluster.pods.values().find(has_ip).map(|pod| &pod.id));
+            let running = || cluster.pods_with_ip(address.host).find(|pod| !pod.has_finished());
+            return self.by_ip.get(address.host).or_else(|| running().map(|pod| &pod.id));
         }
         let service = self.service_name(namespace, address.host).and_then(|id| self.find("Service", id.namespace.as_deref(), &id.name));
         service.map(|it| &it.id).or_else(|| cluster.nodes.get(address.host).map(|it| &it.id))

@@ -198,6 +198,21 @@ fn match_all<'a>(queries: &[&Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Memb
     matched
 }
 
+/// Whether a complete list of a namespace shows the labels of all its pods. A further pod of one of their workloads may be from a new
+/// revision, whose labels can differ.
+fn has_labelled_list(cluster: &Cluster, graph: &Graph, namespace: Option<&str>) -> bool {
+    let (known, unknown): (Vec<&Pod>, Vec<&Pod>) = cluster.pods_in(namespace).partition(|pod| Member::Pod(pod).is_known(graph));
+    let workloads: BTreeSet<_> = known.iter().map(|pod| pod.id.workload()).collect();
+    if known.is_empty() || unknown.is_empty() || unknown.iter().any(|pod| workloads.contains(&pod.id.workload())) {
+        return false;
+    }
+    let lists = cluster.scope.listings.iter().filter(|list| list.complete && list.kind == Kind::Pod);
+    lists.filter(|list| list.objects as usize >= known.len()).any(|list| {
+        let is_listed = |pod: &&Pod| pod.sightings.iter().any(|line| list.span.has_line(*line));
+        known.iter().all(is_listed) && !unknown.iter().any(is_listed)
+    })
+}
+
 /// Explains selectors that match nothing.
 struct LooseEnds<'a> {
     cluster: &'a Cluster,
@@ -206,6 +221,8 @@ struct LooseEnds<'a> {
     by_namespace: BTreeMap<Option<&'a str>, Vec<(Member<'a>, bool)>>,
     /// For each namespace and kind of member, whether the text shows the labels of all.
     all_known: BTreeMap<(Option<&'a str>, &'a Kind), bool>,
+    /// The namespaces for which [`has_labelled_list`] is true.
+    with_labelled_list: BTreeSet<Option<&'a str>>,
     /// Each kind of holder with the members that it selects.
     selected: BTreeSet<(&'a Kind, &'a ObjectRef)>,
     /// How many selectors of each kind of holder match nothing.
@@ -225,6 +242,7 @@ impl<'a> LooseEnds<'a> {
             graph,
             by_namespace: BTreeMap::new(),
             all_known: BTreeMap::new(),
+            with_labelled_list: BTreeSet::new(),
             selected: BTreeSet::new(),
             unmatched: BTreeMap::new(),
         };
@@ -236,6 +254,8 @@ impl<'a> LooseEnds<'a> {
             loose.by_namespace.entry(namespace).or_default().push((member, is_known));
             *loose.all_known.entry((namespace, &member.id().kind)).or_insert(true) &= is_known;
         }
+        let namespaces = loose.by_namespace.keys().copied();
+        loose.with_labelled_list = namespaces.filter(|namespace| has_labelled_list(cluster, graph, *namespace)).collect();
         for (group, targets) in groups.iter().zip(matched) {
             let Some(query) = group.first() else { continue };
             let kind = &query.holder.id.kind;
@@ -272,9 +292,18 @@ impl<'a> LooseEnds<'a> {
         if let Some((_, id)) = best {
             return State::Broken(Break::NearMiss(id.clone()));
         }
-        let is_known = self.all_known.get(&(namespace, kind)) == Some(&true);
+        let is_known =
+            self.all_known.get(&(namespace, kind)) == Some(&true) || *kind == Kind::Pod && self.only_strangers_lack_labels(query);
         let list = self.cluster.scope.covering(kind, namespace).filter(|_| is_known && query.holder.form != Form::Manifest);
         list.map_or(State::NotPasted, |it| State::Broken(Break::Missing(it.span)))
+    }
+
+    /// Whether a complete list shows the labels of its pods, and no pod outside it is named after the selector or its holder.
+    fn only_strangers_lack_labels(&self, query: &Query<'_>) -> bool {
+        let namespace = query.holder.namespace();
+        let names = query.selector.pairs.iter().filter_map(|pair| pair.text()).chain([query.holder.name()]);
+        let mut namesakes = names.flat_map(|name| self.cluster.pods_starting(namespace, name));
+        self.with_labelled_list.contains(&namespace) && namesakes.all(|pod| Member::Pod(pod).is_known(self.graph))
     }
 
     /// Scores how likely the selector was meant for this member. Two points make it evident.

@@ -7,7 +7,7 @@ use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::shown_selector;
-use crate::model::spec::Selector;
+use crate::model::query::templates::{Template, Templates};
 
 #[doc(hidden)]
 pub use crate::compat::selectors::*;
@@ -46,44 +46,14 @@ pub(crate) fn selects_pods_of(cluster: &Cluster, service: &ObjectRef, workload: 
     Template::of(workload).matches(&shown_selector(cluster, service)?)
 }
 
-/// The labels of a workload's pods, read once for any number of selectors.
-pub(crate) struct Template<'a> {
-    pub workload: &'a Other,
-    labels: Option<Vec<(&'a str, &'a str)>>,
-    is_complete: bool,
-}
-
-impl<'a> Template<'a> {
-    pub(crate) fn of(workload: &'a Other) -> Self {
-        let template = workload.labels_at("spec.template.metadata.labels");
-        let is_complete = template.is_some();
-        // The workload's own selector has some of the labels.
-        let labels = template.or_else(|| workload.labels_at("spec.selector")).map(|(labels, _)| labels);
-        Self { workload, labels, is_complete }
-    }
-
-    /// Whether a selector matches it; `None` if too few of its labels are known.
-    pub(crate) fn matches(&self, selector: &Selector<'_>) -> Option<bool> {
-        let labels = self.labels.as_ref()?;
-        let label = |key: &str| labels.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
-        if self.is_complete { Some(selector.matches(&label)) } else { selector.matches_partial(&label) }
-    }
-}
-
 /// The workloads in its namespace that are scaled to 0.
-pub(crate) fn stopped_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> Vec<Template<'a>> {
-    workloads_beside(cluster, service).filter(|it| is_zero(it)).map(Template::of).collect()
-}
-
-/// Whether a workload that the Service may select is scaled to 0.
-pub fn scaled_to_zero(cluster: &Cluster, service: &Other) -> bool {
-    may_select_any(cluster, service, &stopped_beside(cluster, service))
+pub(crate) fn stopped_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> Templates<'a> {
+    Templates::new(workloads_beside(cluster, service).filter(|it| is_zero(it)))
 }
 
 /// Whether a Service may select one of these workloads.
-pub(crate) fn may_select_any(cluster: &Cluster, service: &Other, templates: &[Template<'_>]) -> bool {
-    let selector = shown_selector(cluster, &service.id);
-    templates.iter().any(|it| selector.as_ref().and_then(|selector| it.matches(selector)) != Some(false))
+pub(crate) fn may_select_any(cluster: &Cluster, service: &Other, templates: &Templates<'_>) -> bool {
+    templates.may_select_any(shown_selector(cluster, &service.id).as_ref())
 }
 
 /// Whether a cloud may provide load balancers.

@@ -1,5 +1,7 @@
 //! A service of a node that is down, such as the kubelet or the container runtime, explains what needs its duty.
 
+use std::collections::BTreeMap;
+
 use crate::base::span::Span;
 use crate::diagnose::families::service_log::{Duty, duty};
 use crate::diagnose::link::dependants::Providers;
@@ -10,22 +12,51 @@ use crate::diagnose::texts::link_dependants as texts;
 use crate::model::identity::Basis;
 use crate::model::node::Node;
 
-pub(super) struct Service<'a> {
+#[derive(Clone, Copy)]
+struct Service<'a> {
     fault: &'a Fault<'a>,
     duty: Duty,
     /// The cluster, if its node is unknown.
     node: &'a ObjectRef,
 }
 
+/// The services that are down, by their node and by their duty. In a large outage, every node has one.
+#[derive(Default)]
+pub(super) struct Services<'a> {
+    on_node: BTreeMap<&'a ObjectRef, Vec<Service<'a>>>,
+    /// An effect that can be on any node needs only a few examples of each duty.
+    examples: Vec<Service<'a>>,
+    duties: BTreeMap<usize, Duty>,
+}
+
 /// A service on an unknown host is on the only node that is not ready.
-pub(super) fn services_down<'a>(faults: &'a Faults<'a>) -> Vec<Service<'a>> {
+pub(super) fn services_down<'a>(faults: &'a Faults<'a>) -> Services<'a> {
     let mut unready = faults.input.nodes.values().filter(|node| node.is_ready() == Some(false));
     let only_unready = unready.next().filter(|_| unready.next().is_none());
-    let service = |fault: &'a Fault<'a>| {
+    let mut services = Services::default();
+    for fault in faults.all.iter().filter(|fault| fault.has_tag(Tag::NodeServiceDown)) {
+        let Some(duty) = duty_in(faults.input, fault) else { continue };
         let node = only_unready.filter(|_| fault.subject.kind == Kind::Cluster).map_or(&fault.subject, |node| &node.id);
-        Some(Service { fault, duty: duty_in(faults.input, fault)?, node })
-    };
-    faults.all.iter().filter(|fault| fault.has_tag(Tag::NodeServiceDown)).filter_map(service).take(MAX_CAUSES).collect()
+        let service = Service { fault, duty, node };
+        services.duties.insert(fault.at, duty);
+        services.on_node.entry(node).or_default().push(service);
+        if services.examples.iter().filter(|example| example.duty == duty).count() < MAX_CAUSES {
+            services.examples.push(service);
+        }
+    }
+    services
+}
+
+impl<'a> Services<'a> {
+    /// Those on the node of an effect; for an effect on the whole cluster, those on any node.
+    fn near(&self, cluster: &Cluster, effect: &Fault<'_>) -> &[Service<'a>] {
+        if effect.subject.kind == Kind::Cluster {
+            return &self.examples;
+        }
+        let of_pod = cluster.pods.get(&effect.subject).and_then(|pod| pod.node.as_ref()).map(|node| ObjectRef::node(node.value.as_str()));
+        let on_node = of_pod.and_then(|node| self.on_node.get(&node));
+        on_node.or_else(|| self.on_node.get(&effect.subject)).map_or(&[], Vec::as_slice)
+    }
 }
 
 fn duty_in(input: &Input<'_>, fault: &Fault<'_>) -> Option<Duty> {
@@ -36,13 +67,15 @@ fn duty_in(input: &Input<'_>, fault: &Fault<'_>) -> Option<Duty> {
 
 pub(super) fn service(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
     let (input, services) = (providers.input, &providers.services_down);
-    let any = |because: Wording, test: &dyn Fn(&Service<'_>) -> bool| {
+    let among = |services: &[Service<'_>], because: Wording, test: &dyn Fn(&Service<'_>) -> bool| {
         Explanation::new(services.iter().filter(|service| test(service)).map(|service| service.fault.at).collect(), because, Basis::Proved)
     };
-    let local =
-        |because: Wording, duties: &[Duty]| any(because, &|service| duties.contains(&service.duty) && is_on(input, effect, service.node));
-    if let Some(own) = services.iter().find(|service| service.fault.at == effect.at) {
-        return match own.duty {
+    let any = |because: Wording, test: &dyn Fn(&Service<'_>) -> bool| among(&services.examples, because, test);
+    let local = |because: Wording, duties: &[Duty]| {
+        among(services.near(input, effect), because, &|service| duties.contains(&service.duty) && is_on(input, effect, service.node))
+    };
+    if let Some(own) = services.duties.get(&effect.at) {
+        return match own {
             Duty::Kubelet if effect.is_open() => local(say!(cannot_start_without), &[Duty::Runtime]),
             Duty::ApiServer if effect.is_open() => local(say!(cannot_start_without), &[Duty::Etcd]),
             _ => None,
