@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::tree::Value;
+use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
@@ -97,6 +98,24 @@ pub(super) fn scheduled_pod(message: &str) -> Option<ObjectRef> {
     let named = message.strip_prefix("Successfully assigned ")?.split_once(" to ")?.0;
     let (namespace, name) = named.split_once('/').map_or((None, named), |(namespace, name)| (Some(namespace), name));
     Some(ObjectRef::pod(namespace, name))
+}
+
+/// Gives the pod that the scheduler has placed to the older refusals directly above that event, in the part with this index.
+pub(super) fn name_earlier_refusals(seen: &mut [Observed], part: usize, scheduled: &Event) {
+    if scheduled.reason != "Scheduled" {
+        return;
+    }
+    for earlier in seen.iter_mut().rev().take_while(|earlier| earlier.part as usize == part) {
+        let Observation::Event(event) = &mut earlier.what else { return };
+        if event.object.is_some() || event.age_secs < scheduled.age_secs {
+            return;
+        }
+        if event.reason == "FailedScheduling" {
+            event.object.clone_from(&scheduled.object);
+        } else if event.source.as_deref().is_some_and(|source| source.starts_with("kubelet")) {
+            return;
+        }
+    }
 }
 
 /// The object in front of the message, for list rows copied without their first column: `pod/web-1  Back-off …`.

@@ -107,8 +107,9 @@ impl Sink for Builder {
                 }
                 part.about =
                     events::object_of_command(&part.context).or_else(|| events::scheduled_pod(line.message)).or_else(|| part.about.take());
-                let about = part.about.clone();
-                self.see(Observation::Event(Box::new(events::line_event(line, about))));
+                let event = events::line_event(line, part.about.clone());
+                events::name_earlier_refusals(&mut self.seen, self.parts.len() - 1, &event);
+                self.see(Observation::Event(Box::new(event)));
             }
             Record::Address(address) => {
                 if let Some(endpoint) = endpoint::endpoint_address(address) {
