@@ -55,7 +55,8 @@ fn runs(cluster: &Cluster) -> BTreeMap<ObjectRef, Runs<'_>> {
     }
     // Few pods belong to a CronJob, and the first byte that is no digit rules out the others.
     let has_minute = |pod: &&Pod| pod.id.name.bytes().rev().skip_while(|it| *it != b'-').skip(1).take(7).all(|it| it.is_ascii_digit());
-    for pod in cluster.pods.values().filter(has_minute) {
+    let may_be_of_job = |pod: &&Pod| pod.owner.as_ref().is_none_or(|owner| owner.value.kind == Kind::Job);
+    for pod in cluster.pods.values().filter(has_minute).filter(may_be_of_job) {
         let Some((job, _)) = pod.id.name.rsplit_once('-') else { continue };
         let Some((name, minute)) = scheduled_run(job).filter(|_| pod.id.workload().1 != pod.id.name) else { continue };
         let runs = all.entry(cron_job(&pod.id, name)).or_default();
