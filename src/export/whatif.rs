@@ -62,6 +62,10 @@ fn commands(steps: &[Step], lang: Lang) -> Option<Block> {
 /// The single points of failure, worst first. `tried` is the number of failures simulated.
 pub fn ranking(points: &[Point], tried: usize, lang: Lang) -> Vec<Block> {
     let title = match points.len() {
+        0 if tried == 0 => phrase!(
+            "No failure could be simulated. Add the output of `kubectl get nodes,pods -A -o wide`.",
+            "无法模拟任何故障。请添加 `kubectl get nodes,pods -A -o wide` 的输出。"
+        ),
         0 => phrase!(
             "Based on the input, no single failure takes down a workload ({tried} simulated)",
             "就文本所示，没有任何单点故障会使工作负载不可用（共尝试 {tried} 种）",
