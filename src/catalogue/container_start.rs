@@ -35,8 +35,7 @@ pub(crate) fn image(message: &str) -> Option<&str> {
 pub(crate) fn container(message: &str) -> Option<&str> {
     if let Some((_, rest)) = message.split_once("restarting failed container") {
         // An event has `container web in pod`, and a container's state has `container=web pod=`.
-        let (name, rest) = rest.strip_prefix([' ', '='])?.split_once(' ')?;
-        return (rest.starts_with("in pod") || rest.starts_with("pod=")).then_some(name);
+        return rest.strip_prefix([' ', '='])?.split(' ').next().filter(|name| !name.is_empty());
     }
     let (name, rest) = message.strip_prefix("Container ")?.split_once(' ')?;
     (rest.starts_with("failed ") && rest.contains(" probe")).then_some(name)
@@ -52,6 +51,7 @@ mod tests {
             ("Back-off restarting failed container migrate in pod loom-0_mill(1f)", Some("migrate")),
             ("back-off 5m0s restarting failed container=web pod=loom-0_mill(1f)", Some("web")),
             ("Container proxy failed liveness probe, will be restarted", Some("proxy")),
+            ("Back-off restarting failed container leaf", Some("leaf")),
             ("Back-off restarting failed container", None),
             ("Container image \"loom:1\" already present on machine", None),
         ] {

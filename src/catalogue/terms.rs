@@ -50,6 +50,7 @@ pub(crate) static TERMS: &[Term] = &[
     term(Family::Distribution, "microk8s", "MicroK8s", "microk8s", ""),
     term(Family::Distribution, "talos", "Talos", "talos,talosctl", ""),
     term(Family::Distribution, "minikube", "minikube", "minikube,192.168.49.2", ""),
+    term(Family::Distribution, "kind", "", "kindest,kind-control-plane,kind-worker", ""),
     term(Family::Store, "postgresql", "PostgreSQL,PgBouncer", "postgres,postgresql,psql,psycopg2,pgbouncer,pq,5432,password authentication failed", "c"),
     term(Family::Store, "mysql", "MySQL,MariaDB", "mysql,mysqld,mariadb,pymysql,3306,using password", "c"),
     term(Family::Store, "sql-server", "SQL Server", "mssql,sqlserver,sqlclient,sql server", "c"),

@@ -193,3 +193,33 @@
         - fix the network path from the node to the registry
         - 修复节点到镜像仓库的网络
       check: kubectl describe pod {pod}
+
+- replaces: [image-never-pulled, image_pull.fix_load_image]
+  causes:
+    - unless: [not distribution=minikube]
+      cause:
+        - the image was never loaded into a minikube cluster
+        - 镜像从未加载到 minikube 集群中
+      fix:
+        - load it with `minikube image load`
+        - 用 `minikube image load` 加载该镜像
+    - unless: [not distribution=kind]
+      cause:
+        - the image was never loaded into a kind cluster
+        - 镜像从未加载到 kind 集群中
+      fix:
+        - load it with `kind load docker-image`
+        - 用 `kind load docker-image` 加载该镜像
+    - cause:
+        - the image is in a registry
+        - 镜像已在镜像仓库中
+      fix:
+        - set `imagePullPolicy` to `IfNotPresent`
+        - 把 `imagePullPolicy` 设为 `IfNotPresent`
+    - unless: [distribution=minikube|kind]
+      cause:
+        - the image is in no registry
+        - 镜像不在任何镜像仓库中
+      fix:
+        - import it on every node under the name that the pod uses
+        - 以 Pod 所用的名称把它导入每个节点

@@ -6,8 +6,8 @@
         - pods request more than they use
         - 各 Pod 的请求量高于实际用量
       fix:
-        - lower the requests of the pods that use less than they request
-        - 调低用量低于请求量的 Pod 的请求量
+        - lower their requests
+        - 调低这些 Pod 的请求量
       check: kubectl top pods -A --containers
     - confirmed_by: [nodes_busy]
       cause:
