@@ -56,3 +56,8 @@ pub fn limit_memory(session: &mut crate::session::Session, bytes: usize) {
 pub fn has_only_unrendered(report: &crate::report::Report) -> bool {
     crate::session::has_only_unrendered(&report.sources)
 }
+
+/// The caller and the target of a finding's failing call.
+pub fn failing_call(finding: &crate::diagnose::finding::Finding) -> Option<[&crate::model::object_ref::ObjectRef; 2]> {
+    finding.evidence.marks.as_ref()?.call.as_ref().map(|call| [&call.from, &call.to])
+}

@@ -64,7 +64,7 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
     sources.iter().filter_map(SourceReport::stop_notice)
 }
 
-/// The number of unrecognised lines, if they are so many that most were only skimmed, and a tenth or more of the input.
+/// The number of unrecognised lines, if there are enough to start skimming and they make up at least a tenth of the input.
 pub(crate) fn skimmed_lines(sources: &[SourceReport]) -> Option<usize> {
     let (mut unknown, mut all) = (0, 0);
     for block in sources.iter().filter(|source| source.problem.is_none()).flat_map(|source| &source.blocks) {

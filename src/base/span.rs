@@ -20,6 +20,11 @@ pub struct Span {
 }
 
 impl Span {
+    /// Whether another span begins on one of its lines.
+    pub(crate) fn has_line(self, other: Self) -> bool {
+        self.source == other.source && (self.line..=self.last).contains(&other.line)
+    }
+
     /// The smallest span that covers both; `self` if they are in different sources.
     pub fn to(self, other: Self) -> Self {
         if self.source != other.source {

@@ -91,11 +91,7 @@ impl<'a> Input<'a> {
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
         // The pieces of a wrapped message give way to the whole.
-        let is_piece = |line: Span| {
-            cluster.provenance.recovered.iter().any(|whole| {
-                whole.span != line && whole.span.source == line.source && (whole.span.line..=whole.span.last).contains(&line.line)
-            })
-        };
+        let is_piece = |line: Span| cluster.provenance.recovered.iter().any(|whole| whole.span != line && whole.span.has_line(line));
         all.retain(|message| message.statement.carrier == Carrier::Event || !is_piece(message.statement.span));
         all.order_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);

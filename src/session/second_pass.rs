@@ -51,7 +51,10 @@ impl Session {
                 let mut wholes = [" ", ""].into_iter().filter_map(|gap| joined(paragraph, gap));
                 missed.extend(wholes.find(|whole| distinct_fault(&whole.value).is_some_and(|id| is_new(id) && known.insert(id))));
             }
-            for line in lines.into_iter().filter(|line| !has_cause && !is_among(&used, line.span) && !was_dismissed(&line.value)) {
+            for line in lines
+                .into_iter()
+                .filter(|line| !has_cause && !used.iter().any(|span| span.has_line(line.span)) && !was_dismissed(&line.value))
+            {
                 missed.extend(distinct_fault(&line.value).filter(|id| known.insert(id)).map(|_| line));
             }
         }
@@ -80,10 +83,6 @@ impl Session {
 /// The formats read every line that is logged as an error, so they have left this one out on purpose.
 fn was_dismissed(line: &str) -> bool {
     line.starts_with("fatal: ") || log_line(line).is_some_and(|record| record.level >= Level::Error)
-}
-
-fn is_among(spans: &[Span], line: Span) -> bool {
-    spans.iter().any(|span| span.source == line.source && (span.line..=span.last).contains(&line.line))
 }
 
 /// Whether the next line can be the rest of a line: that one was full, and this one begins no record or row of its own.

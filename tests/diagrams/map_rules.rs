@@ -72,8 +72,8 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
         report.diagnosis.findings.iter().any(|it| names(it, from) && names(it, to))
     };
     let is_reported_call = || {
-        let mut findings = report.diagnosis.findings.iter().map(|finding| format!("{finding:?}"));
-        findings.any(|text| [from, to].iter().all(|end| end.objects.iter().any(|id| text.contains(&format!("{id:?}")))))
+        let mut calls = report.diagnosis.findings.iter().filter_map(porthole::internal::failing_call);
+        calls.any(|[caller, target]| from.objects.contains(caller) && to.objects.contains(target))
     };
     match (&from.id, &to.id) {
         _ if edge.health >= Health::Look && is_reported_call() => true,

@@ -69,11 +69,8 @@ impl AddOns {
             }
             if card.health >= Health::Look {
                 card.captions.retain(|it| !matches!(it, Caption::Role(_)));
-                // A chip has room for one detail, and the status says more than the count.
-                if count.ready == 0
-                    && matches!(card.captions.get(2), Some(Caption::StatusRestarts(status, _) | Caption::Verbatim(status)) if status != "Running")
-                {
-                    card.captions.swap(1, 2);
+                if count.ready == 0 {
+                    card.put_status_first();
                 }
             } else if let Some(role) = card.captions.iter_mut().find(|caption| matches!(caption, Caption::Role(_))) {
                 *role = Caption::Component(product.to_owned());

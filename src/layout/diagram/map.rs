@@ -4,7 +4,7 @@
 //! `inventory` makes the cards, `arrows` joins them, and `incident` colours them. `selection` orders the cards of a namespace by
 //! importance, `plan` places the first of them, and `panel` draws the result.
 
-mod arrows;
+pub(super) mod arrows;
 mod callout;
 pub(super) mod cards;
 mod incident;

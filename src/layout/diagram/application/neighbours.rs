@@ -8,6 +8,7 @@ use crate::layout::diagram::application::containers::{cannot_pull, containers};
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::chips::words;
+use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::cards::{object, short_kind};
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::diagram::map::symbol::of_object;
@@ -31,6 +32,11 @@ pub(super) fn wire(from: &PartId, to: &PartId, health: Health, words: Phrase) ->
     Wire { purpose: Some(Caption::Reference { words, proof: None }), ..Wire::new(from, to, health) }
 }
 
+/// The wire for an arrow of the map.
+fn along(arrow: &Arrow, from: &PartId, to: &PartId) -> Wire {
+    Wire { purpose: Some(arrow.purpose.clone()), ..Wire::new(from, to, arrow.health) }
+}
+
 /// Its callers and entries, its Services, and its workload.
 pub(super) fn incoming(subject: &Subject<'_>) -> Vec<Panel> {
     let services: Vec<Panel> =
@@ -42,8 +48,7 @@ pub(super) fn incoming(subject: &Subject<'_>) -> Vec<Panel> {
             [only] if arrow.is_call && item.symbol != Symbol::Service => only.card.id.clone(),
             _ => subject.part(""),
         };
-        let wire = Wire { purpose: Some(arrow.purpose.clone()), ..Wire::new(&item.card.id, &to, arrow.health) };
-        panels.push(Panel { wire: Some(wire), ..of_item(item) });
+        panels.push(Panel { wire: Some(along(arrow, &item.card.id, &to)), ..of_item(item) });
     }
     panels.into_iter().chain(services).chain(workload(subject)).collect()
 }
@@ -158,7 +163,7 @@ pub(super) fn needed(subject: &Subject<'_>) -> Vec<Panel> {
             name_registry(subject, &mut panel.card);
         }
         panel.settings.extend(keys(subject, item));
-        panel.wire = Some(Wire { purpose: Some(arrow.purpose.clone()), ..Wire::new(&frame, &item.card.id, arrow.health) });
+        panel.wire = Some(along(arrow, &frame, &item.card.id));
         panels.push(panel);
     }
     if let Some((kind, name, key)) = missing(subject.said()) {

@@ -72,9 +72,8 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, count: Readiness)
             *caption = Caption::Verbatim(std::mem::take(status));
         }
     }
-    // A status other than Running matters more than the count, and a narrow chip shows only the first detail.
-    if matches!(card.captions.get(2), Some(Caption::StatusRestarts(it, _) | Caption::Verbatim(it)) if it != "Running") && pods.len() > 1 {
-        card.captions.swap(1, 2);
+    if pods.len() > 1 {
+        card.put_status_first();
     }
     if pods.len() > MAX_PODS {
         pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));
