@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { assertSays, timed } from './command.mjs';
 import { KINDS } from './inputs/growth.mjs';
+import { OUTAGES } from './inputs/outages.mjs';
 import { pack, store } from './inputs/store.mjs';
 import { alternate, detail, median, seconds } from './samples.mjs';
 
@@ -47,7 +48,7 @@ async function processorTimes(programs, runs, command, kind, { count, paths }) {
 /** Returns each program's exponents, one for each case. @param {import('./options.mjs').Options} options */
 export async function measureGrowth({ programs, runs, smoke }) {
   const exponents = programs.map(() => /** @type {number[]} */ ([]));
-  for (const kind of KINDS) {
+  for (const kind of [...KINDS, ...OUTAGES]) {
     const usual = smoke ? 2 : kind.usual;
     const [small, large] = [input(kind, usual), input(kind, usual * 10)];
     // Start-up differs by kind: only an input with messages loads the catalogue.

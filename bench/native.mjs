@@ -4,6 +4,7 @@ import { anchors } from './catalogue.mjs';
 import { assertSays, timed } from './command.mjs';
 import { bundle, FAULTY_APP } from './inputs/bundle.mjs';
 import { csv, proseAndCode } from './inputs/foreign.mjs';
+import { podsJson } from './inputs/pods-json.mjs';
 import { store } from './inputs/store.mjs';
 import { alternate, detail, median, seconds } from './samples.mjs';
 
@@ -52,6 +53,16 @@ export async function measureRipgrep({ runs }, { path }) {
   });
   const [catalogue, errorWords] = samples.map(medians);
   return { catalogue, errorWords };
+}
+
+/** Returns each program's seconds for a diagnosis, and for saving it as a file to share. @param {Options} options */
+export async function measureSharing({ programs, runs, sizes }) {
+  const [path, shared] = [store('shared-pods.json', podsJson(sizes.sharedPods)), store('shared.porthole', '')];
+  const samples = await alternate(programs, runs, (program) => ({
+    diagnosis: timed(program, ['diagnose', path]).elapsed,
+    file: timed(program, ['link', '--save', shared, path]).elapsed,
+  }));
+  return samples.map((times) => ({ diagnosis: median(times.map((it) => it.diagnosis)), file: median(times.map((it) => it.file)) }));
 }
 
 /** Returns each program's time for the slower of two files. @param {Options} options */

@@ -3,8 +3,28 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
-const FULL_SIZES = { jsonPods: 12_000, nodes: 5_000, frames: 120, bundleFiles: 5_000, bundleBytes: 147e6, foreignBytes: 10e6, quietMs: 1_500 };
-const SMOKE_SIZES = { jsonPods: 12, nodes: 100, frames: 8, bundleFiles: 120, bundleBytes: 1e6, foreignBytes: 2e4, quietMs: 500 };
+const FULL_SIZES = {
+  jsonPods: 12_000,
+  largestPods: 150_000,
+  sharedPods: 3_000,
+  nodes: 5_000,
+  frames: 120,
+  bundleFiles: 5_000,
+  bundleBytes: 147e6,
+  foreignBytes: 10e6,
+  quietMs: 1_500,
+};
+const SMOKE_SIZES = {
+  jsonPods: 12,
+  largestPods: 20,
+  sharedPods: 12,
+  nodes: 100,
+  frames: 8,
+  bundleFiles: 120,
+  bundleBytes: 1e6,
+  foreignBytes: 2e4,
+  quietMs: 500,
+};
 
 /** @typedef {ReturnType<typeof parseOptions>} Options */
 

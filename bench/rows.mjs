@@ -1,7 +1,7 @@
 // The rows of the table: what each measures, its goal, and how its figures are written.
 import { MAX_EXPONENT, measureGrowth } from './growth.mjs';
-import { measureLimits } from './limits.mjs';
-import { measureBundle, measureForeign, measureRipgrep, storeBundle } from './native.mjs';
+import { measureLargest, measureLimits } from './limits.mjs';
+import { measureBundle, measureForeign, measureRipgrep, measureSharing, storeBundle } from './native.mjs';
 import { measurePage } from './page.mjs';
 import { measureReader } from './reader.mjs';
 import { detail, median, percentile, seconds } from './samples.mjs';
@@ -57,7 +57,7 @@ export function rows(options) {
     {
       name: 'verdict',
       label: 'the page from disk, until the verdict for one event',
-      goal: '1.1 s',
+      goal: 'no slower than de44c01f',
       measure: async () => (await start()).map((it) => `${seconds(it.verdict / 1_000)} (from a link: ${seconds(it.link / 1_000)})`),
     },
     {
@@ -71,6 +71,18 @@ export function rows(options) {
       label: 'inputs at or past a limit, in the terminal with 2 GB of memory',
       goal: 'all, within 10 s of the limit',
       measure: async () => measureLimits(options).map(limitsCell),
+    },
+    {
+      name: 'largest',
+      label: '150,000 pods as JSON, in the terminal with 2 GB of memory',
+      goal: 'read whole',
+      measure: async () => measureLargest(options).map((it) => `${it.pods} pods in ${seconds(it.elapsed)}`),
+    },
+    {
+      name: 'shared',
+      label: 'saving 3,000 pods as a file to share ÷ their diagnosis',
+      goal: '3',
+      measure: async () => (await measureSharing(options)).map((it) => `${(it.file / it.diagnosis).toFixed(1)} (${seconds(it.file)})`),
     },
     {
       name: 'growth',
@@ -88,7 +100,7 @@ export function rows(options) {
     {
       name: 'diagram',
       label: '5,000 nodes and 150,000 pods, from file to diagram in the page',
-      goal: '1.6 s',
+      goal: 'two thirds of de44c01f',
       measure: async () => (await page()).map((it) => seconds(it.diagram / 1_000)),
     },
     {

@@ -20,7 +20,7 @@ export const podName = (n) => `${word(n)}-5f6d8c7b9d-${suffix(n * 7_919)}`;
 const imageName = (n) => `images.example.com/retail/${word(n)}:2.${n}.0`;
 
 /** @param {string} command @param {string} header @param {string[][]} rows */
-function table(command, header, rows) {
+export function table(command, header, rows) {
   const all = [header.split(','), ...rows];
   const widths = all[0].map((_, at) => all.reduce((widest, row) => Math.max(widest, row[at].length), 0) + 3);
   const line = (/** @type {string[]} */ row) => row.reduce((text, cell, at) => text + cell.padEnd(widths[at]), '').trimEnd();

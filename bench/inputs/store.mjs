@@ -1,6 +1,6 @@
 // Writes generated inputs to target/bench/inputs/. They are written again in every run, so they are never out of date.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -20,6 +20,13 @@ export function store(name, content) {
   rmSync(path, { recursive: true, force: true });
   if (typeof content === 'string') write(path, content);
   else for (const [inner, text] of content) write(join(path, inner), text);
+  return path;
+}
+
+/** Stores a text that is too long for one string. @param {string} name @param {Iterable<string>} pieces */
+export function storePieces(name, pieces) {
+  const path = store(name, '');
+  for (const piece of pieces) appendFileSync(path, piece);
   return path;
 }
 
