@@ -2,10 +2,4 @@
 
 use libfuzzer_sys::fuzz_target;
 
-// The prefix selects the parser for this format.
-fuzz_target!(|bytes: &[u8]| {
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        porthole_fuzz::text(&format!("{}{text}", "NAMESPACE   NAME   READY   STATUS   RESTARTS   AGE\n"));
-        porthole_fuzz::text(text);
-    }
-});
+fuzz_target!(|bytes: &[u8]| porthole_fuzz::below("NAMESPACE   NAME   READY   STATUS   RESTARTS   AGE\n", bytes));

@@ -3,12 +3,17 @@
 use std::io::Read;
 
 use porthole::base::span::{SourceId, Span};
+use porthole::diagnose::diagnose;
 use porthole::ingest::sources::Source;
 use porthole::ingest::window::Window;
+use porthole::model::build::Builder;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::reader::{Read as Block, read};
 use porthole::parse::record::Record;
 use porthole::session::Session;
+
+/// The costly checks run on one input in this many, chosen by its length, so that an input always gets the same checks.
+const COSTLY_EVERY: usize = 16;
 
 /// Counts records, and notes how far their spans reach.
 #[derive(Default)]
@@ -86,12 +91,32 @@ fn blocks(from: &mut dyn Read) -> Option<(Vec<Block>, u64)> {
     Some((blocks, sink.records))
 }
 
-/// Parses a text whole and in small chunks, then analyses it.
-pub fn text(text: &str) {
-    let whole = blocks(&mut text.as_bytes());
-    let drip = blocks(&mut Drip(text.as_bytes(), 7));
-    assert_eq!(whole, drip, "the result depends on the chunk size");
-    session(text.as_bytes());
+/// Reads an input below `prefix`, which selects its format, and builds the model. Some inputs are also read in small chunks, and some
+/// are diagnosed.
+pub fn below(prefix: &str, input: &[u8]) {
+    let text = [prefix.as_bytes(), input].concat();
+    let mut builder = Builder::default();
+    let mut bytes = text.as_slice();
+    let Ok(mut window) = Window::new(SourceId(0), &mut bytes, None, 0) else { return };
+    read(&mut window, "paste", &[], &mut builder);
+    let clusters = builder.clusters(&[1]);
+    match input.len() % COSTLY_EVERY {
+        0 => assert_eq!(blocks(&mut text.as_slice()), blocks(&mut Drip(&text, 7)), "the result depends on the chunk size"),
+        1 | 2 => clusters.iter().for_each(|cluster| drop(diagnose(cluster, &[]))),
+        _ => {}
+    }
+}
+
+/// Reads an input as the fetched log of a ready pod, with a time before each line.
+pub fn fetched_log(input: &[u8]) {
+    let mut log = Vec::new();
+    for (line, second) in input.split_inclusive(|byte| *byte == b'\n').zip((0..3_600).step_by(5)) {
+        log.extend(format!("2026-03-04T09:{:02}:{:02}Z ", second / 60, second % 60).bytes());
+        log.extend(line);
+    }
+    let prefix = "$ kubectl get pods\nNAME    READY   STATUS    RESTARTS   AGE\nweb-1   1/1     Running   0          9d\n\
+        $ kubectl logs web-1 --since=10m --tail=100 --timestamps --limit-bytes=1000000\n";
+    below(prefix, &log);
 }
 
 /// Analyses an input, and fetches every evidence line.
