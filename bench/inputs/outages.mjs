@@ -150,8 +150,12 @@ const withLogs = (lines, message) => (count, later) => {
 /** @param {number} line @param {number} status */
 const request = (line, status) => `10.42.0.9 - - [12/Nov/2026:12:59:00 +0000] "GET /${word(line)} HTTP/1.1" ${status} 157 "-" "curl/8.5.0"`;
 
+/** Fewer lines would be too few to show an outage. */
+const MIN_ACCESS_LINES = 20;
+
 /** @type {Kind['make']} */
-const longAccessLog = (count, later) => withLogs(count, (_, line) => request(line, line < count / 2 || later ? 200 : 503))(2, false);
+const longAccessLog = (count, later) =>
+  withLogs(Math.max(count, MIN_ACCESS_LINES), (_, line) => request(line, line < count / 2 || later ? 200 : 503))(2, false);
 
 /** @param {number} n @param {number} revision @param {boolean} isNewest */
 function replicaSet(n, revision, isNewest) {
