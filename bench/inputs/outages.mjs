@@ -234,7 +234,7 @@ export const OUTAGES = [
     expected: () => 'pool=gpu',
   },
   { name: 'pending-cpu', usual: 1_000, make: pendingJobs({}, 'Insufficient cpu'), expected: () => 'sched-insufficient' },
-  { name: 'live-services', usual: 1_000, make: liveServices, expected: () => 'svc-' },
+  { name: 'live-services', usual: 1_000, make: liveServices, expected: () => 'Service' },
   { name: 'reference-grants', usual: 300, make: referenceGrants, expected: () => 'ReferenceGrant' },
   { name: 'control-plane', usual: 7, make: controlPlane, expected: () => 'etcd' },
   { name: 'access-logs', usual: 100, make: withLogs(20, (_, line) => request(line, line < 8 ? 200 : 503)), expected: () => '503' },
