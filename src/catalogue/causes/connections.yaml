@@ -116,11 +116,11 @@
     - unless: [target_ready]
       confirmed_by: [not target_ready]
       cause:
-        - the server at {address|that address} is not running or not ready
-        - 位于 {address|该地址} 的服务器没有运行或未就绪
+        - the server is not running or not ready
+        - 服务器没有运行或未就绪
       fix:
-        - read the log of the server at {address|that address}, and fix it first so that it is running and ready
-        - 先查看位于 {address|该地址} 的服务器的日志并修复，使其运行并就绪
+        - read the server's log and fix it first
+        - 查看服务器的日志，先修复服务器
       check: kubectl get pods,svc,endpoints{all}
     - unless: [not in_cluster]
       cause:
@@ -180,8 +180,8 @@
         - 改用 IPv4 地址，或开通 IPv6 连接
     - unless: [target_ready]
       cause:
-        - '{address|the address} is out of date or its host is down'
-        - 所用的 {address|地址} 已过时，或其主机已停机
+        - the address is out of date or its host is down
+        - 所用的地址已过时，或其主机已停机
       fix:
         - correct the address or start the host
         - 更正地址，或启动该主机

@@ -13,8 +13,8 @@
         - the server is stuck or waiting for a dependency
         - 服务器卡住或在等待依赖
       fix:
-        - check the log of {address|the server} at that time, and fix what it is waiting for
-        - 查看 {address|服务器} 当时的日志，并修复它所等待的对象
+        - check the server's log at that time, and fix what it is waiting for
+        - 查看服务器当时的日志，并修复它所等待的对象
     - unless: [not target_ready]
       cause:
         - the request never appears in the server's log
