@@ -201,15 +201,15 @@
         - the image was never loaded into a minikube cluster
         - 镜像从未加载到 minikube 集群中
       fix:
-        - load it with `minikube image load`
-        - 用 `minikube image load` 加载该镜像
+        - load it with `minikube image load IMAGE`
+        - 用 `minikube image load IMAGE` 加载该镜像
     - unless: [not distribution=kind]
       cause:
         - the image was never loaded into a kind cluster
         - 镜像从未加载到 kind 集群中
       fix:
-        - load it with `kind load docker-image`
-        - 用 `kind load docker-image` 加载该镜像
+        - load it with `kind load docker-image IMAGE`
+        - 用 `kind load docker-image IMAGE` 加载该镜像
     - cause:
         - the image is in a registry
         - 镜像已在镜像仓库中
