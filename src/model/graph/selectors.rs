@@ -202,8 +202,11 @@ fn match_all<'a>(queries: &[&Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Memb
 /// revision, whose labels can differ.
 fn has_labelled_list(cluster: &Cluster, graph: &Graph, namespace: Option<&str>) -> bool {
     let (known, unknown): (Vec<&Pod>, Vec<&Pod>) = cluster.pods_in(namespace).partition(|pod| Member::Pod(pod).is_known(graph));
+    if known.is_empty() || unknown.is_empty() {
+        return false;
+    }
     let workloads: BTreeSet<_> = known.iter().map(|pod| pod.id.workload()).collect();
-    if known.is_empty() || unknown.is_empty() || unknown.iter().any(|pod| workloads.contains(&pod.id.workload())) {
+    if unknown.iter().any(|pod| workloads.contains(&pod.id.workload())) {
         return false;
     }
     let lists = cluster.scope.listings.iter().filter(|list| list.complete && list.kind == Kind::Pod);
