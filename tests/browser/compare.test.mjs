@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { openPage, paste } from './browser.mjs';
+import { addressBecomes, openPage, paste } from './browser.mjs';
 import { details, findings, language, linesCome, openLesson, part, texts } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -71,6 +71,7 @@ test('a later output is compared with the first: changes, evidence, both sides, 
   await part(page, /^etcd, 本应在此，列表中没有.*后来回来了$/).waitFor();
   assert.equal(await side(page, '之前').getAttribute('aria-pressed'), 'true');
   await language(page, 'English').click();
+  await addressBecomes(page, /\bl=en/);
   // A reload restores both sides and the selected one.
   await page.waitForFunction(() => Object.keys(sessionStorage).filter((it) => /^porthole \d+$/.test(it)).length === 2);
   await page.reload();
