@@ -60,13 +60,17 @@ function service(n, app = word(n)) {
   return live('v1', 'Service', word(n), { spec });
 }
 
-/** Each pod has a Job of its own, and there is a node for every four. @param {object} demands @param {string} reason @returns {Kind['make']} */
+/** @param {string} cpu */
+const requesting = (cpu) => ({ containers: [{ image: 'images.example.com/batch:2', name: 'app', resources: { requests: { cpu } } }] });
+
+/** Each pod has a Job of its own, and there is a node for every four. @param {(n: number) => object} demands @param {string} reason @returns {Kind['make']} */
 const pendingJobs = (demands, reason) => (count, later) => {
   const nodeCount = Math.ceil(count / 4);
   const message = `0/${nodeCount} nodes are available: ${nodeCount} ${reason}.`;
   const status = { conditions: [{ lastTransitionTime: ago(900), message, reason: 'Unschedulable', status: 'False', type: 'PodScheduled' }], phase: 'Pending' };
-  const spec = { containers: [{ image: 'images.example.com/batch:2', name: 'app', resources: { requests: { cpu: '3' } } }], ...demands };
-  const waiting = (/** @type {number} */ n) => live('v1', 'Pod', `${word(n)}-${suffix(n * 7_919)}`, { spec, status }, ownedBy('batch/v1', 'Job', word(n)));
+  const spec = (/** @type {number} */ n) => ({ ...requesting('3'), ...demands(n) });
+  const waiting = (/** @type {number} */ n) =>
+    live('v1', 'Pod', `${word(n)}-${suffix(n * 7_919)}`, { spec: spec(n), status }, ownedBy('batch/v1', 'Job', word(n)));
   return nodes(nodeCount) + list('pods', times(count - Number(later), waiting));
 };
 
@@ -230,10 +234,10 @@ export const OUTAGES = [
   {
     name: 'pending-labels',
     usual: 2_000,
-    make: pendingJobs({ nodeSelector: { pool: 'gpu' } }, "node(s) didn't match Pod's node affinity/selector"),
+    make: pendingJobs(() => ({ nodeSelector: { pool: 'gpu' } }), "node(s) didn't match Pod's node affinity/selector"),
     expected: () => 'pool=gpu',
   },
-  { name: 'pending-cpu', usual: 1_000, make: pendingJobs({}, 'Insufficient cpu'), expected: () => 'sched-insufficient' },
+  { name: 'pending-cpu', usual: 1_000, make: pendingJobs((n) => requesting(`${1_000 + (n >> 2)}m`), 'Insufficient cpu'), expected: () => 'sched-insufficient' },
   { name: 'live-services', usual: 1_000, make: liveServices, expected: () => 'Service' },
   { name: 'reference-grants', usual: 300, make: referenceGrants, expected: () => 'ReferenceGrant' },
   { name: 'control-plane', usual: 7, make: controlPlane, expected: () => 'etcd' },

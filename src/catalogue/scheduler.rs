@@ -195,9 +195,9 @@ fn reason(nodes: u32, words: &str) -> Reason<'_> {
 fn clause(text: &str) -> Option<(RefusalReason, Option<Detail>, Option<&str>)> {
     // The apostrophe of `didn't` varies between copies.
     let is_lead_in = |word: &&str| *word == "node(s)" || word.starts_with("didn") || word.parse::<u32>().is_ok();
-    let predicate = text.split_whitespace().take(MAX_CLAUSE_WORDS).skip_while(is_lead_in);
+    let predicate: Vec<&str> = text.split_whitespace().take(MAX_CLAUSE_WORDS).skip_while(is_lead_in).collect();
     CLAUSES.iter().find_map(|(beginning, what, detail)| {
-        let mut words = predicate.clone();
+        let mut words = predicate.iter().copied();
         let matches = beginning.split(' ').all(|expected| words.next().is_some_and(|word| word.starts_with(expected)));
         matches.then(|| (*what, *detail, words.next()))
     })

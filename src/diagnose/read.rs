@@ -20,6 +20,7 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::facts::Facts;
+use crate::diagnose::read::scheduler::Waiting;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::standing::requests::{Outage, outages};
 use crate::diagnose::read::standing::{Standing, Timeline};
@@ -65,6 +66,7 @@ pub(crate) struct Input<'a> {
     /// Sorted by their subjects.
     pub outages: Vec<Outage<'a>>,
     pub rollouts: Rollouts<'a>,
+    pub waiting: Waiting<'a>,
     /// The offsets, in any source, at which a message begins that something has replaced.
     places_over: OnceCell<BTreeSet<u32>>,
 }
@@ -98,7 +100,7 @@ impl<'a> Input<'a> {
         let (outages, rollouts) = (outages(cluster), Rollouts::new(cluster));
         standing::ready::weigh(cluster, &outages, &rollouts, &mut all);
         standing::complaints::reopen(cluster, &mut all);
-        Self { cluster, messages: all, outages, rollouts, places_over: OnceCell::new() }
+        Self { cluster, messages: all, outages, rollouts, waiting: Waiting::of_cluster(cluster), places_over: OnceCell::new() }
     }
 
     pub(crate) fn message(&self, at: usize) -> Option<&Message<'a>> {

@@ -17,6 +17,7 @@ use crate::model::log_fact::{LogFact, LogText};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::capacity::CapacityCache;
 use crate::model::statement::subject_of_log;
 
 const IDLE_PERCENT: u32 = 60;
@@ -43,6 +44,7 @@ pub(crate) struct Lookups {
     are_nodes_busy: OnceLock<Option<bool>>,
     has_dated_pod: OnceLock<bool>,
     egress_denials: OnceLock<BTreeMap<ObjectRef, String>>,
+    pub(super) capacity: CapacityCache,
 }
 
 /// A copy may be changed, so it builds its own indices.

@@ -1,5 +1,6 @@
 //! Questions about a cluster that the diagnosis, the pictures and what-if share. They return facts, never findings.
 
+pub(crate) mod capacity;
 pub(crate) mod demands;
 pub mod node_fit;
 pub mod pdb;

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
+pub use crate::diagnose::read::scheduler::Stuck;
+use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
 use crate::diagnose::texts::families_pending as texts;
 use crate::model::node::Node;
-use crate::model::query::demands::Demands;
-use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
-use crate::model::query::pods::pod_status;
+use crate::model::query::node_fit::{affinity, request, selected, selector, untolerated};
 use crate::model::query::storage::places_of_volumes;
-use crate::model::query::workload::{Group, groups, workload_of};
+use crate::model::query::workload::{Group, workload_of};
 
 /// What has to change for the pod to get a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,55 +40,19 @@ pub enum Verdict {
     Other,
 }
 
-/// Waiting pods of one workload.
-pub struct Stuck<'a> {
-    pub group: Group<'a>,
-    /// The pod that the scheduler names.
-    pub pod: &'a Pod,
-    /// The scheduler's reason for that pod.
-    pub refusal: Refusal<'a>,
-}
-
-/// Waiting pods with the same situation get the same verdict: the scheduler's words, and what they demand.
-pub type Situation<'a> = (&'a str, Demands<'a>);
-
 impl Verdict {
-    /// Whether the explanation follows from a [`Situation`] alone, and not from the pod's own volumes, ports or siblings.
+    /// Whether the explanation follows from a pod's situation alone, and not from the pod's own volumes, ports or siblings.
     fn is_of_situation(self) -> bool {
         matches!(self, Self::ExceedsLargest | Self::NotOffered | Self::Insufficient | Self::Taint | Self::Selector | Self::Unschedulable)
     }
 }
 
-impl<'a> Stuck<'a> {
-    fn situation(&self) -> Situation<'a> {
-        (self.refusal.words, Demands::of(self.pod))
-    }
-}
-
-/// All pods that wait for a node, by workload, with the scheduler's reason for one of them if the text has it.
-pub fn pending_groups(cluster: &Cluster) -> Vec<(Group<'_>, Option<(&Pod, Refusal<'_>)>)> {
-    let mut found = Vec::new();
-    for group in groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some())) {
-        let refused = std::iter::once(group.first).chain(group.rest.iter().copied()).find_map(|pod| Some((pod, refusal(pod)?)));
-        found.push((group, refused));
-    }
-    found
-}
-
-/// The pods of one verdict, by workload.
-pub fn pending_by_verdict(cluster: &Cluster, wanted: Verdict) -> Vec<Stuck<'_>> {
-    let refused = pending_groups(cluster).into_iter().filter_map(|(group, refused)| {
-        let (pod, refusal) = refused?;
-        Some(Stuck { group, pod, refusal })
-    });
-    with_verdict(cluster, refused, wanted)
-}
-
-fn with_verdict<'a>(cluster: &Cluster, waiting: impl Iterator<Item = Stuck<'a>>, wanted: Verdict) -> Vec<Stuck<'a>> {
-    let mut verdicts: BTreeMap<Situation<'a>, Verdict> = BTreeMap::new();
-    waiting
-        .filter(|stuck| *verdicts.entry(stuck.situation()).or_insert_with(|| verdict(cluster, stuck.pod, &stuck.refusal)) == wanted)
-        .collect()
+/// The refused pods of one verdict, by workload.
+pub fn with_verdict<'a>(cluster: &Cluster, waiting: &'a Waiting<'a>, wanted: Verdict) -> impl Iterator<Item = &'a Stuck<'a>> {
+    let mut verdicts: BTreeMap<usize, Verdict> = BTreeMap::new();
+    let mut verdict_of =
+        move |stuck: &Stuck<'_>| *verdicts.entry(stuck.situation).or_insert_with(|| verdict(cluster, stuck.pod, &stuck.refusal));
+    waiting.refused.iter().filter(move |stuck| verdict_of(stuck) == wanted)
 }
 
 /// Pods that only appear in the scheduler's events.
@@ -110,23 +73,24 @@ fn unlisted(input: &Input<'_>) -> Vec<Pod> {
 /// The findings of the rule for one verdict.
 pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
     let unlisted = unlisted(input);
-    let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
-    let all = pending_by_verdict(input, wanted).into_iter().chain(with_verdict(input, unlisted_stuck, wanted));
+    let unlisted = Waiting::new(unlisted.iter().map(Group::new).collect());
     // Each volume has its own place, so such pods wait for different reasons.
     let can_join = wanted != Verdict::Volume;
     let mut apart = Vec::new();
     let mut by_reason: BTreeMap<(Wording, Wording), Vec<Candidate>> = BTreeMap::new();
-    let mut explained: BTreeMap<Situation<'_>, Words> = BTreeMap::new();
-    for stuck in all {
-        let explain = || words(input, &stuck);
-        let words = if wanted.is_of_situation() { explained.entry(stuck.situation()).or_insert_with(explain).clone() } else { explain() };
-        let reason = (words.tail.clone(), words.fix.clone());
-        let found = finding(input, &stuck, words);
-        // Pods of the cluster's own services have effects of their own.
-        if can_join && found.is_alarm() && found.subject.namespace.as_deref() != Some("kube-system") {
-            by_reason.entry(reason).or_default().push(found);
-        } else {
-            apart.push(found);
+    for waiting in [&input.waiting, &unlisted] {
+        let mut explained: BTreeMap<usize, Words> = BTreeMap::new();
+        for stuck in with_verdict(input, waiting, wanted) {
+            let explain = || words(input, stuck);
+            let words = if wanted.is_of_situation() { explained.entry(stuck.situation).or_insert_with(explain).clone() } else { explain() };
+            let reason = (words.tail.clone(), words.fix.clone());
+            let found = finding(input, stuck, words);
+            // Pods of the cluster's own services have effects of their own.
+            if can_join && found.is_alarm() && found.subject.namespace.as_deref() != Some("kube-system") {
+                by_reason.entry(reason).or_default().push(found);
+            } else {
+                apart.push(found);
+            }
         }
     }
     by_reason.into_iter().flat_map(|((tail, _), group)| join_workloads(&tail, group)).chain(apart).collect()
@@ -222,9 +186,8 @@ fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {
 fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
     let resources = || refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource);
     let whole = refusal.of.is_some_and(|of| cluster.nodes.len() >= of as usize);
-    let largest = |resource: &str| cluster.nodes.values().map(|node| allocatable(node, resource)).max().flatten();
-    let shown = |node: &Node| node.fields.keys().any(|it| it.starts_with("status.allocatable."));
-    if whole && cluster.nodes.values().all(shown) {
+    let largest = |resource: &str| cluster.largest_node(resource).map(|(amount, _)| amount);
+    if whole && cluster.shows_all_allocatable() {
         if resources().any(|it| it.contains('/') && largest(it).unwrap_or(0) == 0) {
             return Verdict::NotOffered;
         }

@@ -1,10 +1,16 @@
 //! Why the scheduler found no node for a pod: its newest message about it.
 
+use std::collections::BTreeMap;
+
 use crate::base::span::Span;
 use crate::catalogue::scheduler::{self, Summary};
 pub(crate) use crate::catalogue::scheduler::{Reason, RefusalReason};
+use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
+use crate::model::query::demands::Demands;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, groups};
 
 /// The scheduler's last reason for a pod.
 #[derive(Clone, Debug)]
@@ -27,6 +33,50 @@ impl<'a> Refusal<'a> {
     /// The reason given for the nodes that came closest to fitting.
     pub fn closest(&self) -> RefusalReason {
         self.reasons.iter().map(|it| it.what).max().unwrap_or(RefusalReason::Other)
+    }
+}
+
+/// Waiting pods with the same situation get the same verdict: the scheduler's words, and what they demand.
+pub type Situation<'a> = (&'a str, Demands<'a>);
+
+/// Pods of one workload that the scheduler has refused.
+pub struct Stuck<'a> {
+    pub group: Group<'a>,
+    /// The pod that the scheduler names.
+    pub pod: &'a Pod,
+    /// The scheduler's reason for that pod.
+    pub refusal: Refusal<'a>,
+    /// The number of its [`Situation`] in its list.
+    pub situation: usize,
+}
+
+/// Pods that wait for a node, by workload.
+#[derive(Default)]
+pub struct Waiting<'a> {
+    pub refused: Vec<Stuck<'a>>,
+    /// Those for which the text has no reason from the scheduler.
+    pub unexplained: Vec<Group<'a>>,
+}
+
+impl<'a> Waiting<'a> {
+    pub fn of_cluster(cluster: &'a Cluster) -> Self {
+        Self::new(groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some())))
+    }
+
+    pub fn new(groups: Vec<Group<'a>>) -> Self {
+        let mut waiting = Self::default();
+        let mut situations: BTreeMap<Situation<'a>, usize> = BTreeMap::new();
+        for group in groups {
+            let mut pods = std::iter::once(group.first).chain(group.rest.iter().copied());
+            let Some((pod, refusal)) = pods.find_map(|pod| Some((pod, refusal(pod)?))) else {
+                waiting.unexplained.push(group);
+                continue;
+            };
+            let next = situations.len();
+            let situation = *situations.entry((refusal.words, Demands::of(pod))).or_insert(next);
+            waiting.refused.push(Stuck { group, pod, refusal, situation });
+        }
+        waiting
     }
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::families::pending::{Situation, blocking_cordons};
+use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::scheduler::refusal;
+use crate::diagnose::read::scheduler::{Situation, refusal};
 use crate::diagnose::texts::rules_node_cordoned as texts;
 use crate::model::node::Node;
 use crate::model::query::demands::Demands;

@@ -1,7 +1,7 @@
 //! A pod cannot be scheduled because its claim has no volume, or does not exist.
 
 use crate::catalogue::mention::mention;
-use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdict};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, with_verdict};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_unbound as texts;
 use crate::model::query::storage::{claims_of, pending_claims};
@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::WaitsForClaim],
     is_symptom: true,
     site: &[Site::Scheduler, Site::Storage],
-    check: |input| pending_by_verdict(input, Verdict::Claim).iter().map(|it| finding(input, it)).collect(),
+    check: |input| with_verdict(input, &input.waiting, Verdict::Claim).map(|it| finding(input, it)).collect(),
     ..Rule::DEFAULT
 };
 

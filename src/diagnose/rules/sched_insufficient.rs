@@ -5,7 +5,8 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_insufficient as texts;
 use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};
+use crate::model::query::capacity::Room;
+use crate::model::query::node_fit::request;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -73,14 +74,7 @@ fn full(tail: Wording, stuck: &Stuck<'_>) -> Words {
 fn room(cluster: &Cluster, stuck: &Stuck<'_>, resource: &str) -> Option<Wording> {
     let pod = stuck.pod;
     let want = request(pod, resource)?;
-    let mut best: Option<(i64, &str)> = None;
-    let mut total = 0;
-    for node in cluster.nodes.values().filter(|node| takes_pods(node) && untolerated(pod, node).is_empty()) {
-        let free = allocatable(node, resource)? - requested_on_node(cluster, &node.id.name, resource)?;
-        total += free.max(0);
-        best = best.max(Some((free, node.id.name.as_str())));
-    }
-    let (free, name) = best.filter(|(free, _)| *free < want)?;
+    let Room { free, node: name, total } = cluster.room_for(pod, resource).filter(|room| room.free < want)?;
     let (want_shown, free_shown, total_shown) =
         (format_quantity(resource, want), format_quantity(resource, free.max(0)), format_quantity(resource, total));
     Some(if total >= want {

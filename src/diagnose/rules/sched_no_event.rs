@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::families::pending::pending_groups;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_no_event as texts;
 use crate::model::query::pods::pod_line;
@@ -26,8 +25,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
-    for (group, _) in pending_groups(input).into_iter().filter(|(_, refusal)| refusal.is_none()) {
-        for pod in std::iter::once(group.first).chain(group.rest).filter(|pod| old(input, pod)) {
+    for group in &input.waiting.unexplained {
+        for pod in group.pods().filter(|pod| old(input, pod)) {
             by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
     }

@@ -5,7 +5,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_request_exceeds_largest_node as texts;
 use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::{allocatable, request};
+use crate::model::query::node_fit::request;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -18,14 +18,9 @@ pub(super) const RULE: Rule = Rule {
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let pod = stuck.pod;
-    let over = |resource: &&str| {
-        let largest = cluster.nodes.values().filter_map(|node| allocatable(node, resource)).max();
-        request(pod, resource).zip(largest).is_some_and(|(want, have)| want > have)
-    };
+    let over = |resource: &&str| request(pod, resource).zip(cluster.largest_node(resource)).is_some_and(|(want, (have, _))| want > have);
     let resource = stuck.refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource).find(over).unwrap_or_default();
-    let node = cluster.nodes.values().max_by_key(|node| allocatable(node, resource));
-    let have = node.and_then(|node| allocatable(node, resource)).unwrap_or(0);
-    let name = node.map_or("", |node| node.id.name.as_str());
+    let (have, name) = cluster.largest_node(resource).unwrap_or_default();
     let want = format_quantity(resource, request(pod, resource).unwrap_or(0));
     let have = format_quantity(resource, have);
     Words {
