@@ -13,6 +13,29 @@ pub(crate) fn is_printable(bytes: &[u8], allowed: u8) -> bool {
     words.iter().all(|word| at_once(u64::from_le_bytes(*word)) || one_by_one(word)) && one_by_one(rest)
 }
 
+/// The text without the spaces at its start, which make up half of indented JSON.
+pub(crate) fn skip_spaces(text: &str) -> &str {
+    let mut bytes = text.as_bytes();
+    while let Some((b"    ", rest)) = bytes.split_first_chunk() {
+        bytes = rest;
+    }
+    while let [b' ', rest @ ..] = bytes {
+        bytes = rest;
+    }
+    text.get(text.len() - bytes.len()..).unwrap_or_default()
+}
+
+/// [`str::trim_start`] for an indented line.
+pub(crate) fn trim_start(text: &str) -> &str {
+    skip_spaces(text).trim_start()
+}
+
+/// [`str::starts_with`] for one of many prefixes. The first byte rules out most without a call of `memcmp`.
+#[inline]
+pub(crate) fn starts_with(text: &str, prefix: &str) -> bool {
+    (prefix.is_empty() || text.as_bytes().first() == prefix.as_bytes().first()) && text.starts_with(prefix)
+}
+
 /// [`str::is_ascii`] for a long text.
 pub(crate) fn is_ascii(text: &str) -> bool {
     bytecount::num_chars(text.as_bytes()) == text.len()
@@ -45,8 +68,13 @@ mod tests {
 
     proptest! {
         #[test]
-        fn agrees_with_the_standard_library(text in "[a \r\n]{0,40}例?[a\r\n]{0,4}") {
+        fn agrees_with_the_standard_library(text in " {0,12}[a \r\n]{0,40}例?[a\r\n]{0,4}") {
             prop_assert!(lines(&text).eq(text.lines()));
+            prop_assert_eq!(skip_spaces(&text), text.trim_start_matches(' '));
+            prop_assert_eq!(trim_start(&text), text.trim_start());
+            for prefix in ["", "a", " a"] {
+                prop_assert_eq!(starts_with(&text, prefix), text.starts_with(prefix));
+            }
             prop_assert_eq!(is_ascii(&text), text.is_ascii());
         }
     }

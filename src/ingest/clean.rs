@@ -11,7 +11,7 @@ pub(crate) const CODE_INDENT: usize = 4;
 
 /// The number of spaces at the start of a line.
 pub(crate) fn indent(line: &str) -> usize {
-    line.len() - line.trim_start_matches(' ').len()
+    line.len() - scan::skip_spaces(line).len()
 }
 
 /// The cleaned line; `None` if nothing has to change, which is the common case.
@@ -44,9 +44,10 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
 
 /// Whether no step of cleaning would change a line. It allocates nothing, because every line of a large log passes here.
 fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
-    let bytes = line.as_bytes();
+    let text = scan::skip_spaces(line);
+    let bytes = text.as_bytes();
     let allowed = if frame.stops { b' ' } else { b'\t' };
-    let after = |at: usize| line.get(at + 1..).unwrap_or_default();
+    let after = |at: usize| text.get(at + 1..).unwrap_or_default();
     let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
     let has_markup = || {
         memchr3_iter(b'&', b'*', b'\\', bytes).any(|at| match bytes.get(at..).unwrap_or_default() {

@@ -9,7 +9,7 @@
 //! Logs have timestamps of their own, which must stay. So a prefix is removed only if a known output begins right after it and other
 //! lines have the same prefix.
 
-use memchr::memmem;
+use memchr::memmem::Finder;
 
 /// Beginnings of known outputs. GitHub and Azure mark the steps of a job with `##[`.
 const BEGINNINGS: [&str; 10] = [
@@ -46,7 +46,8 @@ impl LinePrefix {
             return Some(Self(DIFF_PREFIX.to_owned()));
         }
         // Narrow the list first: a text contains few of them, and each is searched for on every line.
-        let beginnings: Vec<&str> = BEGINNINGS.into_iter().filter(|it| memmem::find(text.as_bytes(), it.as_bytes()).is_some()).collect();
+        let finders = BEGINNINGS.into_iter().map(Finder::new);
+        let beginnings: Vec<Finder<'_>> = finders.filter(|finder| finder.find(text.as_bytes()).is_some()).collect();
         lines.iter().enumerate().find_map(|(at, line)| {
             let margin = Self::before_output(line, &beginnings).or_else(|| Self::before_json(line, lines.get(at + 1)?))?;
             let next = lines.get(at + 1).is_some_and(|next| margin.strip(next).is_some());
@@ -56,8 +57,8 @@ impl LinePrefix {
     }
 
     /// The text before a known output on a line.
-    fn before_output(line: &str, beginnings: &[&str]) -> Option<Self> {
-        let at = beginnings.iter().filter_map(|begin| line.find(begin)).min()?;
+    fn before_output(line: &str, beginnings: &[Finder<'_>]) -> Option<Self> {
+        let at = beginnings.iter().filter_map(|finder| finder.find(line.as_bytes())).min()?;
         let (margin, output) = line.split_at_checked(at)?;
         let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= MAX_PREFIX_LEN;
         // Framed tables also have these characters between their columns.

@@ -49,7 +49,7 @@ impl Payload {
         self.size() > squeeze::MAX_PAYLOAD_LEN
     }
 
-    fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         self.texts.iter().map(|it| it.name.len() + it.text.len()).sum()
     }
 

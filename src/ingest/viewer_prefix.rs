@@ -34,12 +34,12 @@ impl ViewerPrefix {
     pub fn detect(text: &str) -> Self {
         let mut before: Option<u64> = None;
         let (mut counted, mut all, mut quoted) = (0, 0, false);
-        let lines: Vec<&str> = scan::lines(text).filter(|line| !line.trim_start().is_empty()).collect();
+        let lines: Vec<&str> = scan::lines(text).filter(|line| !line.trim_end().is_empty()).collect();
         for line in lines.iter().take(SAMPLE) {
             let number = number(line).map(|(number, _)| number);
             counted += usize::from(number.is_some() && number == before.map(|it| it + 1));
             before = number;
-            quoted |= line.trim_start().starts_with("> ");
+            quoted |= scan::trim_start(line).starts_with("> ");
             all += 1;
         }
         // Each number follows the previous one, apart from lines that a terminal wrapped.
@@ -53,7 +53,7 @@ impl ViewerPrefix {
                 // Event rows of `describe` up to release 1.7 begin with numbers.
                 || line.trim_start().starts_with("FirstSeen\tLastSeen\t")
         };
-        let stops = lines.iter().any(stops);
+        let stops = memchr::memchr(b'\t', text.as_bytes()).is_some() && lines.iter().any(stops);
         let rows = html::has_table(text);
         let separated = lines.iter().find_map(|line| separated(line));
         let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
@@ -139,13 +139,13 @@ pub fn expanded(line: &str) -> String {
 }
 
 fn after_number(line: &str) -> Option<&str> {
-    let digits = line.trim_start();
+    let digits = scan::trim_start(line);
     Some(digits.trim_start_matches(|c: char| c.is_ascii_digit())).filter(|rest| rest.len() < digits.len() && !rest.trim().is_empty())
 }
 
 /// A number with the separator after it, and the rest: `   3  NAME`, `3: NAME`, `3|NAME`.
 fn number(line: &str) -> Option<(u64, &str)> {
-    let digits = line.trim_start();
+    let digits = scan::trim_start(line);
     let (number, rest) = digits.split_at_checked(digits.find(|c: char| !c.is_ascii_digit()).unwrap_or(digits.len()))?;
     let number = number.parse().ok()?;
     if rest.is_empty() {

@@ -12,6 +12,7 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::scan;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::excerpts::excerpt;
@@ -239,9 +240,11 @@ pub(super) fn is_prompt(line: &str) -> bool {
 
 /// A line without the ID of a container: only its runtime matters.
 fn short(line: &str) -> Cow<'_, str> {
-    let key = line.trim_start().trim_start_matches('"');
-    let place = line.find("://").filter(|_| key.starts_with("Container ID:") || key.starts_with("containerID"));
-    let Some((scheme, id)) = place.and_then(|at| line.split_at_checked(at + 3)) else { return line.into() };
+    let key = scan::trim_start(line).trim_start_matches('"');
+    if !key.starts_with("Container ID:") && !key.starts_with("containerID") {
+        return line.into();
+    }
+    let Some((scheme, id)) = line.find("://").and_then(|at| line.split_at_checked(at + 3)) else { return line.into() };
     // Keep the quote and comma after the ID.
     format!("{scheme}{}", id.trim_start_matches(|c: char| c.is_ascii_alphanumeric())).into()
 }

@@ -1,5 +1,6 @@
 //! Secrets that are recognised by their shape, in any context.
 
+use crate::base::scan;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::random::is_random;
 use crate::redact::url;
@@ -93,7 +94,7 @@ fn token(rest: &str) -> Option<(usize, Secret)> {
     if rest.starts_with(GZIP_IN_BASE64) {
         return Some((run(b"+/="), Secret::Data));
     }
-    if let Some((prefix, min_len)) = PREFIXES.iter().find(|(prefix, _)| rest.starts_with(prefix)) {
+    if let Some((prefix, min_len)) = PREFIXES.iter().find(|(prefix, _)| scan::starts_with(rest, prefix)) {
         let length = run(b".~");
         return (length >= prefix.len() + min_len).then_some((length, Secret::Token));
     }

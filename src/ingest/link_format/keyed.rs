@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::scan;
 use crate::ingest::link_format::number;
 
 /// Codes for a line's key: a new key, the key that followed the previous one last time, or `KNOWN` plus the key's index.
@@ -86,10 +87,11 @@ pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
 
 /// The length of a line's key: the indentation, plus the text through `: ` or a list dash.
 fn key(line: &str) -> usize {
-    let inside = line.trim_start_matches(' ');
+    let inside = scan::skip_spaces(line);
     let indent = line.len() - inside.len();
     let dash = if inside.starts_with("- ") { 2 } else { 0 };
-    let end = inside.find(": ").map(|at| at + 2).or_else(|| inside.ends_with(':').then_some(inside.len()));
+    let mut after_colons = memchr::memchr_iter(b':', inside.as_bytes()).map(|at| at + 1);
+    let end = after_colons.find(|at| matches!(inside.as_bytes().get(*at), None | Some(b' '))).map(|at| inside.len().min(at + 1));
     indent + end.unwrap_or(dash)
 }
 
@@ -97,18 +99,20 @@ fn key(line: &str) -> usize {
 #[derive(Default)]
 struct Keys<'a> {
     known: BTreeMap<&'a str, usize>,
+    in_order: Vec<&'a str>,
     after: Vec<Option<usize>>,
     last: Option<usize>,
 }
 
 impl<'a> Keys<'a> {
     fn find(&self, key: &str) -> Option<usize> {
-        self.known.get(key).copied()
+        self.expected().filter(|at| self.in_order.get(*at) == Some(&key)).or_else(|| self.known.get(key).copied())
     }
 
     fn add(&mut self, key: &'a str) {
         let at = self.known.len();
         self.known.insert(key, at);
+        self.in_order.push(key);
     }
 
     /// The key that followed the previous key last time.

@@ -1,5 +1,6 @@
 //! Encodes aligned tables column by column. Cells in a column are similar, and the padding can be recomputed.
 
+use crate::base::scan;
 use crate::ingest::link_format::number;
 
 /// The narrowest column of `kubectl get`, with its gap. Source: kubectl's `tabwriterMinWidth`.
@@ -94,6 +95,9 @@ fn pad(text: &mut String, spaces: usize) {
 
 /// The character positions at which columns start, after two or more spaces. `None` if the line is not a header.
 fn starts(header: &str) -> Option<Vec<usize>> {
+    if !scan::skip_spaces(header).contains("  ") {
+        return None;
+    }
     let mut starts = Vec::new();
     let mut spaces = 2;
     for (at, c) in header.chars().enumerate() {

@@ -1,5 +1,6 @@
 //! Serialises a payload so that similar text is adjacent and compresses well.
 
+use crate::base::scan;
 use crate::ingest::link_format::named::Named;
 use crate::ingest::link_format::{Payload, keyed, table};
 
@@ -17,13 +18,14 @@ pub fn weave(payload: &Payload, by_key: bool) -> Vec<u8> {
     for it in &payload.texts {
         word(&it.name, &mut out);
         let text = plain(&it.text);
-        let lines: Vec<&str> = text.lines().collect();
+        let lines: Vec<&str> = scan::lines(&text).collect();
         let (mut at, mut waiting) = (0, 0);
         while at < lines.len() {
-            let mut table = vec![TABLE];
+            let mut table = Vec::new();
             let taken = table::write(lines.get(at..).unwrap_or_default(), &mut table);
             if taken > 0 {
                 between(lines.get(waiting..at).unwrap_or_default(), by_key, &mut out);
+                out.push(TABLE);
                 out.append(&mut table);
                 waiting = at + taken;
             }
@@ -41,7 +43,7 @@ pub(super) fn as_lines(payload: &Payload) -> Vec<u8> {
     word(&payload.notes, &mut out);
     for it in &payload.texts {
         word(&it.name, &mut out);
-        between(&plain(&it.text).lines().collect::<Vec<_>>(), false, &mut out);
+        between(&scan::lines(&plain(&it.text)).collect::<Vec<_>>(), false, &mut out);
         out.push(END);
     }
     out
@@ -106,6 +108,9 @@ fn read_word(from: &mut &[u8]) -> Option<String> {
 
 /// Removes the marker bytes, which do not occur in real output.
 fn plain(text: &str) -> std::borrow::Cow<'_, str> {
-    let sign = |c: char| c <= '\u{2}';
-    if memchr::memchr3(END, TABLE, KEYED, text.as_bytes()).is_some() { text.replace(sign, "").into() } else { text.into() }
+    if memchr::memchr3(END, TABLE, KEYED, text.as_bytes()).is_some() {
+        text.replace([END, TABLE, KEYED].map(char::from), "").into()
+    } else {
+        text.into()
+    }
 }

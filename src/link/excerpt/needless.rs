@@ -1,5 +1,7 @@
 //! Fields of objects and descriptions that nothing uses. They are left out with everything below them.
 
+use crate::base::scan;
+
 /// Their keys in the API and in `kubectl describe`.
 const KEYS: &[&str] = &[
     "Host Port",
@@ -39,7 +41,7 @@ pub struct Needless {
 impl Needless {
     /// Whether the next line is to be kept.
     pub fn keeps(&mut self, line: &str) -> bool {
-        let text = line.trim_start();
+        let text = scan::trim_start(line);
         let indent = line.len() - text.len();
         if let Some(below) = self.below {
             // List items and the closing bracket have the indentation of their key.

@@ -1,9 +1,12 @@
 //! Splits lines into objects, to leave out those that a table row replaces.
 
+use crate::base::scan;
+
 /// The current object.
 #[derive(Default)]
 pub struct Objects {
-    lines: Vec<String>,
+    /// Each ends in a line feed.
+    lines: String,
     /// Indentation and first character of its first line; `None` between objects.
     open: Option<(usize, char)>,
     /// Whether a row replaces it.
@@ -15,7 +18,7 @@ pub struct Objects {
 impl Objects {
     /// Takes a line; `plain` if it names an object that a row replaces. Writes the lines of the previous object when a new one begins.
     pub fn push(&mut self, line: &str, plain: bool, out: &mut dyn FnMut(&str)) {
-        let text = line.trim_start();
+        let text = scan::trim_start(line);
         let place = (line.len() - text.len(), text.chars().next().unwrap_or_default());
         // An item of a list in JSON or YAML, or the name that begins a description.
         let begins = std::mem::take(&mut self.items) && self.open.is_none() && matches!(place.1, '{' | '-')
@@ -33,13 +36,13 @@ impl Objects {
             return out(line);
         }
         self.plain |= plain;
-        self.lines.push(line.to_owned());
+        self.lines.extend([line, "\n"]);
     }
 
     /// Ends the last object.
     pub fn finish(&mut self, out: &mut dyn FnMut(&str)) {
         if !std::mem::take(&mut self.plain) {
-            self.lines.iter().for_each(|line| out(line));
+            scan::lines(&self.lines).for_each(out);
         }
         self.lines.clear();
         self.open = None;

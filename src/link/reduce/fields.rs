@@ -1,5 +1,6 @@
 //! Splits YAML, indented JSON and descriptions into fields by their indentation alone.
 
+use crate::base::scan;
 use crate::link::reduce::Lines;
 
 /// A key with its value, or an item of a list.
@@ -39,7 +40,7 @@ impl Field {
     }
 
     fn key_and_value<'a>(&self, text: &[&'a str]) -> (&'a str, &'a str) {
-        let first = line(text, self.lines.start).trim();
+        let first = scan::skip_spaces(line(text, self.lines.start)).trim();
         match first.strip_prefix("- ") {
             Some(rest) if self.follows_dash => key_and_value(rest),
             Some(rest) => ("", unquoted(rest)),
@@ -99,7 +100,10 @@ fn split(text: &[&str], lines: Lines, column: usize, follows_dash: bool, parent:
 /// The value of the least indented `name` or `type` in an item.
 fn item_name<'a>(text: &[&'a str], lines: Lines) -> Option<&'a str> {
     let named = lines.map(|at| line(text, at)).filter_map(|it| {
-        let words = it.trim_start_matches([' ', '-']);
+        let words = scan::skip_spaces(it).trim_start_matches([' ', '-']);
+        if !words.trim_start_matches(['"', '\'']).starts_with(['n', 't']) {
+            return None;
+        }
         let (key, value) = key_and_value(words);
         matches!(key, "name" | "type").then_some((it.len() - words.len(), value))
     });
@@ -118,11 +122,11 @@ fn unquoted(words: &str) -> &str {
 }
 
 fn is_closing(line: &str) -> bool {
-    line.trim_start().starts_with(['}', ']'])
+    scan::trim_start(line).starts_with(['}', ']'])
 }
 
 fn indent(line: &str) -> usize {
-    line.len() - line.trim_start().len()
+    line.len() - scan::trim_start(line).len()
 }
 
 fn line<'a>(text: &[&'a str], at: usize) -> &'a str {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::scan;
 use crate::base::span::Span;
 use crate::ingest::command::find_tool;
 use crate::ingest::link_format::Payload;
@@ -61,7 +62,7 @@ impl<'a> Outline<'a> {
         let mut unmatched = 0;
         for text in &payload.texts {
             let start = outline.lines.len();
-            outline.lines.extend(text.text.lines());
+            outline.lines.extend(scan::lines(&text.text));
             outline.texts.push(start..outline.lines.len());
             let mut sources = report.sources.iter().zip(&mut outline.sources).enumerate().skip(unmatched);
             if let Some((at, (source, first))) = sources.find(|(_, (it, _))| it.name.ends_with(&text.name)) {
@@ -89,10 +90,6 @@ impl<'a> Outline<'a> {
                 None => self.outputs.push(Output { lines: command.unwrap_or(block.lines.start)..end, blocks: vec![block] }),
             }
         }
-    }
-
-    pub(super) fn bytes(&self) -> usize {
-        self.payload.texts.iter().map(|it| it.text.len()).sum()
     }
 
     /// The line at which a span of the report begins.

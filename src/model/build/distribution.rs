@@ -2,6 +2,7 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::order::SharedSort;
+use crate::base::scan;
 use crate::base::span::Span;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Placement, Role};
@@ -66,7 +67,7 @@ struct PodSign {
 }
 
 fn named(pod: &Pod, prefixes: &[&str]) -> bool {
-    prefixes.iter().any(|prefix| pod.id.name.starts_with(prefix))
+    prefixes.iter().any(|prefix| scan::starts_with(&pod.id.name, prefix))
 }
 
 const POD_SIGNS: &[PodSign] = &[

@@ -8,11 +8,11 @@ use crate::redact::arguments::Arguments;
 pub(super) fn mask(spec: &mut Spec) {
     let is_secret = spec.id.kind == Kind::Secret;
     for field in children_mut(&mut spec.root) {
-        let path = field.key.clone();
+        let mut path = field.key.clone();
         if is_secret && path == "data" {
             children_mut(field).iter_mut().for_each(secret_value);
         } else {
-            below(field, &path);
+            below(field, &mut path);
         }
     }
 }
@@ -32,9 +32,10 @@ fn secret_value(node: &mut Node) {
     }
 }
 
-/// `path` is that of the node, or the key by which its value is judged.
-fn below(node: &mut Node, path: &str) {
-    let name = node.get("name").and_then(Node::text).map(|name| redact::key_of_named_value(path, name));
+/// `path` is that of the node, or the key by which its value is judged. It is extended for each child, and then restored.
+fn below(node: &mut Node, path: &mut String) {
+    let length = path.len();
+    let mut name = node.get("value").and_then(|_| node.get("name")).and_then(Node::text).map(|name| redact::key_of_named_value(path, name));
     match &mut node.content {
         Content::Null => {}
         Content::Text(text) | Content::Plain(text) => {
@@ -44,8 +45,13 @@ fn below(node: &mut Node, path: &str) {
         }
         Content::Map(entries) => {
             for entry in entries {
-                let key = name.as_ref().filter(|_| entry.key == "value").cloned().unwrap_or_else(|| [path, ".", &entry.key].concat());
-                below(entry, &key);
+                if let Some(key) = name.as_mut().filter(|_| entry.key == "value") {
+                    below(entry, key);
+                } else {
+                    path.extend([".", &entry.key]);
+                    below(entry, path);
+                    path.truncate(length);
+                }
             }
         }
         Content::List(items) => {
@@ -55,7 +61,7 @@ fn below(node: &mut Node, path: &str) {
                 match item.text().map(|text| arguments.changed(path, text)) {
                     Some(Some(masked)) => item.content = Content::Text(masked),
                     Some(None) => {}
-                    None => below(item, &format!("{path}.{at}")),
+                    None => below(item, &mut format!("{path}.{at}")),
                 }
             }
         }
