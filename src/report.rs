@@ -1,19 +1,17 @@
 //! The result of an analysis, as the page and the terminal program show it.
 
 pub(crate) mod excerpt;
+pub(crate) mod outputs;
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Step;
-use crate::diagnose::glance::was_run_on_other_node;
 use crate::model::cluster::Cluster;
-use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;
 use crate::parse::skim::MAX_MISSES;
 use crate::parse::table::reading::NO_HEADER;
+use crate::report::outputs::Outputs;
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";
@@ -149,28 +147,7 @@ pub fn understood(sources: &[SourceReport]) -> bool {
 
 /// Whether one of these inputs was printed by this command, whatever the order of its words and what it was piped through.
 pub fn answered(sources: &[SourceReport], command: &str) -> bool {
-    let command = Command::parse(command);
-    let wanted = command.short_words();
-    sources.iter().flat_map(|source| &source.blocks).any(|block| match block.typed() {
-        Some(typed) => command.was_run_as(&typed),
-        // A description that was copied without its command still names what it describes.
-        None => wanted.get(1) == Some(&"describe") && wanted.iter().skip(3).any(|name| block.describes(name)),
-    })
-}
-
-/// Whether the inputs already contain everything that a step would print, on its node. A step that makes changes is never redundant.
-pub(crate) fn has_output_of(sources: &[SourceReport], diagnosis: &Diagnosis, step: &Step) -> bool {
-    step.safe && contains_output(sources, &step.command) && !was_run_on_other_node(diagnosis, step)
-}
-
-/// Whether a command was run, or its output is part of a broader one, such as a collection's list of all pods.
-pub(crate) fn is_redundant(sources: &[SourceReport], command: &str) -> bool {
-    answered(sources, command) || !command.is_empty() && contains_output(sources, command)
-}
-
-fn contains_output(sources: &[SourceReport], command: &str) -> bool {
-    let is_shown = |request: &Request<'_>| sources.iter().flat_map(|source| &source.blocks).any(|block| block.is_output_of(request));
-    Command::parse(command).requests().iter().all(is_shown)
+    Outputs::new(sources).was_run(command)
 }
 
 impl BlockReport {
@@ -178,39 +155,12 @@ impl BlockReport {
     pub(crate) fn may_have_lost_data(&self) -> bool {
         matches!(&*self.format, "describe" | "objects" | "table")
     }
-
-    fn typed(&self) -> Option<Command> {
-        self.whole.as_deref().or(self.command.as_deref()).map(Command::parse)
-    }
-
-    fn describes(&self, name: &str) -> bool {
-        self.format == "describe" && self.taken_for == description_of(name)
-    }
-
-    fn is_output_of(&self, request: &Request<'_>) -> bool {
-        // A description with an issue has lost its beginning.
-        if self.format == "describe" && !self.issues.is_empty() {
-            return false;
-        }
-        let Some(typed) = self.typed() else {
-            let is_own_kind = |kind: &String| self.resource.as_ref() == Some(kind);
-            return match request.arguments.as_slice() {
-                [_, verb, kind, name] if verb == "describe" => is_own_kind(kind) && self.describes(name),
-                [_, verb, kind] if verb == "get" && self.format == "table" => {
-                    let has_reach = |option: &(&str, &str)| matches!(option.0, "-A" | "-n") && self.namespace.as_deref() == Some("*");
-                    is_own_kind(kind) && request.options.iter().all(has_reach)
-                }
-                _ => false,
-            };
-        };
-        // A narrower request can succeed where a broader one was refused.
-        typed.requests().iter().any(|own| own.includes(request) && (self.format != "server-error" || request.includes(own)))
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::parse::describe::reading::description_of;
 
     fn typed(command: &str) -> Vec<SourceReport> {
         let block = BlockReport {

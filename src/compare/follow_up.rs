@@ -5,7 +5,8 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, asked_by, follow_up, steps_of};
 use crate::phrase;
-use crate::report::{ANSWER, Report, SourceReport, answered};
+use crate::report::outputs::Outputs;
+use crate::report::{ANSWER, Report, SourceReport};
 
 /// The state of the diagnosis across the pastes of one session.
 #[derive(Default)]
@@ -63,7 +64,8 @@ fn typed_answer(previous: &Diagnosis, sources: &[SourceReport], first_new: usize
     let source = SourceId(u32::try_from(first_new + at).ok()?);
     let (line, last) = block.lines;
     let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("your answer", "你的回答") };
-    let is_answered = |command: &str| answered(new, command);
+    let outputs = Outputs::new(new);
+    let is_answered = |command: &str| outputs.was_run(command);
     let (incident, _) = asked_by(previous, &is_answered)?;
     let is_own_no =
         |answer: &&Answer| answer.outcome == Outcome::Unseen && steps_of(previous, incident).any(|step| step.purpose == answer.was);

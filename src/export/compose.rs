@@ -30,7 +30,7 @@ use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::phrase;
 use crate::report::excerpt::{Totals, is_excerpt};
-use crate::report::{Report, has_output_of, stop_notices};
+use crate::report::{Report, stop_notices};
 
 /// Quoted lines for one finding of an incident.
 const MAX_QUOTES: usize = 6;
@@ -45,7 +45,7 @@ const MAX_LISTED: usize = 20;
 
 /// The whole report.
 pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
-    let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
+    let mut composer = Composer::with_inputs(lang, quote, &report.sources);
     composer.stop_notices();
     if report.understood() {
         composer.skim_notice();
@@ -299,7 +299,7 @@ impl Composer<'_> {
     /// The steps whose output is not in the text yet, each once.
     fn open_steps<'s>(&self, diagnosis: &Diagnosis, steps: impl Iterator<Item = &'s Step>) -> Vec<&'s Step> {
         let mut seen = BTreeSet::new();
-        steps.filter(|step| seen.insert((&step.place, &step.command)) && !has_output_of(self.inputs, diagnosis, step)).collect()
+        steps.filter(|step| seen.insert((&step.place, &step.command)) && !self.outputs.has_output_of(diagnosis, step)).collect()
     }
 
     fn commands<'a>(&mut self, steps: impl Iterator<Item = &'a Step>) {

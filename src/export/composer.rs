@@ -10,6 +10,7 @@ use crate::export::document::{Block, Quotation};
 use crate::export::line::Quote;
 use crate::phrase;
 use crate::report::SourceReport;
+use crate::report::outputs::Outputs;
 
 /// Longest quoted line: a wide table fits, a log line of JSON is shortened.
 pub(super) const MAX_QUOTED_CHARS: usize = 300;
@@ -21,13 +22,18 @@ pub(super) struct Composer<'a> {
     pub lang: Lang,
     pub quote: Quote<'a>,
     pub blocks: Vec<Block>,
-    /// The inputs, whose commands are not suggested again.
     pub inputs: &'a [SourceReport],
+    /// What the inputs contain, which is not suggested again.
+    pub outputs: Outputs<'a>,
 }
 
 impl<'a> Composer<'a> {
     pub fn new(lang: Lang, quote: Quote<'a>) -> Self {
-        Self { lang, quote, blocks: Vec::new(), inputs: &[] }
+        Self::with_inputs(lang, quote, &[])
+    }
+
+    pub fn with_inputs(lang: Lang, quote: Quote<'a>, inputs: &'a [SourceReport]) -> Self {
+        Self { lang, quote, blocks: Vec::new(), inputs, outputs: Outputs::new(inputs) }
     }
 
     pub fn translate(&self, phrase: &Phrase) -> String {

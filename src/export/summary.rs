@@ -9,7 +9,8 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::export::clean::printable;
 use crate::export::words;
-use crate::report::{Report, is_redundant, stop_notices};
+use crate::report::outputs::Outputs;
+use crate::report::{Report, stop_notices};
 use crate::{phrase, text};
 
 /// Longer lines are truncated.
@@ -49,7 +50,8 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     };
     let sentences = |phrases: &[Phrase]| plain(&phrases.iter().take(MAX_SENTENCES).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
     let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
-    let next = glance::next_steps(diagnosis, incident, &|command| is_redundant(&report.sources, command));
+    let outputs = Outputs::new(&report.sources);
+    let next = glance::next_steps(diagnosis, incident, &|command| outputs.is_redundant(command));
     let next = next.first().filter(|_| !glance::is_proved(diagnosis, incident)).map_or_else(
         || diagnosis.findings.get(incident.root).map(|it| plain_of_any_length(it.fix.get(lang))).unwrap_or_default(),
         |step| match &step.place {

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use memchr::memchr3;
 
 use crate::base::kind::is_foreign;
+use crate::base::scan;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::glance::next_steps;
@@ -18,7 +19,8 @@ use crate::link::reduce::fields::Field;
 use crate::link::reduce::outline::{Item, Outline};
 use crate::link::withheld::with_details_withheld;
 use crate::model::graph::State;
-use crate::report::{Report, is_redundant};
+use crate::report::Report;
+use crate::report::outputs::Outputs;
 
 /// Fields whose keys the user or a driver chooses.
 const FREE_MAPS: [&str; 5] = ["annotations", "parameters", "volumeattributes", "options", "mountoptions"];
@@ -71,7 +73,7 @@ fn is_custom(item: &Item, text: &[&str], has_kind: bool) -> bool {
 
 /// A quick test that every line passes which begins free text in an object of Kubernetes. Few fields have one, and the others are not split.
 fn may_begin_free_text(line: &&str) -> bool {
-    let words = line.trim_ascii_start().trim_start_matches(['-', ' ', '"', '\'']).as_bytes();
+    let words = scan::trim_start(line).trim_start_matches(['-', ' ', '"', '\'']).as_bytes();
     let has_key = |key: &&str| words.get(..key.len()).is_some_and(|start| start.eq_ignore_ascii_case(key.as_bytes()));
     FREE_MAPS.iter().chain(&PROGRAM_KEYS).any(has_key) || memchr3(b'|', b'>', b'\\', words).is_some()
 }
@@ -149,6 +151,7 @@ pub(super) fn unread_lines(report: &Report) -> usize {
 
 /// What a report shows, without line numbers.
 fn shown(report: &Report) -> Vec<String> {
+    let outputs = Outputs::new(&report.sources);
     let mut all = Vec::new();
     for (cluster, diagnosis) in report.clusters() {
         all.push(diagnosis.headline().title.en);
@@ -162,7 +165,7 @@ fn shown(report: &Report) -> Vec<String> {
         }
         for it in &diagnosis.incidents {
             all.extend([&it.hit, &it.still_works, &it.at_risk].into_iter().flatten().map(|it| it.en.clone()));
-            let next = next_steps(diagnosis, it, &|command| is_redundant(&report.sources, command));
+            let next = next_steps(diagnosis, it, &|command| outputs.is_redundant(command));
             all.extend(next.into_iter().map(|it| it.command.clone()));
         }
         all.extend(diagnosis.unexplained.iter().map(|it| format!("{} {}", it.count, it.message)));

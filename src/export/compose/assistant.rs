@@ -71,7 +71,7 @@ struct Piece {
 /// The text, of at most `size` characters.
 pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: usize) -> String {
     let quote = |span| source.proof(span);
-    let mut writer = Writer { composer: Composer { inputs: &report.sources, ..Composer::new(lang, &quote) }, pieces: Vec::new() };
+    let mut writer = Writer { composer: Composer::with_inputs(lang, &quote, &report.sources), pieces: Vec::new() };
     let diagnosis = &report.diagnosis;
     writer.composer.paragraph(&PREAMBLE.phrase());
     writer.end(Rank::Always, true);
@@ -102,7 +102,7 @@ pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: us
 /// One incident in full: its cause, proof, fix, effects and impact.
 pub fn incident_blocks(report: &Report, incident: usize, lang: Lang, source: &Source<'_>) -> Option<Vec<Block>> {
     let quote = |span| source.proof(span);
-    let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, &quote) };
+    let mut composer = Composer::with_inputs(lang, &quote, &report.sources);
     composer.incident(report.diagnosis.incidents.get(incident)?, &report.diagnosis);
     Some(composer.blocks)
 }

@@ -36,7 +36,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     if !report.understood() {
         return (compose(report, lang, quote), Phrase::default());
     }
-    let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
+    let mut page = Composer::with_inputs(lang, quote, &report.sources);
     let mut omitted = Omitted::default();
     page.stop_notices();
     page.skim_notice();

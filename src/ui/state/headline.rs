@@ -6,7 +6,8 @@ use crate::diagnose::finding::{Severity, Step};
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
-use crate::report::{ANSWER, SourceReport, answered, is_redundant};
+use crate::report::outputs::Outputs;
+use crate::report::{ANSWER, SourceReport, answered};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 
@@ -83,9 +84,9 @@ impl AppState {
     pub fn next_steps(&self) -> Vec<&Step> {
         let Some(summary) = self.analysis.as_ref().map(|it| &it.brief) else { return Vec::new() };
         let diagnosis = &*summary.diagnosis;
-        let done = |command: &str| {
-            is_redundant(&summary.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
-        };
+        let outputs = Outputs::new(&summary.sources);
+        let done =
+            |command: &str| outputs.is_redundant(command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command));
         if let Some((_, incident)) = self.shown_incident() {
             // A user who has confirmed the cause needs the fix, not more commands.
             let seen = |source: &&SourceReport| source.blocks.iter().any(|block| block.format == ANSWER && block.rows > 0);

@@ -1,0 +1,112 @@
+//! Finds out whether the inputs already contain what a command prints. An outage has thousands of both, so the outputs are indexed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::command::{Command, Request};
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::Step;
+use crate::diagnose::glance::was_run_on_other_node;
+use crate::parse::describe::reading::description_of;
+use crate::report::{BlockReport, SourceReport};
+
+#[derive(Default)]
+pub(crate) struct Outputs<'a> {
+    /// The blocks that show their command.
+    typed: Vec<(Command, &'a BlockReport)>,
+    /// Positions in `typed`, by each word of the command and by the arguments of each of its requests.
+    by_word: BTreeMap<String, Vec<usize>>,
+    by_arguments: BTreeMap<Vec<String>, Vec<usize>>,
+    /// The descriptions without a command, by what they were taken for.
+    descriptions: BTreeMap<&'a str, Vec<&'a BlockReport>>,
+    /// The kind of each table without a command, and whether it has all namespaces.
+    tables: BTreeSet<(&'a str, bool)>,
+}
+
+impl<'a> Outputs<'a> {
+    pub(crate) fn new(sources: &'a [SourceReport]) -> Self {
+        let mut outputs = Self::default();
+        for block in sources.iter().flat_map(|source| &source.blocks) {
+            if let Some(command) = block.whole.as_deref().or(block.command.as_deref()) {
+                outputs.add_typed(Command::parse(command), block);
+            } else if block.format == "describe" {
+                outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
+            } else if block.format == "table"
+                && let Some(kind) = &block.resource
+            {
+                outputs.tables.insert((kind, block.namespace.as_deref() == Some("*")));
+            }
+        }
+        outputs
+    }
+
+    fn add_typed(&mut self, command: Command, block: &'a BlockReport) {
+        for word in command.short_words() {
+            self.by_word.entry(word.to_owned()).or_default().push(self.typed.len());
+        }
+        for request in command.requests().into_iter().filter(|_| has_beginning(block)) {
+            self.by_arguments.entry(request.arguments).or_default().push(self.typed.len());
+        }
+        self.typed.push((command, block));
+    }
+
+    /// Whether they contain everything that a step would print, on its node. A step that makes changes is never redundant.
+    pub(crate) fn has_output_of(&self, diagnosis: &Diagnosis, step: &Step) -> bool {
+        step.safe && self.contains(&step.command) && !was_run_on_other_node(diagnosis, step)
+    }
+
+    /// Whether a command was run, or its output is part of a broader one, such as a collection's list of all pods.
+    pub(crate) fn is_redundant(&self, command: &str) -> bool {
+        self.was_run(command) || !command.is_empty() && self.contains(command)
+    }
+
+    pub(crate) fn was_run(&self, command: &str) -> bool {
+        let command = Command::parse(command);
+        let words = command.short_words();
+        let with_rarest_word = words.iter().map(|word| self.by_word.get(*word)).min_by_key(|places| places.map(Vec::len)).flatten();
+        if self.typed_at(with_rarest_word).any(|(typed, _)| command.was_run_as(typed)) {
+            return true;
+        }
+        // A description that was copied without its command still names what it describes.
+        words.get(1) == Some(&"describe") && words.iter().skip(3).any(|name| !self.descriptions_of(name).is_empty())
+    }
+
+    fn contains(&self, command: &str) -> bool {
+        Command::parse(command).requests().iter().all(|request| self.has_typed(request) || self.has_untyped(request))
+    }
+
+    fn has_typed(&self, request: &Request<'_>) -> bool {
+        // A broader request has the first of these arguments.
+        let beginnings = (1..=request.arguments.len()).filter_map(|count| request.arguments.get(..count));
+        beginnings.flat_map(|arguments| self.typed_at(self.by_arguments.get(arguments))).any(|(typed, block)| {
+            // A narrower request can succeed where a broader one was refused.
+            typed.requests().iter().any(|own| own.includes(request) && (block.format != "server-error" || request.includes(own)))
+        })
+    }
+
+    fn has_untyped(&self, request: &Request<'_>) -> bool {
+        match request.arguments.as_slice() {
+            [_, verb, kind, name] if verb == "describe" => {
+                self.descriptions_of(name).iter().any(|block| block.resource.as_ref() == Some(kind) && has_beginning(block))
+            }
+            [_, verb, kind] if verb == "get" => {
+                let only_selects_namespace = request.options.iter().all(|(name, _)| matches!(*name, "-A" | "-n"));
+                self.tables.contains(&(kind, true)) && only_selects_namespace
+                    || self.tables.contains(&(kind, false)) && request.options.is_empty()
+            }
+            _ => false,
+        }
+    }
+
+    fn typed_at(&self, places: Option<&Vec<usize>>) -> impl Iterator<Item = &(Command, &'a BlockReport)> {
+        places.into_iter().flatten().filter_map(|at| self.typed.get(*at))
+    }
+
+    fn descriptions_of(&self, name: &str) -> &[&'a BlockReport] {
+        self.descriptions.get(description_of(name).en.as_str()).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// A description with an issue has lost its beginning.
+fn has_beginning(block: &BlockReport) -> bool {
+    block.format != "describe" || block.issues.is_empty()
+}
