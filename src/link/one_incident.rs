@@ -13,7 +13,7 @@ use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::free_text::{free_text, proof_spans, unread_lines};
 use crate::link::reduce::outline::Outline;
-use crate::link::reduce::{Reducer, Unit};
+use crate::link::reduce::{Goal, Reducer, Unit};
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
 use crate::model::object_ref::ObjectRef;
@@ -57,6 +57,7 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     let all_outputs: Vec<usize> = (0..outline.outputs.len()).collect();
     reducer.marks.outputs.extend(&all_outputs);
     let all_but = |kept: &Unit| unrelated.iter().filter(|it| *it != kept).cloned().collect::<Vec<_>>();
+    reducer.pursue(Goal::Length);
     let is_marked = reducer.try_without(&unrelated)
         || second_namespace(&report.cluster, &groups, &involved)
             .and_then(|it| groups.get(&it))
@@ -66,8 +67,10 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
         reducer.marks.outputs.clear();
         reducer.drop_most(&unrelated);
     }
+    reducer.pursue(Goal::Privacy);
     reducer.drop_fields(free_text(&outline));
     reducer.shorten_commands();
+    reducer.pursue(Goal::Length);
     let is_enough = |payload: &Payload, it: &Report| sender.place_in(it) == Some(0) && fits_chat(payload);
     reducer.is_enough = &is_enough;
     if !is_marked {

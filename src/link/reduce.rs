@@ -22,12 +22,23 @@ pub(super) type Lines = Range<usize>;
 /// Lines that are left out together.
 pub(super) type Unit = Vec<Lines>;
 
-/// The bytes that may be analysed again: a few seconds in the page.
+/// The bytes that may be analysed again for one goal: a few seconds in the page.
 const BUDGET: usize = 120 << 20;
 /// What an analysis costs apart from its text, in bytes of the budget.
 const FIXED_COST: usize = 64 << 10;
+/// What the diagnosis of one failing object costs.
+const OBJECT_COST: usize = 16 << 10;
 /// A payload of any size gets this many attempts.
 const MIN_ATTEMPTS: usize = 4;
+
+/// Why parts are left out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// They may hold a secret, which is worth a longer wait.
+    Privacy,
+    /// They make the link longer. An incident with thousands of objects never gets a short one, so it gets few attempts.
+    Length,
+}
 
 pub(super) struct Reducer<'a> {
     outline: &'a Outline<'a>,
@@ -39,14 +50,43 @@ pub(super) struct Reducer<'a> {
     is_done: bool,
     dropped: Vec<bool>,
     pub marks: Marks,
-    budget: usize,
+    goal: Goal,
+    /// The bytes and the attempts that this goal has used.
+    spent: usize,
+    attempts: usize,
 }
 
 impl<'a> Reducer<'a> {
     pub(super) fn new(outline: &'a Outline<'a>, cited: BTreeSet<usize>, accepts: &'a dyn Fn(&Report) -> bool) -> Self {
-        let budget = BUDGET.max(MIN_ATTEMPTS * (outline.bytes() + FIXED_COST));
         let dropped = vec![false; outline.lines.len()];
-        Self { outline, cited, accepts, is_enough: &|_, _| false, is_done: false, dropped, marks: Marks::default(), budget }
+        Self {
+            outline,
+            cited,
+            accepts,
+            is_enough: &|_, _| false,
+            is_done: false,
+            dropped,
+            marks: Marks::default(),
+            goal: Goal::Privacy,
+            spent: 0,
+            attempts: 0,
+        }
+    }
+
+    /// Starts a new budget, so that attempts for a shorter link never leave none for free text.
+    pub(super) fn pursue(&mut self, goal: Goal) {
+        (self.goal, self.spent, self.attempts) = (goal, 0, 0);
+    }
+
+    fn has_budget(&self) -> bool {
+        self.spent < BUDGET || self.attempts < MIN_ATTEMPTS
+    }
+
+    fn charge(&mut self, payload: &Payload, report: &Report) {
+        let objects: usize = report.diagnosis.findings.iter().map(|finding| finding.objects().count()).sum();
+        let diagnosis = if self.goal == Goal::Length { FIXED_COST.max(objects.saturating_mul(OBJECT_COST)) } else { FIXED_COST };
+        self.spent = self.spent.saturating_add(diagnosis).saturating_add(payload.size());
+        self.attempts += 1;
     }
 
     pub(super) fn payload(&self) -> Payload {
@@ -63,7 +103,7 @@ impl<'a> Reducer<'a> {
 
     /// Whether the payload is acceptable without these units. If so, they stay out.
     pub(super) fn try_without(&mut self, units: &[Unit]) -> bool {
-        if self.budget == 0 {
+        if !self.has_budget() {
             return false;
         }
         let mut dropped = self.dropped.clone();
@@ -71,8 +111,8 @@ impl<'a> Reducer<'a> {
             dropped.get_mut(lines.clone()).unwrap_or_default().fill(true);
         }
         let payload = self.outline.render(&dropped, &self.marks);
-        self.budget = self.budget.saturating_sub(FIXED_COST + payload.texts.iter().map(|it| it.text.len()).sum::<usize>());
         let report = opened(&payload);
+        self.charge(&payload, &report);
         let is_accepted = (self.accepts)(&report);
         if is_accepted {
             self.dropped = dropped;
@@ -83,7 +123,7 @@ impl<'a> Reducer<'a> {
 
     /// Leaves out as many units as possible, the first ones first.
     pub(super) fn drop_most(&mut self, units: &[Unit]) {
-        if !units.is_empty() && !self.is_done && self.budget > 0 && !self.try_without(units) && units.len() > 1 {
+        if !units.is_empty() && !self.is_done && self.has_budget() && !self.try_without(units) && units.len() > 1 {
             let (first, second) = units.split_at(units.len() / 2);
             self.drop_most(first);
             self.drop_most(second);
@@ -92,7 +132,7 @@ impl<'a> Reducer<'a> {
 
     /// Leaves out fields, those with the same path together. Of a field that is needed, the fields inside it are tried next.
     pub(super) fn drop_fields(&mut self, mut fields: Vec<Field>) {
-        while !fields.is_empty() && !self.is_done && self.budget > 0 {
+        while !fields.is_empty() && !self.is_done && self.has_budget() {
             let mut by_path: BTreeMap<&str, Unit> = BTreeMap::new();
             for field in fields.iter().filter(|it| it.can_be_dropped() && self.is_kept(&it.lines) && !self.is_cited(&it.lines)) {
                 by_path.entry(&field.path).or_default().push(field.lines.clone());
@@ -118,7 +158,7 @@ impl<'a> Reducer<'a> {
             return;
         }
         *set(&mut self.marks) = before;
-        if items.len() > 1 && self.budget > 0 {
+        if items.len() > 1 && self.has_budget() {
             let (first, second) = items.split_at(items.len() / 2);
             self.mark_most(set, first);
             self.mark_most(set, second);
