@@ -15,6 +15,7 @@ pub(crate) mod order;
 #[cfg(feature = "web")]
 pub mod paint;
 pub(crate) mod paths;
+pub(crate) mod products;
 pub(crate) mod rules;
 pub(crate) mod selectors;
 pub mod spaces;

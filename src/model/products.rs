@@ -2,12 +2,15 @@
 
 use std::sync::OnceLock;
 
-use crate::base::order::{self, Map, Set};
+use crate::base::order::{self, Map};
 use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::model_products::*;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::products::may_be_known;
 
 static ROWS: &[Row] = include!(concat!(env!("OUT_DIR"), "/products.rs"));
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
@@ -39,8 +42,8 @@ struct Catalogue {
     prefixes: Map<&'static str, usize>,
     namespaces: Map<&'static str, usize>,
     images: Map<&'static str, usize>,
-    /// First bytes of the prefixes, which rule out most pods.
-    words: Set<u128>,
+    /// The prefixes by their first word, which rules out most pods. Each comes before those that it extends.
+    by_first_word: Map<u128, Vec<(&'static str, usize)>>,
 }
 
 fn catalogue() -> &'static Catalogue {
@@ -50,11 +53,14 @@ fn catalogue() -> &'static Catalogue {
             products.iter().enumerate().flat_map(|(at, product)| signs(product).iter().map(move |sign| (*sign, at))).collect()
         };
         let (prefixes, namespaces) = (index(|it| &it.prefixes), index(|it| &it.namespaces));
-        let words = order::set(prefixes.keys().map(|prefix| first_word(prefix)));
+        let mut by_first_word = Map::new();
+        for (prefix, at) in prefixes.iter().rev() {
+            by_first_word.slot(first_word(prefix), Vec::new).push((*prefix, *at));
+        }
         // The first product with a prefix wins.
         let running = products.iter().enumerate().rev().filter(|(_, it)| it.placement != Placement::Static);
         let images = running.flat_map(|(at, it)| it.images.iter().map(move |image| (*image, at))).collect();
-        Catalogue { ids: index(|it| std::slice::from_ref(&it.id)), prefixes, namespaces, images, words, products }
+        Catalogue { ids: index(|it| std::slice::from_ref(&it.id)), prefixes, namespaces, images, by_first_word, products }
     })
 }
 
@@ -73,13 +79,19 @@ pub fn by_prefix(prefix: &str) -> Option<&'static Product> {
     of(catalogue().prefixes.get(prefix))
 }
 
-/// Whether a pod's name may have one of the prefixes.
-pub fn may_be_known(name: &str) -> bool {
-    catalogue().words.contains(&first_word(name))
+/// The products whose prefix is this name, or is followed in it by a dash. The longest prefix comes first.
+pub(super) fn by_pod_name(name: &str) -> impl Iterator<Item = (&'static Product, &'static str)> {
+    let matches = |prefix: &str| matches!(name.as_bytes().get(prefix.len()), None | Some(b'-')) && name.starts_with(prefix);
+    prefixes_like(name).iter().filter(move |(prefix, _)| matches(prefix)).filter_map(|(prefix, at)| Some((of(Some(at))?, *prefix)))
+}
+
+/// The prefixes that have the first word of a name, with the positions of their products.
+pub(crate) fn prefixes_like(name: &str) -> &'static [(&'static str, usize)] {
+    catalogue().by_first_word.get(&first_word(name)).map_or(&[], Vec::as_slice)
 }
 
 fn first_word(name: &str) -> u128 {
-    order::beginning(name.split('-').next().unwrap_or_default())
+    order::beginning_of_bytes(name.as_bytes().split(|byte| *byte == b'-').next().unwrap_or_default())
 }
 
 /// The first product with that image whose pods are not static. Static ones do not count, because users run their own etcd and haproxy.

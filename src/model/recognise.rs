@@ -53,16 +53,7 @@ pub(crate) fn images_of(pod: &Pod) -> Vec<&str> {
 }
 
 fn by_name(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<Recognised> {
-    if !products::may_be_known(pod_name) {
-        return None;
-    }
-    // The prefix must be the whole name or be followed by a dash.
-    let dashes = pod_name.match_indices('-').map(|(at, _)| at);
-    let ends = std::iter::once(pod_name.len()).chain(dashes.rev());
-    let mut found = ends.filter_map(|end| {
-        let prefix = pod_name.get(..end)?;
-        Some((products::by_prefix(prefix)?, prefix))
-    });
+    let mut found = products::by_pod_name(pod_name);
     // If the namespace is unknown, `etcd-0` is a pod of an application's StatefulSet, not the member on a node called `0`.
     let ordinal = |prefix: &str| {
         let rest = pod_name.get(prefix.len() + 1..).unwrap_or_default();
