@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::SharedSort;
-use crate::base::strings::truncate;
+use crate::base::strings::{template_of, truncate};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Speaker;
@@ -17,8 +17,6 @@ use crate::model::statement::Carrier;
 const MAX_UNEXPLAINED: usize = 12;
 /// Longer messages do not fit a line.
 const MAX_MESSAGE_CHARS: usize = 160;
-/// Messages are compared by this many of their first words.
-const COMPARED_WORDS: usize = 12;
 
 /// Errors that differ only in numbers and generated names.
 pub(crate) struct ErrorGroup<'a> {
@@ -40,7 +38,7 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     // Every healthy program in a bundle logs some error now and then.
     let is_ordinary = |it: &Message<'_>| it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected();
     let mut groups =
-        by_shape(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it) && !it.statement.text.eq_ignore_ascii_case("false")));
+        by_template(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it) && !it.statement.text.eq_ignore_ascii_case("false")));
     groups.extend(continuing(ranked).map(|message| (message, message.statement.count)));
     // Without any other error, use a sentence in which the author reports a problem.
     if groups.is_empty() && !ranked.candidates.iter().any(|it| it.is_alarm()) {
@@ -63,7 +61,7 @@ pub(super) fn continuing<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'
 pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let is_error =
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
-    let mut groups = by_shape(unquoted(ranked).filter(|it| !it.is_open() && is_error(it)));
+    let mut groups = by_template(unquoted(ranked).filter(|it| !it.is_open() && is_error(it)));
     groups.order_by_key(|(it, count)| (Reverse(*count), it.statement.text));
     groups.into_iter().map(|(message, count)| ErrorGroup { message, count }).collect()
 }
@@ -75,13 +73,12 @@ fn unquoted<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'a Message<'a>
 }
 
 /// The clearest of the messages that differ only in numbers and generated names, with the count of all.
-fn by_shape<'a>(messages: impl Iterator<Item = &'a Message<'a>>) -> Vec<(&'a Message<'a>, u64)> {
+fn by_template<'a>(messages: impl Iterator<Item = &'a Message<'a>>) -> Vec<(&'a Message<'a>, u64)> {
     let clarity = |it: &Message<'_>| (it.statement.level, it.statement.count, it.statement.span);
     let mut groups = BTreeMap::new();
     for message in messages {
-        let words = message.statement.text.split_whitespace().take(COMPARED_WORDS);
-        let shape: Vec<&str> = words.map(|word| if word.bytes().any(|byte| byte.is_ascii_digit()) { "#" } else { word }).collect();
-        let (best, count): &mut (_, u64) = groups.entry((message.statement.reason, shape)).or_insert((message, 0));
+        let (best, count): &mut (_, u64) =
+            groups.entry((message.statement.reason, template_of(message.statement.text))).or_insert((message, 0));
         *count = count.saturating_add(message.statement.count);
         if clarity(message) > clarity(best) {
             *best = message;
