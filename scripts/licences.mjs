@@ -23,7 +23,7 @@ const TERMS =
 const TITLE = /^((the )?(MIT|ISC|zlib|BSD|UNICODE)\b.*licen[sc]e.*|COPYRIGHT AND PERMISSION NOTICE)$/i;
 
 for (const [what, there, how] of /** @type {const} */ ([
-  ['cargo-about', () => run('cargo', ['about', '--version']), 'cargo install --locked cargo-about'],
+  ['cargo-about', () => run('cargo', ['about', '--version']), 'cargo install --locked --features cli cargo-about'],
   ["the standard library's source", () => existsSync(library()), 'rustup component add rust-src'],
 ])) {
   if (there()) continue;
