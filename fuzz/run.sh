@@ -30,8 +30,9 @@ for target in "${targets[@]}"; do
     for format in tar tar.gz zip; do git archive -o "fuzz/corpus/archive/seed.$format" HEAD:tests/rules/crashloop fires-one.txt fires-init.txt; done
   fi
   echo "== $target"
+  # In a program of this size, ranking inputs by rare features and loop counts takes more time than running them.
   nice "fuzz/target/$host/debug/examples/$target" "fuzz/corpus/$target" "${seeds[@]}" \
-    -artifact_prefix="fuzz/artifacts/$target/" -max_total_time="$seconds" -max_len=2048 \
+    -artifact_prefix="fuzz/artifacts/$target/" -max_total_time="$seconds" -max_len=2048 -entropic=0 -use_counters=0 \
     -timeout=60 -rss_limit_mb=1024 -malloc_limit_mb=512 -print_funcs=0 -print_final_stats=1 || failed+=("$target")
 done
 if ((${#failed[@]} > 0)); then
