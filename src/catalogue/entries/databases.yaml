@@ -114,11 +114,11 @@
   en:
     title: 'the database user {user} does not exist or is not allowed to log in'
     why: Images create the initial user only on an empty volume. PostgreSQL clients default to the operating system user, such as root. MongoDB looks up the user in the authSource database.
-    fix: 'Correct the user name in the client, or create the user: CREATE ROLE … LOGIN in PostgreSQL, db.createUser in MongoDB. For "not permitted to log in", run ALTER ROLE … LOGIN.'
+    fix: 'Correct the user name in the client, or create the user. In PostgreSQL, run CREATE ROLE … LOGIN, or ALTER ROLE … LOGIN for "not permitted to log in". In MongoDB, run db.createUser.'
   zh:
     title: '数据库用户 {user} 不存在或不允许登录'
     why: 镜像只在初始化空卷时创建首个用户。PostgreSQL 客户端默认使用操作系统用户名（如 root）。MongoDB 在 authSource 指定的数据库中查找用户。
-    fix: 更正客户端的用户名，或创建该用户：PostgreSQL 用 CREATE ROLE … LOGIN，MongoDB 用 db.createUser。如果是“not permitted to log in”，执行 ALTER ROLE … LOGIN。
+    fix: 更正客户端的用户名，或创建该用户。PostgreSQL 用 CREATE ROLE … LOGIN，报“not permitted to log in”时用 ALTER ROLE … LOGIN。MongoDB 用 db.createUser。
   next:
     - kubectl describe {object}
   samples:
@@ -841,11 +841,11 @@
   en:
     title: the database cannot start because its data directory contains unexpected files
     why: Usually the directory contains only lost+found, which exists at the root of every new ext4 volume. Otherwise it holds an interrupted initialization or other data.
-    fix: 'For a new database, use a subdirectory: subPath in the volumeMount, PGDATA in PostgreSQL, or log.dirs in Kafka. Existing data must be moved there too. Check the files before deleting any.'
+    fix: 'For a new database, mount a subdirectory with subPath. In PostgreSQL, you can set PGDATA instead. In Kafka, you can set log.dirs instead. Existing data must be moved to the subdirectory too. Check the files before deleting any.'
   zh:
     title: 数据目录中有意料之外的文件，数据库无法启动
     why: 通常目录中只有 lost+found，每个新的 ext4 卷的根目录下都有它。否则是中断的初始化留下的文件或其他数据。
-    fix: 新数据库请使用子目录：volumeMount 的 subPath、PostgreSQL 的 PGDATA 或 Kafka 的 log.dirs。已有的数据也必须移到该子目录。删除任何文件之前先查看内容。
+    fix: 新数据库请用 subPath 挂载子目录。PostgreSQL 也可以改设 PGDATA。Kafka 也可以改设 log.dirs。已有的数据也必须移到该子目录。删除任何文件之前先查看内容。
   next:
     - kubectl describe {object}
   samples:
