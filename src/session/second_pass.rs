@@ -1,6 +1,7 @@
 //! Finds known messages that the formats have missed in a small paste: in a line that gave no statement, or wrapped over several lines.
 
 use crate::catalogue::level::Level;
+use crate::parse::formats::installer::is_failed_task;
 use std::collections::BTreeSet;
 
 use crate::base::span::{Seen, SourceId, Span};
@@ -80,9 +81,9 @@ impl Session {
     }
 }
 
-/// The formats read every line that is logged as an error, so they have left this one out on purpose.
+/// The formats read every failed task and every line that is logged as an error, so they have left this one out on purpose.
 fn was_dismissed(line: &str) -> bool {
-    line.starts_with("fatal: ") || log_line(line).is_some_and(|record| record.level >= Level::Error)
+    is_failed_task(line) || log_line(line).is_some_and(|record| record.level >= Level::Error)
 }
 
 /// Whether the next line can be the rest of a line: that one was full, and this one begins no record or row of its own.

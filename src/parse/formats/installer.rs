@@ -79,9 +79,14 @@ fn is_step(text: &str) -> bool {
     is_zone && (is_module && !has_failures || PASSED.iter().any(|word| rest.starts_with(word)) && rest.ends_with(']'))
 }
 
+/// Whether a line begins the result of a failed Ansible task.
+pub(crate) fn is_failed_task(line: &str) -> bool {
+    line.starts_with("fatal: [") || line.starts_with("failed: [")
+}
+
 /// The number of lines of a failed Ansible task that the playbook ignores.
 fn ignored_lines(look: Lookahead<'_>) -> Option<usize> {
-    if !whole_line(look, 0).starts_with("fatal: [") && !look.text(0).starts_with("failed: [") {
+    if !is_failed_task(whole_line(look, 0)) {
         return None;
     }
     let next = (1..look.len()).find(|at| !look.text(*at).starts_with([' ', '}']))?;
