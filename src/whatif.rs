@@ -9,7 +9,7 @@ mod drain;
 mod ends;
 mod evictions;
 pub mod failure;
-mod known;
+pub(crate) mod known;
 mod left;
 mod listed;
 mod loss;
@@ -188,8 +188,12 @@ pub fn clock(secs: u32) -> Phrase {
 
 /// Simulates the given failures happening at the same time.
 pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
-    let known = Known::new(cluster);
-    let situation = Situation::new(&known, failures);
+    course_in(&Known::new(cluster), failures)
+}
+
+/// [`course`] for one of several simulations in the same cluster.
+pub(crate) fn course_in(known: &Known<'_>, failures: &[Failure]) -> Course {
+    let situation = Situation::new(known, failures);
     let lost = loss::lost(&situation);
     let mut course = Course {
         failures: failures.to_vec(),
@@ -213,6 +217,6 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     loss::keeps(&situation, &lost, &mut course);
     course.moments.order_by_key(|it| (it.from, it.to));
     let steps = course.moments.iter_mut().map(|it| &mut it.run).chain([&mut course.ask]);
-    steps.for_each(|steps| fit_all(cluster, steps));
+    steps.for_each(|steps| fit_all(known.cluster, steps));
     course
 }

@@ -10,7 +10,8 @@ use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::failure::{is_stateful, workers};
 use crate::teach::lesson::questions::store::members;
 use crate::whatif::failure::{Failure, What};
-use crate::whatif::{Course, Fate, Moment, course};
+use crate::whatif::known::Known;
+use crate::whatif::{Course, Fate, Moment, course_in};
 
 /// Maximum number of nodes on which a drain is simulated.
 const MAX_DRAINED_NODES: usize = 20;
@@ -18,9 +19,14 @@ const MAX_DRAINED_NODES: usize = 20;
 /// Larger clusters take too long to simulate. Above this size, the node controller also slows evictions instead of stopping them.
 const MAX_NODES: usize = 50;
 
-fn after(input: &Input<'_>, what: What, nodes: &[&str]) -> Option<Course> {
+/// What the simulations of one question share; `None` if the cluster is too large.
+fn simulator<'a>(input: &Input<'a>) -> Option<Known<'a>> {
+    (input.cluster.nodes.len() <= MAX_NODES).then(|| Known::new(input.cluster))
+}
+
+fn after(known: &Known<'_>, what: What, nodes: &[&str]) -> Course {
     let failures: Vec<Failure> = nodes.iter().map(|it| Failure::new(what, it)).collect();
-    (input.cluster.nodes.len() <= MAX_NODES).then(|| course(input.cluster, &failures))
+    course_in(known, &failures)
 }
 
 /// Whether the API is still reachable and accepts writes.
@@ -37,7 +43,7 @@ pub fn still_sent(input: &Input<'_>) -> Option<Case> {
     let serving = |pod: &&Pod| pod.component.is_none() && replica_set(pod).is_some() && pod.is_ready() == Some(true);
     let known = workers(input).into_iter().filter_map(|node| Some((node, input.cluster.pods_on(&node.id.name).find(serving)?)));
     let (node, pod) = input.pick(known.collect())?;
-    let course = after(input, What::Power, &[&node.id.name])?;
+    let course = after(&simulator(input)?, What::Power, &[&node.id.name]);
     let left = course.moments.iter().find(|it| touches(it, pod, Fate::Out))?;
     // A cluster with a custom grace period may take longer.
     (can_change(&course) && left.from > 10 && left.to < 60).then_some(())?;
@@ -52,7 +58,8 @@ pub fn two_lost(input: &Input<'_>) -> Option<Case> {
     let [first, second, third] = *control_plane.as_slice() else { return None };
     let worker = input.pick(workers(input))?.id.name.as_str();
     let pairs = [(first, worker), (first, second), (second, third), (first, third)];
-    let holds = |(a, b): (&str, &str)| after(input, What::Power, &[a, b]).as_ref().is_some_and(can_change);
+    let known = simulator(input)?;
+    let holds = |(a, b): (&str, &str)| can_change(&after(&known, What::Power, &[a, b]));
     (holds((first, worker)) && !pairs.iter().skip(1).any(|it| holds(*it))).then_some(())?;
     let case = Case::new().with("a", first).with("b", worker).with("members", quorum.members).with("needed", quorum.needed);
     let case = pairs.into_iter().skip(1).fold(case, |case, (c, d)| case.or(vec![plain("c", c), plain("d", d)]));
@@ -66,13 +73,14 @@ pub fn takeover(input: &Input<'_>) -> Option<Case> {
     let usual =
         |pod: &&Pod| pod.flag("leader-elect").is_none_or(|it| it.value == "true") && pod.flag("leader-elect-lease-duration").is_none();
     (pods.len() > 1 && pods.iter().all(usual)).then_some(())?;
-    let moment = after(input, What::Scheduler, &[""])?.moments.into_iter().find(|it| it.from > 0)?;
+    let moment = after(&simulator(input)?, What::Scheduler, &[""]).moments.into_iter().find(|it| it.from > 0)?;
     let case = Case::new().with("n", pods.len()).with("secs", moment.from);
     Some(pods.iter().take(5).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name))))
 }
 
 /// Which pod holds up a drain?
 pub fn drain_waits(input: &Input<'_>) -> Option<Case> {
+    let known = simulator(input)?;
     let tried = input
         .cluster
         .nodes
@@ -80,7 +88,7 @@ pub fn drain_waits(input: &Input<'_>) -> Option<Case> {
         .filter(|node| node.status.as_ref().is_some_and(|it| it.value.starts_with("Ready")))
         .take(MAX_DRAINED_NODES);
     let held = tried.filter_map(|node| {
-        let course = after(input, What::Drain, &[&node.id.name])?;
+        let course = after(&known, What::Drain, &[&node.id.name]);
         let mut stuck = course.moments.iter().filter(|it| it.to == 0 && it.touched.iter().any(|(_, fate)| *fate == Fate::Stuck));
         let moment = stuck.next().filter(|it| it.touched.len() == 1)?;
         let pod = input.cluster.pods.get(&moment.touched.first()?.0)?;
@@ -112,7 +120,7 @@ pub fn most_lost(input: &Input<'_>) -> Option<Case> {
     let control_plane = nodes.values().filter(|it| it.is_control_plane());
     let order: Vec<&str> = workers.into_iter().chain(control_plane).map(|it| it.id.name.as_str()).collect();
     let lost = (3..order.len()).filter_map(|n| order.get(..n)).find(|lost| lost.len() * 100 >= nodes.len() * 55)?;
-    let course = after(input, What::Power, lost)?;
+    let course = after(&simulator(input)?, What::Power, lost);
     let moves = |it: &Moment| it.touched.iter().any(|(_, fate)| *fate == Fate::Replaced);
     let movable = lost.iter().flat_map(|it| input.cluster.pods_on(it)).find(|pod| pod.component.is_none() && replica_set(pod).is_some())?;
     let stays = course.moments.iter().any(|it| it.to < 100 && touches(it, movable, Fate::Stuck));
