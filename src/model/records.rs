@@ -11,6 +11,7 @@ use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::identity::runs_pods;
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::model::products::product;
 use crate::model::recognise::{base_name, images_of, recognise};
 
@@ -109,12 +110,16 @@ impl Cluster {
     /// The record of what a pod or a workload runs.
     pub(crate) fn record_of(&self, id: &ObjectRef) -> Option<&'static Record> {
         if let Some(pod) = self.pods.get(id) {
-            return of_recognised(pod.component.as_ref().map(|component| component.product.as_str()), &id.name, &images_of(pod));
+            return record_of_pod(pod);
         }
         let containers = self.graph.spec(id).and_then(|spec| spec.pod_spec()).map(|pod| pod.select("containers.*.image"));
         let images: Vec<&str> = containers.into_iter().flatten().filter_map(|image| image.text()).collect();
         if runs_pods(&id.kind) { record_named(id.namespace.as_deref(), &id.name, &images) } else { None }
     }
+}
+
+pub(crate) fn record_of_pod(pod: &Pod) -> Option<&'static Record> {
+    of_recognised(pod.component.as_ref().map(|component| component.product.as_str()), &pod.id.name, &images_of(pod))
 }
 
 /// The record for the name of a pod or a workload.

@@ -15,6 +15,7 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
+use crate::model::records::record_of_pod;
 use crate::model::spec::Form;
 use crate::phrase;
 
@@ -78,7 +79,10 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, count: Readiness)
     if pods.len() > MAX_PODS {
         pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));
     }
-    let record = pods.first().map(|pod| &pod.id).or(owners.first()).and_then(|id| report.cluster.record_of(id));
+    let record = match pods.first() {
+        Some(pod) => record_of_pod(pod),
+        None => owners.first().and_then(|id| report.cluster.record_of(id)),
+    };
     card.captions.extend(record.map(|record| Caption::Component(record.id.to_owned())));
     card.health = owners.iter().fold(card.health, |health, id| object_health(report, id, health));
     card.id = draft.listed.map_or(card.id, |it| PartId::Pod(it.id.clone()));
