@@ -12,6 +12,11 @@ use porthole::parse::reader::read;
 use porthole::parse::record::Record;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// The page's allocator.
+#[cfg(target_arch = "wasm32")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
 /// Counts what it is given.
 #[derive(Default)]
 struct Counter(u32);

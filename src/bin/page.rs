@@ -3,6 +3,7 @@
 use porthole::ui::app::Root;
 use porthole::ui::worker::panic_hook;
 
+/// A large cluster is millions of small values, for which the default allocator is slower.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
