@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::truncate;
+use crate::base::strings::{shorten, truncate};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::families::termination::shorten_message;
@@ -75,15 +75,21 @@ pub(crate) fn unknown_error<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option
 
 /// Quotes an error, and the first of those directly above it. Adds their lines to the proof.
 pub(crate) fn quote_error(cluster: &Cluster, error: &LogFact, proof: &mut Proof<Wording>) -> Wording {
-    let message = shorten_message(&error.message);
+    let message = with_both_ends(&error.message);
     let opening = cluster.provenance.series(error.span).and_then(|series| series.opening.as_ref());
     for line in opening.map(|first| first.span).into_iter().chain([error.last_span]) {
         proof.add(line, say!(note_log));
     }
     match opening {
-        Some(first) => say!(log_shows_both, first = shorten_message(&first.value), message),
+        Some(first) => say!(log_shows_both, first = with_both_ends(&first.value), message),
         None => say!(log_shows, message),
     }
+}
+
+/// An error cut to fit into a sentence. It loses its middle, because a wrapped error ends with its cause.
+fn with_both_ends(error: &str) -> String {
+    let start = shorten_message(error);
+    if start == error { start } else { shorten(error, start.len()) }
 }
 
 /// Entries for messages that replace a log that could not be fetched. They are not from the program.
@@ -129,4 +135,19 @@ pub fn log_proof(fact: &LogFact) -> Proof<Wording> {
 /// The note beside the line of a fact.
 pub fn log_note(fact: &LogFact) -> Wording {
     if fact.count > 1 { say!(last_such_log, n = fact.count) } else { Wording::Empty }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::with_both_ends;
+
+    #[test]
+    fn a_long_error_keeps_its_cause() {
+        for wrapper in ["call failed: ", "调用失败："] {
+            let error = |depth: usize| format!("upload: {}body too large", wrapper.repeat(depth));
+            assert_eq!(with_both_ends(&error(10)), error(10));
+            let short = with_both_ends(&error(100));
+            assert!(short.starts_with("upload: ") && short.ends_with("body too large") && short.chars().count() < 200, "{short}");
+        }
+    }
 }
