@@ -26,7 +26,9 @@ pub(super) type Unit = Vec<Lines>;
 const BUDGET: usize = 120 << 20;
 /// What an analysis costs apart from its text, in bytes of the budget.
 const FIXED_COST: usize = 64 << 10;
-/// What the diagnosis of one failing object costs.
+/// An incident of this many objects can still get a short link.
+const FREE_OBJECTS: usize = 100;
+/// What the diagnosis of each further object costs.
 const OBJECT_COST: usize = 16 << 10;
 /// A payload of any size gets this many attempts.
 const MIN_ATTEMPTS: usize = 4;
@@ -84,8 +86,8 @@ impl<'a> Reducer<'a> {
 
     fn charge(&mut self, payload: &Payload, report: &Report) {
         let objects: usize = report.diagnosis.findings.iter().map(|finding| finding.objects().count()).sum();
-        let diagnosis = if self.goal == Goal::Length { FIXED_COST.max(objects.saturating_mul(OBJECT_COST)) } else { FIXED_COST };
-        self.spent = self.spent.saturating_add(diagnosis).saturating_add(payload.size());
+        let charged = if self.goal == Goal::Length { objects.saturating_sub(FREE_OBJECTS) } else { 0 };
+        self.spent = self.spent.saturating_add(FIXED_COST + payload.size()).saturating_add(charged.saturating_mul(OBJECT_COST));
         self.attempts += 1;
     }
 
