@@ -35,7 +35,7 @@ fn secret_value(node: &mut Node) {
 /// `path` is that of the node, or the key by which its value is judged. It is extended for each child, and then restored.
 fn below(node: &mut Node, path: &mut String) {
     let length = path.len();
-    let mut name = node.get("value").and_then(|_| node.get("name")).and_then(Node::text).map(|name| redact::key_of_named_value(path, name));
+    let mut name = node.get("name").and_then(Node::text).map(|name| redact::key_of_named_value(path, name));
     match &mut node.content {
         Content::Null => {}
         Content::Text(text) | Content::Plain(text) => {
