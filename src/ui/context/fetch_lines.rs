@@ -10,7 +10,6 @@ use wasm_bindgen_futures::spawn_local;
 use crate::ui::context::App;
 use crate::ui::lines::ranges;
 use crate::ui::state::msg::Msg;
-use crate::ui::worker::fetch_details::scan_delay_ms;
 
 /// Number of ranges fetched between two renders.
 const BATCH_SIZE: usize = 64;
@@ -50,7 +49,7 @@ impl LineFetcher {
         }
         if idle && !wanted.queued.is_empty() {
             let (fetcher, app) = (self.clone(), app.clone());
-            Timeout::new(scan_delay_ms(&app.state), move || spawn_local(fetcher.fetch(app, run))).forget();
+            Timeout::new(0, move || spawn_local(fetcher.fetch(app, run))).forget();
         }
     }
 

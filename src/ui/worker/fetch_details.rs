@@ -2,33 +2,19 @@
 
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::ui::context::App;
 use crate::ui::diagram::sheet::Sheet;
-use crate::ui::state::AppState;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::on_demand::{Answers, Queries};
 use crate::ui::worker::client::Client;
 use crate::ui::worker::fault::Fault;
 
-/// Input size from which a layout or a scan takes long enough to notice.
-const LARGE_INPUT_BYTES: u64 = 2_000_000;
-/// Long enough to render the first answer and measure the room for its diagram.
-const MEASURING_MS: u32 = 600;
-
-fn has_large_input(state: &AppState) -> bool {
-    state.inputs.iter().map(|input| input.bytes).sum::<u64>() >= LARGE_INPUT_BYTES
-}
-
-/// The first request for lines or secrets makes the worker scan the whole input, so it lets the request for the diagram go first.
-pub(crate) fn scan_delay_ms(state: &AppState) -> u32 {
-    let is_measuring = state.room.is_none() && state.view.picture() == Some(Picture::Architecture);
-    if is_measuring && has_large_input(state) { MEASURING_MS } else { 0 }
-}
+/// Input size from which laying out a view takes long enough to notice.
+const MIN_BYTES_TO_PREPARE: u64 = 2_000_000;
 
 /// Queries the worker whenever the selection or the view needs details that have not been fetched yet.
 #[hook]
@@ -51,7 +37,7 @@ pub fn use_answers(app: &App) {
 /// Lays out the nodes of a large cluster once the architecture is shown.
 #[hook]
 pub(crate) fn use_prepared_views(app: &App) {
-    let is_large = has_large_input(&app.state);
+    let is_large = app.state.inputs.iter().map(|it| it.bytes).sum::<u64>() >= MIN_BYTES_TO_PREPARE;
     let app = app.clone();
     use_effect_with(app.answerable_run().filter(|_| is_large && app.state.told.diagram.is_some()), move |run| {
         if let Some(run) = *run {
@@ -75,16 +61,15 @@ pub(crate) fn use_prepared_views(app: &App) {
 pub fn use_secrets(app: &App) {
     let app = app.clone();
     use_effect_with(app.state.analysis.as_ref().map(|it| it.run), move |run| {
-        let timer = run.map(|run| Timeout::new(scan_delay_ms(&app.state), move || spawn_local(fetch_secrets(app, run))));
-        move || drop(timer)
+        if let Some(run) = *run {
+            spawn_local(async move {
+                // A failed worker is reported by the other requests.
+                if let Ok(secrets) = app.services.client.secrets().await {
+                    app.send(Msg::Secrets(run, secrets));
+                }
+            });
+        }
     });
-}
-
-async fn fetch_secrets(app: App, run: u32) {
-    // A failed worker is reported by the other requests.
-    if let Ok(secrets) = app.services.client.secrets().await {
-        app.send(Msg::Secrets(run, secrets));
-    }
 }
 
 /// Fetches the answers to all queries in `wanted`.
