@@ -63,6 +63,9 @@ function service(n, app = word(n)) {
 /** @param {string} cpu */
 const requesting = (cpu) => ({ containers: [{ image: 'images.example.com/batch:2', name: 'app', resources: { requests: { cpu } } }] });
 
+/** @param {string} name */
+const onHost = (name) => ({ nodeSelector: { 'kubernetes.io/hostname': name } });
+
 /** Each pod has a Job of its own, and there is a node for every four. @param {(n: number) => object} demands @param {string} reason @returns {Kind['make']} */
 const pendingJobs = (demands, reason) => (count, later) => {
   const nodeCount = Math.ceil(count / 4);
@@ -237,6 +240,13 @@ export const OUTAGES = [
     make: pendingJobs(() => ({ nodeSelector: { pool: 'gpu' } }), "node(s) didn't match Pod's node affinity/selector"),
     expected: () => 'pool=gpu',
   },
+  {
+    name: 'pending-hosts',
+    usual: 1_000,
+    make: pendingJobs((n) => onHost(`former-${n >> 2}`), "node(s) didn't match Pod's node affinity/selector"),
+    expected: () => 'hostname=former-0',
+  },
+  { name: 'pending-pinned', usual: 1_000, make: pendingJobs((n) => onHost(`worker-${n >> 2}`), 'Insufficient cpu'), expected: () => 'sched-insufficient' },
   { name: 'pending-cpu', usual: 1_000, make: pendingJobs((n) => requesting(`${1_000 + (n >> 2)}m`), 'Insufficient cpu'), expected: () => 'sched-insufficient' },
   { name: 'live-services', usual: 1_000, make: liveServices, expected: () => 'Service' },
   { name: 'reference-grants', usual: 300, make: referenceGrants, expected: () => 'ReferenceGrant' },

@@ -27,6 +27,7 @@ use crate::diagnose::read::standing::{Standing, Timeline};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
+use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
 use crate::model::rollout::Rollouts;
 use crate::model::statement::{Carrier, Statement, statements};
@@ -67,6 +68,8 @@ pub(crate) struct Input<'a> {
     pub outages: Vec<Outage<'a>>,
     pub rollouts: Rollouts<'a>,
     pub waiting: Waiting<'a>,
+    /// Waiting pods that only the scheduler's events show.
+    pub unlisted_waiting: OnceCell<Vec<Pod>>,
     /// The offsets, in any source, at which a message begins that something has replaced.
     places_over: OnceCell<BTreeSet<u32>>,
 }
@@ -100,7 +103,15 @@ impl<'a> Input<'a> {
         let (outages, rollouts) = (outages(cluster), Rollouts::new(cluster));
         standing::ready::weigh(cluster, &outages, &rollouts, &mut all);
         standing::complaints::reopen(cluster, &mut all);
-        Self { cluster, messages: all, outages, rollouts, waiting: Waiting::of_cluster(cluster), places_over: OnceCell::new() }
+        Self {
+            cluster,
+            messages: all,
+            outages,
+            rollouts,
+            waiting: Waiting::of_cluster(cluster),
+            unlisted_waiting: OnceCell::new(),
+            places_over: OnceCell::new(),
+        }
     }
 
     pub(crate) fn message(&self, at: usize) -> Option<&Message<'a>> {

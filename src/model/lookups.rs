@@ -18,6 +18,7 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::capacity::CapacityCache;
+use crate::model::query::labels::LabelCache;
 use crate::model::statement::subject_of_log;
 
 const IDLE_PERCENT: u32 = 60;
@@ -45,6 +46,7 @@ pub(crate) struct Lookups {
     has_dated_pod: OnceLock<bool>,
     egress_denials: OnceLock<BTreeMap<ObjectRef, String>>,
     pub(super) capacity: CapacityCache,
+    pub(super) labels: LabelCache,
 }
 
 /// A copy may be changed, so it builds its own indices.

@@ -2,6 +2,8 @@
 
 pub(crate) mod capacity;
 pub(crate) mod demands;
+pub(crate) mod labels;
+pub(crate) mod node_choice;
 pub mod node_fit;
 pub mod pdb;
 pub mod pods;

@@ -3,7 +3,8 @@
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
 use crate::model::pod::Pod;
-use crate::model::query::node_fit::{selected, untolerated};
+use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::node_fit::untolerated;
 use crate::phrase;
 use crate::whatif::Course;
 use crate::whatif::known::{Known, Spot};
@@ -126,13 +127,14 @@ impl<'a> Room<'a> {
         let asks = RESOURCES.map(|it| requested(cluster, pod, it));
         let others = extended(pod);
         let mounts = Mounts::new(cluster, pod);
+        let choice = NodeChoice::of(pod);
         let rules = known.neighbours.rules(pod, &self.moved, &|name| self.spots.iter().any(|it| it.name == name));
         let mut why = Why::NoNode;
         let mut best: Option<&Spot<'a>> = None;
         for spot in &self.spots {
             let obstacle = if self.is_tainted(pod, spot) {
                 Some(Why::Taints)
-            } else if spot.node.is_some_and(|node| selected(pod, node) == Some(false)) {
+            } else if spot.node.is_some_and(|node| choice.matches(node) == Some(false)) {
                 Some(Why::Labels)
             } else if !mounts.may_attach(spot.node) {
                 Some(Why::Volume)

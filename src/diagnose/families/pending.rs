@@ -3,42 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::diagnose::prelude::*;
-pub use crate::diagnose::read::scheduler::Stuck;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
+pub use crate::diagnose::read::scheduler::{Stuck, Verdict};
 use crate::diagnose::texts::families_pending as texts;
 use crate::model::node::Node;
-use crate::model::query::node_fit::{affinity, request, selected, selector, untolerated};
+use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::node_fit::{request, untolerated};
 use crate::model::query::storage::places_of_volumes;
 use crate::model::query::workload::{Group, workload_of};
-
-/// What has to change for the pod to get a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    /// The pod requests more than the largest node has.
-    ExceedsLargest,
-    /// No node offers the resource at all.
-    NotOffered,
-    /// The nodes are too full.
-    Insufficient,
-    /// The nodes have taints that the pod does not tolerate.
-    Taint,
-    /// Node selector or node affinity.
-    Selector,
-    /// A host port is in use.
-    Ports,
-    /// A volume that is bound to other nodes.
-    Volume,
-    /// Topology spread constraints, or affinity to other pods.
-    Together,
-    /// Anti-affinity.
-    Apart,
-    /// The pod's claim is unbound or missing.
-    Claim,
-    /// All nodes are cordoned or not ready.
-    Unschedulable,
-    /// Unknown.
-    Other,
-}
 
 impl Verdict {
     /// Whether the explanation follows from a pod's situation alone, and not from the pod's own volumes, ports or siblings.
@@ -49,10 +21,14 @@ impl Verdict {
 
 /// The refused pods of one verdict, by workload.
 pub fn with_verdict<'a>(cluster: &Cluster, waiting: &'a Waiting<'a>, wanted: Verdict) -> impl Iterator<Item = &'a Stuck<'a>> {
-    let mut verdicts: BTreeMap<usize, Verdict> = BTreeMap::new();
-    let mut verdict_of =
-        move |stuck: &Stuck<'_>| *verdicts.entry(stuck.situation).or_insert_with(|| verdict(cluster, stuck.pod, &stuck.refusal));
-    waiting.refused.iter().filter(move |stuck| verdict_of(stuck) == wanted)
+    let verdicts = waiting.verdicts.get_or_init(|| {
+        let mut verdicts = BTreeMap::new();
+        for stuck in &waiting.refused {
+            verdicts.entry(stuck.situation).or_insert_with(|| verdict(cluster, stuck.pod, &stuck.refusal));
+        }
+        verdicts
+    });
+    waiting.refused.iter().filter(move |stuck| verdicts.get(&stuck.situation) == Some(&wanted))
 }
 
 /// Pods that only appear in the scheduler's events.
@@ -72,7 +48,7 @@ fn unlisted(input: &Input<'_>) -> Vec<Pod> {
 
 /// The findings of the rule for one verdict.
 pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
-    let unlisted = unlisted(input);
+    let unlisted = input.unlisted_waiting.get_or_init(|| unlisted(input));
     let unlisted = Waiting::new(unlisted.iter().map(Group::new).collect());
     // Each volume has its own place, so such pods wait for different reasons.
     let can_join = wanted != Verdict::Volume;
@@ -137,10 +113,11 @@ fn verdict(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
 
 /// The cordoned nodes that have the labels that the pod requires, and no other taint that keeps it away.
 pub fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Vec<&'a Node> {
-    if !refusal.reasons.iter().any(Reason::is_cordon) || selector(pod).is_empty() && affinity(pod).is_empty() {
+    let choice = NodeChoice::of(pod);
+    if !refusal.reasons.iter().any(Reason::is_cordon) || choice.is_empty() {
         return Vec::new();
     }
-    let matching = || cluster.nodes.values().filter(|node| selected(pod, node) == Some(true));
+    let matching = || choice.nodes(cluster);
     // A control-plane node is often kept cordoned. If a worker has the labels too, its taint is the reason.
     let has_tainted_worker = matching().any(|node| !node.is_control_plane() && !node.is_cordoned() && !untolerated(pod, node).is_empty());
     matching().filter(|node| is_only_cordoned(pod, node) && !(has_tainted_worker && node.is_control_plane())).collect()
@@ -161,7 +138,8 @@ fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bo
 /// is the last choice.
 pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
     let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
-    let fits = |node: &Node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false);
+    let choice = NodeChoice::of(pod);
+    let fits = move |node: &Node| is_only_cordoned(pod, node) && choice.matches(node) != Some(false);
     let mut homes = None;
     let needs_control_plane = match verdict(cluster, pod, &refusal) {
         Verdict::Unschedulable => !cluster.nodes.values().any(|node| !node.is_control_plane() && fits(node)),
@@ -179,8 +157,8 @@ pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&
 }
 
 fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {
-    let asks = !selector(pod).is_empty() || !affinity(pod).is_empty();
-    asks && cluster.nodes.values().any(|node| selected(pod, node) == Some(true) && !untolerated(pod, node).is_empty())
+    let choice = NodeChoice::of(pod);
+    !choice.is_empty() && choice.nodes(cluster).any(|node| !untolerated(pod, node).is_empty())
 }
 
 fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
@@ -301,8 +279,9 @@ pub(crate) fn waits_for_lost_node<'a>(cluster: &Cluster, pod: &'a Pod) -> Option
     let is_of_outage = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
     let is_named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(is_of_outage)
         || refusal.of_kind(RefusalReason::Unschedulable).next().is_some();
+    let choice = NodeChoice::of(pod);
     Some(move |node: &Node| {
         let is_shown = || untolerated(pod, node).iter().any(|taint| taint.split(':').next().is_some_and(is_of_outage));
-        selected(pod, node) != Some(false) && (is_named || is_shown())
+        choice.matches(node) != Some(false) && (is_named || is_shown())
     })
 }

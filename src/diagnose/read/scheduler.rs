@@ -1,5 +1,6 @@
 //! Why the scheduler found no node for a pod: its newest message about it.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use crate::base::span::Span;
@@ -36,6 +37,35 @@ impl<'a> Refusal<'a> {
     }
 }
 
+/// What has to change for the pod to get a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The pod requests more than the largest node has.
+    ExceedsLargest,
+    /// No node offers the resource at all.
+    NotOffered,
+    /// The nodes are too full.
+    Insufficient,
+    /// The nodes have taints that the pod does not tolerate.
+    Taint,
+    /// Node selector or node affinity.
+    Selector,
+    /// A host port is in use.
+    Ports,
+    /// A volume that is bound to other nodes.
+    Volume,
+    /// Topology spread constraints, or affinity to other pods.
+    Together,
+    /// Anti-affinity.
+    Apart,
+    /// The pod's claim is unbound or missing.
+    Claim,
+    /// All nodes are cordoned or not ready.
+    Unschedulable,
+    /// Unknown.
+    Other,
+}
+
 /// Waiting pods with the same situation get the same verdict: the scheduler's words, and what they demand.
 pub type Situation<'a> = (&'a str, Demands<'a>);
 
@@ -56,6 +86,8 @@ pub struct Waiting<'a> {
     pub refused: Vec<Stuck<'a>>,
     /// Those for which the text has no reason from the scheduler.
     pub unexplained: Vec<Group<'a>>,
+    /// By situation. The first rule that asks fills it in for the others.
+    pub verdicts: OnceCell<BTreeMap<usize, Verdict>>,
 }
 
 impl<'a> Waiting<'a> {

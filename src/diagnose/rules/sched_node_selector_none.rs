@@ -5,7 +5,8 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::RefusalReason;
 use crate::diagnose::texts::rules_sched_node_selector_none as texts;
-use crate::model::query::node_fit::{affinity, selected, selector};
+use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::node_fit::{affinity, selector};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -39,10 +40,10 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let mut required: Vec<String> = plain.iter().map(|(key, value)| format!("{key}={value}")).collect();
     required.extend(affinity(pod));
     let all = stuck.refusal.of.is_some_and(|of| cluster.nodes.len() >= of as usize);
-    let none = all && cluster.nodes.values().all(|node| selected(pod, node) == Some(false));
+    let none = all && cluster.shows_all_node_labels() && NodeChoice::of(pod).nodes(cluster).next().is_none();
     // A node has the label with another value: often a typo.
     let near = plain.iter().find_map(|(key, _)| {
-        let node = cluster.nodes.values().find(|node| node.labels.contains_key(*key))?;
+        let node = cluster.first_node_with_label(key)?;
         Some((node.id.name.as_str(), *key, node.labels.get(*key)?.as_str()))
     });
     let asks = required.join(", ");

@@ -8,7 +8,8 @@ use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_untolerated_taint as texts;
 use crate::model::node::Node;
 use crate::model::object_ref::NODE;
-use crate::model::query::node_fit::{selected, selector, untolerated};
+use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::node_fit::{selector, untolerated};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -50,12 +51,14 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let pod = stuck.pod;
     let sum = counts(&stuck.refusal);
     // A node that matches the selector of the pod and is excluded by its taint alone.
-    let wanted = |node: &&Node| !selector(pod).is_empty() && selected(pod, node) == Some(true) && !untolerated(pod, node).is_empty();
+    let wanted = |node: &&Node| !untolerated(pod, node).is_empty();
     let reported_taint =
         || stuck.refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).find(|it| !it.starts_with("node-role.kubernetes.io/"));
     let next =
         vec![command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints").suggest(say!(shows_taints_each))];
-    if let Some(node) = cluster.nodes.values().find(wanted) {
+    if !selector(pod).is_empty()
+        && let Some(node) = NodeChoice::of(pod).nodes(cluster).find(wanted)
+    {
         let taint = untolerated(pod, node).into_iter().next().unwrap_or_default();
         let name = node.id.name.as_str();
         // A toleration would put the pod on a broken node.

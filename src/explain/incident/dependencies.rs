@@ -9,7 +9,6 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_reason;
-use crate::model::query::replicas::selects;
 use crate::model::query::workload::workload_name;
 use crate::phrase;
 
@@ -144,8 +143,7 @@ fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
             None => item,
         });
     }
-    let beside = cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == pod.id.namespace);
-    for service in beside.filter(|it| selects(cluster, &it.id, pod) == Some(true)) {
+    for service in cluster.services_selecting(pod) {
         let none = cluster.no_endpoints(service).is_some();
         let item = Item::of(if none { State::Failed } else { State::Done }, &service.id).note(Phrase::untranslated("Service"));
         items.push(if none { item.note(phrase!("no endpoints", "没有端点")) } else { item });

@@ -5,77 +5,21 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::{Container, Pod};
 use crate::model::quantity::milli;
-
-/// The API path of the required node affinity.
-const TERMS: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.";
+use crate::model::query::node_choice::NodeChoice;
 
 /// The node selector: key and value.
 pub fn selector(pod: &Pod) -> Vec<(&str, &str)> {
-    let entries = pod.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("nodeSelector.")?, seen.value.as_str())));
-    let mut all: Vec<(&str, &str)> = entries.map(|(key, value)| pair(key, value)).collect();
-    // The text may show the pod in both forms.
-    all.sort_unstable();
-    all.dedup();
-    all
-}
-
-/// Key and value: `describe` numbers its lines, an API object has the key in the path.
-fn pair<'a>(key: &'a str, value: &'a str) -> (&'a str, &'a str) {
-    if key.parse::<u32>().is_ok() { value.split_once('=').unwrap_or((value, "")) } else { (key, value) }
+    NodeChoice::of(pod).selector
 }
 
 /// The required node affinity, as `disktype=nvme`. Only API objects show it.
 pub fn affinity(pod: &Pod) -> Vec<String> {
-    let mut all = Vec::new();
-    for term in 0..8 {
-        for at in 0..8 {
-            let part =
-                |key: &str| pod.fields.get(format!("{TERMS}{term}.matchExpressions.{at}.{key}").as_str()).map(|it| it.value.as_str());
-            let Some((key, operator)) = part("key").zip(part("operator")) else { break };
-            let values: Vec<&str> = (0..8).map_while(|n| part(&format!("values.{n}"))).collect();
-            let values = values.join("|");
-            all.push(match operator {
-                "In" => format!("{key}={values}"),
-                "NotIn" => format!("{key}!={values}"),
-                "Exists" => key.to_owned(),
-                "DoesNotExist" => format!("!{key}"),
-                other => format!("{key} {other} {values}"),
-            });
-        }
-    }
-    all
+    NodeChoice::of(pod).terms.iter().flatten().map(ToString::to_string).collect()
 }
 
 /// Whether a node matches the pod's node selector and required affinity; `None` if its labels are unknown.
 pub fn selected(pod: &Pod, node: &Node) -> Option<bool> {
-    if node.labels.is_empty() {
-        return None;
-    }
-    let plain = selector(pod).iter().all(|(key, value)| node.labels.get(*key).is_some_and(|it| it == value));
-    let mut terms = (0..8).map_while(|term| {
-        pod.fields.get(format!("{TERMS}{term}.matchExpressions.0.key").as_str())?;
-        Some((0..8).all(|at| expression(pod, node, &format!("{TERMS}{term}.matchExpressions.{at}"))))
-    });
-    // The terms are alternatives. Without terms, every node matches.
-    let affine = match terms.next() {
-        None => true,
-        Some(first) => first || terms.any(|it| it),
-    };
-    Some(plain && affine)
-}
-
-fn expression(pod: &Pod, node: &Node, path: &str) -> bool {
-    let part = |key: &str| pod.fields.get(format!("{path}.{key}").as_str()).map(|it| it.value.as_str());
-    let Some(key) = part("key") else { return true };
-    let have = node.labels.get(key).map(String::as_str);
-    let listed = || (0..16).map_while(|n| part(&format!("values.{n}"))).any(|value| Some(value) == have);
-    match part("operator") {
-        Some("In") => listed(),
-        Some("NotIn") => !listed(),
-        Some("Exists") => have.is_some(),
-        Some("DoesNotExist") => have.is_none(),
-        _ => true,
-    }
+    NodeChoice::of(pod).matches(node)
 }
 
 /// The taints of a node that the pod does not tolerate.
@@ -87,7 +31,9 @@ pub fn untolerated<'a>(pod: &Pod, node: &'a Node) -> Vec<&'a str> {
 fn tolerates(pod: &Pod, taint: &str) -> bool {
     let (label, effect) = taint.rsplit_once(':').unwrap_or((taint, ""));
     let (key, value) = label.split_once('=').unwrap_or((label, ""));
-    (0..32).any(|at| {
+    let mut numbers: Vec<&str> = pod.fields.keys().filter_map(|path| path.strip_prefix("tolerations.")?.split('.').next()).collect();
+    numbers.dedup();
+    numbers.into_iter().any(|at| {
         let part = |name: &str| pod.fields.get(format!("tolerations.{at}{name}").as_str()).map(|it| it.value.as_str());
         // Describe: `key=value:Effect op=Exists for 300s`.
         if let Some(line) = part("") {

@@ -1,0 +1,172 @@
+//! The labels that a pod requires of its node. They are read once, and then compared only with the nodes that can have them.
+
+use std::fmt;
+
+use crate::model::cluster::Cluster;
+use crate::model::node::Node;
+use crate::model::pod::Pod;
+
+/// The API path of the required node affinity.
+const TERMS: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
+
+/// A node selector and a required node affinity.
+pub(crate) struct NodeChoice<'a> {
+    pub(super) selector: Vec<(&'a str, &'a str)>,
+    /// Alternatives. Without any, every node matches.
+    pub(super) terms: Vec<Vec<Expression<'a>>>,
+}
+
+pub(super) struct Expression<'a> {
+    key: &'a str,
+    operator: &'a str,
+    values: Vec<&'a str>,
+}
+
+impl<'a> NodeChoice<'a> {
+    pub(crate) fn of(pod: &'a Pod) -> Self {
+        let entries = pod.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("nodeSelector.")?, seen.value.as_str())));
+        let mut selector: Vec<(&str, &str)> = entries.map(|(key, value)| pair(key, value)).collect();
+        // The text may show the pod in both forms.
+        selector.sort_unstable();
+        selector.dedup();
+        let has_terms = pod.fields.keys().any(|path| path.starts_with(TERMS));
+        Self { selector, terms: if has_terms { (0..pod.fields.len()).map_while(|number| term(pod, number)).collect() } else { Vec::new() } }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.selector.is_empty() && self.terms.iter().all(Vec::is_empty)
+    }
+
+    /// `None` if the labels of the node are unknown.
+    pub(crate) fn matches(&self, node: &Node) -> Option<bool> {
+        if node.labels.is_empty() {
+            return None;
+        }
+        let has_labels = self.selector.iter().all(|(key, value)| node.labels.get(*key).is_some_and(|own| own == value));
+        let holds = |term: &Vec<Expression<'_>>| term.iter().all(|expression| expression.matches(node));
+        Some(has_labels && (self.terms.is_empty() || self.terms.iter().any(holds)))
+    }
+
+    /// The nodes that are known to match, in order.
+    pub(crate) fn nodes<'c>(&self, cluster: &'c Cluster) -> impl Iterator<Item = &'c Node> {
+        let positions = self.candidates(cluster).unwrap_or_else(|| (0..cluster.nodes.len()).collect());
+        positions.into_iter().filter_map(|position| Some(cluster.nodes.nth(position)?.1)).filter(|node| self.matches(node) == Some(true))
+    }
+
+    /// The positions of the nodes that have the rarest of the required labels; `None` if no value is required.
+    fn candidates(&self, cluster: &Cluster) -> Option<Vec<usize>> {
+        let by_selector = self.selector.iter().map(|(key, value)| cluster.positions_of_nodes(key, value));
+        let by_affinity = self.candidates_by_affinity(cluster);
+        by_selector.chain(by_affinity.as_deref()).min_by_key(|positions| positions.len()).map(<[usize]>::to_vec)
+    }
+
+    fn candidates_by_affinity(&self, cluster: &Cluster) -> Option<Vec<usize>> {
+        if self.terms.is_empty() {
+            return None;
+        }
+        let mut positions = Vec::new();
+        for term in &self.terms {
+            let lists = term.iter().filter(|expression| expression.operator == "In");
+            let rarest = lists.min_by_key(|expression| expression.listed_nodes(cluster).map(<[usize]>::len).sum::<usize>())?;
+            positions.extend(rarest.listed_nodes(cluster).flatten());
+        }
+        positions.sort_unstable();
+        positions.dedup();
+        Some(positions)
+    }
+}
+
+/// Key and value: `describe` numbers its lines, an API object has the key in the path.
+fn pair<'a>(key: &'a str, value: &'a str) -> (&'a str, &'a str) {
+    if key.parse::<u32>().is_ok() { value.split_once('=').unwrap_or((value, "")) } else { (key, value) }
+}
+
+/// A term that only names nodes requires no label.
+fn term(pod: &Pod, number: usize) -> Option<Vec<Expression<'_>>> {
+    let expression = |at: usize| Expression::read(pod, &format!("{TERMS}.{number}.matchExpressions.{at}"));
+    let expressions: Vec<_> = (0..pod.fields.len()).map_while(expression).collect();
+    let exists = !expressions.is_empty() || pod.fields.contains_key(&format!("{TERMS}.{number}.matchFields.0.key"));
+    exists.then_some(expressions)
+}
+
+impl<'a> Expression<'a> {
+    fn read(pod: &'a Pod, path: &str) -> Option<Self> {
+        let field = |name: &str| pod.fields.get(&format!("{path}.{name}")).map(|seen| seen.value.as_str());
+        let values = (0..pod.fields.len()).map_while(|at| field(&format!("values.{at}")));
+        Some(Self { key: field("key")?, operator: field("operator")?, values: values.collect() })
+    }
+
+    fn listed_nodes<'c>(&self, cluster: &'c Cluster) -> impl Iterator<Item = &'c [usize]> {
+        self.values.iter().map(|value| cluster.positions_of_nodes(self.key, value))
+    }
+
+    fn matches(&self, node: &Node) -> bool {
+        let label = node.labels.get(self.key);
+        let is_listed = || label.is_some_and(|value| self.values.contains(&value.as_str()));
+        match self.operator {
+            "In" => is_listed(),
+            "NotIn" => !is_listed(),
+            "Exists" => label.is_some(),
+            "DoesNotExist" => label.is_none(),
+            _ => true,
+        }
+    }
+}
+
+impl fmt::Display for Expression<'_> {
+    /// `disktype=nvme|ssd`
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        const MAX_SHOWN_VALUES: usize = 8;
+        let shown = self.values.iter().copied().take(MAX_SHOWN_VALUES).chain((self.values.len() > MAX_SHOWN_VALUES).then_some("…"));
+        let (key, values) = (self.key, shown.collect::<Vec<_>>().join("|"));
+        match self.operator {
+            "In" => write!(f, "{key}={values}"),
+            "NotIn" => write!(f, "{key}!={values}"),
+            "Exists" => f.write_str(key),
+            "DoesNotExist" => write!(f, "!{key}"),
+            other => write!(f, "{key} {other} {values}"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Session;
+
+    fn matching_nodes(selector: &str, terms: &str) -> String {
+        let node = |(name, labels)| {
+            format!(
+                "apiVersion: v1\nkind: Node\nmetadata:\n  name: {name}\n  uid: u\n  labels: {{{labels}}}\nstatus:\n  phase: Running\n---\n"
+            )
+        };
+        let nodes = [("ash", "size: s1, disk: ssd"), ("elm", "size: s19"), ("oak", "size: s40, disk: ssd"), ("yew", "")].map(node).concat();
+        let affinity = format!("{{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{terms}]}}}}}}");
+        let spec = format!("spec:\n  nodeSelector: {{{selector}}}\n  affinity: {affinity}\n");
+        let mut session = Session::default();
+        let text = format!("{nodes}apiVersion: v1\nkind: Pod\nmetadata:\n  name: saw\n  uid: u\n{spec}status:\n  phase: Pending\n");
+        session.add("paste", text.into_bytes());
+        let cluster = session.analyze().cluster;
+        let choice = NodeChoice::of(cluster.pods.values().next().expect("a pod"));
+        choice.nodes(&cluster).map(|node| node.id.name.as_str()).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn every_term_and_value_counts() {
+        let size =
+            |operator: &str, values: &str| format!("{{matchExpressions: [{{key: size, operator: {operator}, values: [{values}]}}]}}");
+        let twenty: Vec<String> = (0..20).map(|number| format!("s{number}")).collect();
+        for (selector, terms, expected) in [
+            ("", String::new(), "ash elm oak"),
+            ("disk: ssd", String::new(), "ash oak"),
+            ("disk: hdd", String::new(), ""),
+            ("", size("In", &twenty.join(", ")), "ash elm"),
+            ("disk: ssd", size("In", "s40, s19, s40"), "oak"),
+            ("", size("NotIn", &twenty.join(", ")), "oak"),
+            ("", twenty.iter().map(|value| size("In", value)).collect::<Vec<_>>().join(", "), "ash elm"),
+            ("", [size("In", "s1"), size("NotIn", "s1, s19")].join(", "), "ash oak"),
+        ] {
+            assert_eq!(matching_nodes(selector, &terms), expected, "{selector} {terms}");
+        }
+    }
+}
