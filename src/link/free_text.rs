@@ -9,6 +9,7 @@ use memchr::memchr3;
 use crate::base::kind::is_foreign;
 use crate::base::scan;
 use crate::base::span::Span;
+use crate::base::strings::template_of;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::glance::next_steps;
 use crate::diagnose::read::standing::requests::outages;
@@ -22,6 +23,8 @@ use crate::model::graph::State;
 use crate::report::Report;
 use crate::report::outputs::Outputs;
 
+/// Begins the path of a log line.
+const LOG_PATH: &str = "log/";
 /// Fields whose keys the user or a driver chooses.
 const FREE_MAPS: [&str; 5] = ["annotations", "parameters", "volumeattributes", "options", "mountoptions"];
 const PROGRAM_KEYS: [&str; 2] = ["command", "args"];
@@ -40,9 +43,33 @@ pub(super) fn without_free_text(payload: Payload, report: Report) -> Payload {
     let before = shown(&report);
     let accepts = |it: &Report| unread_lines(it) <= unread_lines(&report) && shown(it) == before;
     let mut reducer = Reducer::new(&outline, cited_lines(&report, &outline), &accepts);
-    reducer.drop_fields(fields);
-    reducer.shorten_commands();
+    drop_free_text(&mut reducer, fields, &report);
     reducer.payload()
+}
+
+/// A report counts repeated errors, so it needs most of their lines. Trying each could use up the budget, so the other text comes
+/// first, then all lines of one message together, and last the single lines.
+pub(super) fn drop_free_text(reducer: &mut Reducer<'_>, fields: Vec<Field>, report: &Report) {
+    let outline = reducer.outline;
+    let template = |line: usize| outline.lines.get(line).map(|text| template_of(text));
+    let facts = report.clusters().into_iter().flat_map(|(cluster, _)| &cluster.logs);
+    let repeated = facts.filter(|fact| fact.count > 1).flat_map(|fact| [fact.span, fact.last_span]);
+    let templates: BTreeSet<u64> = repeated.filter_map(|span| template(outline.line_of(span)?)).collect();
+    let is_logged = |field: &Field| field.path.starts_with(LOG_PATH);
+    let (mut repeats, mut others) = (Vec::new(), Vec::new());
+    for field in &fields {
+        match template(field.lines.start).filter(|own| is_logged(field) && templates.contains(own)) {
+            Some(own) => repeats.push(Field::leaf(field.lines.clone(), own.to_string())),
+            None => others.push(field.clone()),
+        }
+    }
+    reducer.drop_fields(others);
+    reducer.shorten_commands();
+    if !repeats.is_empty() {
+        reducer.drop_fields(repeats);
+        // All log lines again: one that shows that an error is over is needed until that error has gone.
+        reducer.drop_fields(fields.into_iter().filter(is_logged).collect());
+    }
 }
 
 /// The free text of all objects and logs.
@@ -51,7 +78,7 @@ pub(super) fn free_text(outline: &Outline<'_>) -> Vec<Field> {
     for block in outline.blocks() {
         for item in &block.items {
             if block.report.format == "log" {
-                found.push(Field::leaf(item.lines.clone(), format!("log/{:010}", item.lines.start)));
+                found.push(Field::leaf(item.lines.clone(), format!("{LOG_PATH}{:010}", item.lines.start)));
             }
             let is_custom = is_custom(item, &outline.lines, block.report.resource.is_some() || block.report.format == "describe");
             for field in &item.fields {
@@ -174,4 +201,49 @@ fn shown(report: &Report) -> Vec<String> {
         all.extend(links.map(|it| format!("{} {} {} {}", it.from.name, it.wanted.name, it.targets.len(), it.state == State::Resolved)));
     }
     all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ingest::link_format::named::Named;
+    use crate::link::opened;
+    use crate::link::reduce::Goal;
+
+    /// The numbers of secrets and of counted errors that remain of a log with 40 of each.
+    fn remaining(prepare: fn(&mut Reducer<'_>)) -> (usize, usize) {
+        let pair = |second: usize| {
+            let time = format!("2026-03-02T10:00:{second:02}Z");
+            format!("{time} INFO opened the locker with Zq{second}\n{time} ERROR could not price basket {second}\n")
+        };
+        let text = format!("$ kubectl logs -n shop till-0\n{}", (0..40).map(pair).collect::<String>());
+        let payload = Payload { notes: String::new(), texts: vec![Named { name: "paste".to_owned(), text }] };
+        let report = opened(&payload);
+        let outline = Outline::new(&payload, &report);
+        let accepts = |smaller: &Report| shown(smaller) == shown(&report);
+        let mut reducer = Reducer::new(&outline, cited_lines(&report, &outline), &accepts);
+        prepare(&mut reducer);
+        drop_free_text(&mut reducer, free_text(&outline), &report);
+        let rest = &reducer.payload().texts[0].text;
+        (rest.matches("Zq").count(), rest.matches("ERROR").count())
+    }
+
+    #[test]
+    fn counted_errors_do_not_use_up_the_attempts_for_other_lines() {
+        assert_eq!(remaining(|reducer| reducer.leave_attempts(5)), (0, 40));
+    }
+
+    #[test]
+    fn shortening_does_not_use_them_up_either() {
+        fn shorten(reducer: &mut Reducer<'_>) {
+            reducer.pursue(Goal::Length);
+            reducer.leave_attempts(0);
+        }
+        assert_eq!(remaining(shorten), (40, 40));
+        let with_own_budget = remaining(|reducer| {
+            shorten(reducer);
+            reducer.pursue(Goal::Privacy);
+        });
+        assert_eq!(with_own_budget, (0, 40));
+    }
 }

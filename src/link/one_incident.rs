@@ -11,7 +11,7 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::{chain_steps, glance};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
-use crate::link::free_text::{free_text, proof_spans, unread_lines};
+use crate::link::free_text::{drop_free_text, free_text, proof_spans, unread_lines};
 use crate::link::reduce::outline::Outline;
 use crate::link::reduce::{Goal, Reducer, Unit};
 use crate::model::cluster::Cluster;
@@ -68,8 +68,7 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
         reducer.drop_most(&unrelated);
     }
     reducer.pursue(Goal::Privacy);
-    reducer.drop_fields(free_text(&outline));
-    reducer.shorten_commands();
+    drop_free_text(&mut reducer, free_text(&outline), report);
     reducer.pursue(Goal::Length);
     let is_enough = |payload: &Payload, it: &Report| sender.place_in(it) == Some(0) && fits_chat(payload);
     reducer.is_enough = &is_enough;

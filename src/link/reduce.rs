@@ -43,7 +43,7 @@ pub(super) enum Goal {
 }
 
 pub(super) struct Reducer<'a> {
-    outline: &'a Outline<'a>,
+    pub outline: &'a Outline<'a>,
     /// Lines that are never left out.
     cited: BTreeSet<usize>,
     accepts: &'a dyn Fn(&Report) -> bool,
@@ -75,6 +75,12 @@ impl<'a> Reducer<'a> {
         }
     }
 
+    /// Spends the budget, except for about this many attempts on a small text.
+    #[cfg(test)]
+    pub(super) fn leave_attempts(&mut self, attempts: usize) {
+        (self.spent, self.attempts) = (BUDGET - attempts * FIXED_COST, MIN_ATTEMPTS);
+    }
+
     /// Starts a new budget, so that attempts for a shorter link never leave none for free text.
     pub(super) fn pursue(&mut self, goal: Goal) {
         (self.goal, self.spent, self.attempts) = (goal, 0, 0);
@@ -85,9 +91,11 @@ impl<'a> Reducer<'a> {
     }
 
     fn charge(&mut self, payload: &Payload, report: &Report) {
-        let objects: usize = report.diagnosis.findings.iter().map(|finding| finding.objects().count()).sum();
-        let charged = if self.goal == Goal::Length { objects.saturating_sub(FREE_OBJECTS) } else { 0 };
-        self.spent = self.spent.saturating_add(FIXED_COST + payload.size()).saturating_add(charged.saturating_mul(OBJECT_COST));
+        self.spent = self.spent.saturating_add(FIXED_COST + payload.size());
+        if self.goal == Goal::Length {
+            let objects: usize = report.diagnosis.findings.iter().map(|finding| finding.objects().count()).sum();
+            self.spent = self.spent.saturating_add(objects.saturating_sub(FREE_OBJECTS).saturating_mul(OBJECT_COST));
+        }
         self.attempts += 1;
     }
 

@@ -99,13 +99,15 @@ fn split(text: &[&str], lines: Lines, column: usize, follows_dash: bool, parent:
 
 /// The value of the least indented `name` or `type` in an item.
 fn item_name<'a>(text: &[&'a str], lines: Lines) -> Option<&'a str> {
+    const NAMING_KEYS: [&str; 2] = ["name", "type"];
     let named = lines.map(|at| line(text, at)).filter_map(|it| {
         let words = scan::skip_spaces(it).trim_start_matches([' ', '-']);
-        if !words.trim_start_matches(['"', '\'']).starts_with(['n', 't']) {
+        let bare = words.trim_start_matches(['"', '\'']);
+        if !NAMING_KEYS.iter().any(|key| bare.starts_with(key)) {
             return None;
         }
         let (key, value) = key_and_value(words);
-        matches!(key, "name" | "type").then_some((it.len() - words.len(), value))
+        NAMING_KEYS.contains(&key).then_some((it.len() - words.len(), value))
     });
     named.min_by_key(|(depth, _)| *depth).map(|(_, value)| value)
 }
