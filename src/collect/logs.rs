@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use crate::base::order::SharedSort;
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
-use crate::model::component::Role;
+use crate::model::component::{Placement, Role};
 use crate::model::graph::RouteNames;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
@@ -20,8 +21,7 @@ const MAX_CONTROLLER_PODS: usize = 4;
 /// The logs of one pod of each workload whose logs the text lacks, the most important first. A workload with both ready and unready pods
 /// is in the list twice.
 pub fn unread_logs(cluster: &Cluster) -> Vec<Vec<Query>> {
-    let read: BTreeSet<&str> = cluster.log_texts.iter().filter_map(|it| it.name.as_deref()).collect();
-    let is_troubled = |pod: &Pod| pod.is_well() == Some(false);
+    let read = pods_with_logs(cluster);
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|pod| is_troubled(pod) || !pod.has_finished()).collect();
     pods.order_by_key(|pod| {
         let is_system = pod.id.namespace.as_deref() == Some("kube-system");
@@ -30,7 +30,33 @@ pub fn unread_logs(cluster: &Cluster) -> Vec<Vec<Query>> {
     let mut seen = BTreeSet::new();
     pods.retain(|pod| seen.insert((&pod.id.namespace, group_name(pod), is_troubled(pod))));
     let unread = pods.into_iter().filter(|pod| !read.contains(pod.id.name.as_str()));
-    unread.map(|pod| logs_of(pod, is_troubled(pod))).filter(|it| !it.is_empty()).collect()
+    unread.map(logs_of).filter(|it| !it.is_empty()).collect()
+}
+
+/// An agent such as kube-proxy serves only its own node. If one fails, these are the logs of its siblings beside the causes of the other
+/// incidents, which they may explain.
+pub fn agent_logs(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Query> {
+    let causes = diagnosis.incidents.iter().filter_map(|incident| cluster.pods.get(&diagnosis.findings.get(incident.root)?.subject));
+    let is_agent = |pod: &&Pod| pod.component.as_ref().is_some_and(|component| component.placement == Placement::PerNode);
+    let (agents, others): (Vec<&Pod>, Vec<&Pod>) = causes.partition(is_agent);
+    let failing: BTreeSet<_> = agents.into_iter().map(|pod| (&pod.id.namespace, group_name(pod))).collect();
+    let nodes: BTreeSet<&String> = others.into_iter().filter_map(|pod| Some(&pod.node.as_ref()?.value)).collect();
+    let read = pods_with_logs(cluster);
+    let mut queries = Vec::new();
+    for pod in nodes.into_iter().flat_map(|node| cluster.pods_on(node)) {
+        if failing.contains(&(&pod.id.namespace, group_name(pod))) && !read.contains(pod.id.name.as_str()) {
+            queries.extend(logs_of(pod));
+        }
+    }
+    queries
+}
+
+fn pods_with_logs(cluster: &Cluster) -> BTreeSet<&str> {
+    cluster.log_texts.iter().filter_map(|log| log.name.as_deref()).collect()
+}
+
+fn is_troubled(pod: &Pod) -> bool {
+    pod.is_well() == Some(false)
 }
 
 /// Every application depends on these, and they stay ready while they fail.
@@ -62,7 +88,7 @@ pub fn lines_about_routes(collected: &Cluster, log: &str) -> String {
     log.split_inclusive('\n').filter(|line| !names.find(line).is_empty()).collect()
 }
 
-fn logs_of(pod: &Pod, is_troubled: bool) -> Vec<Query> {
+fn logs_of(pod: &Pod) -> Vec<Query> {
     let Some(namespace) = pod.id.namespace.as_ref().filter(|it| is_name(it) && is_name(&pod.id.name)) else { return Vec::new() };
     let log = |container: &Container, run: Run| {
         let subject = Subject::Log { of: Target::Named(pod.id.name.clone()), containers: Containers::Named(container.name.clone()), run };
@@ -74,7 +100,7 @@ fn logs_of(pod: &Pod, is_troubled: bool) -> Vec<Query> {
         let state = container.state.as_ref().map_or("", |it| it.value.as_str());
         let has_restarted = container.restarts.as_ref().is_some_and(|it| it.value > 0);
         let is_ready = container.ready.as_ref().is_some_and(|it| it.value);
-        if is_troubled && !is_ready && (has_restarted || matches!(state, "Running" | "Terminated")) {
+        if is_troubled(pod) && !is_ready && (has_restarted || matches!(state, "Running" | "Terminated")) {
             queries.extend(has_restarted.then(|| log(container, Run::Previous)));
             queries.push(log(container, Run::Current));
         } else if state == "Running" {
@@ -96,4 +122,34 @@ pub fn is_absent(answer: &[u8]) -> bool {
     ]
     .iter()
     .any(|start| first.starts_with(start))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Session;
+
+    fn pod((namespace, name, node, is_ready): (&str, &str, &str, bool)) -> String {
+        let state = if is_ready { "running: {}" } else { "waiting: {reason: ImagePullBackOff}" };
+        let spec = format!("spec: {{nodeName: {node}, containers: [{{name: main, image: {name}}}]}}");
+        let status = format!("status: {{phase: Running, containerStatuses: [{{name: main, ready: {is_ready}, state: {{{state}}}}}]}}");
+        format!("---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: {namespace}, uid: u}}\n{spec}\n{status}\n")
+    }
+
+    #[test]
+    fn a_failing_agent_is_also_read_beside_other_causes() {
+        for (is_agent_ready, expected) in [(false, "kube-proxy-m4v8q"), (true, "")] {
+            let pods = [
+                ("kube-system", "kube-proxy-b7x2k", "ash", is_agent_ready),
+                ("kube-system", "kube-proxy-m4v8q", "elm", true),
+                ("kube-system", "kube-proxy-z5t9w", "oak", true),
+                ("shop", "till", "elm", false),
+            ];
+            let mut session = Session::default();
+            session.add("pods", pods.map(pod).concat().into_bytes());
+            let report = session.analyze();
+            let names: String = agent_logs(&report.cluster, &report.diagnosis).iter().map(|query| query.arguments().remove(3)).collect();
+            assert_eq!(names, expected);
+        }
+    }
 }

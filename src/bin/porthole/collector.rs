@@ -12,7 +12,9 @@ use porthole::collect::follow_up::follow_ups;
 use porthole::collect::query::{Namespaces, Query};
 use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::transcript::{Transcript, command_line};
-use porthole::internal::{MAX_SAMPLED_WORKLOADS, controller_logs, has_routes, lines_about_routes, relatives, table_of, unread_logs};
+use porthole::internal::{
+    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, relatives, table_of, unread_logs,
+};
 use porthole::phrase;
 use porthole::report::Report;
 
@@ -140,7 +142,10 @@ fn follow_up(kubectl: &mut Kubectl<'_>, served: &str, namespaces: &Namespaces, o
         let report = diagnose(kubectl.transcript.bytes().to_vec(), options);
         let (wanted, limit) = match round {
             SAMPLING_ROUND => (sample(kubectl, unread_logs(&report.cluster)), usize::MAX),
-            _ => (follow_ups(&report.diagnosis, &resources, namespaces), MAX_FOLLOW_UPS),
+            _ => {
+                let suggested = follow_ups(&report.diagnosis, &resources, namespaces);
+                ([suggested, agent_logs(&report.cluster, &report.diagnosis)].concat(), MAX_FOLLOW_UPS)
+            }
         };
         let mut queries: Vec<Query> = wanted.into_iter().filter(|it| fetched.insert(it.clone())).take(limit).collect();
         let chain = relatives(&report.cluster, &report.diagnosis, served, namespaces);
