@@ -1,6 +1,6 @@
 //! Separates the events of an object from those of an earlier object with the same name, as a `StatefulSet` leaves them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
@@ -64,8 +64,9 @@ impl Uids {
 
 /// The places of the warnings whose object has been replaced since, sorted.
 pub(super) fn events_of_predecessors(parts: &[&Uids]) -> Vec<Span> {
+    let with_events: BTreeSet<&ObjectRef> = parts.iter().flat_map(|part| &part.events).map(|(uid, _)| &uid.object).collect();
     let mut newest: BTreeMap<&ObjectRef, &Uid> = BTreeMap::new();
-    for uid in parts.iter().flat_map(|part| &part.objects) {
+    for uid in parts.iter().flat_map(|part| &part.objects).filter(|uid| with_events.contains(&uid.object)) {
         let known = newest.entry(&uid.object).or_insert(uid);
         if (uid.time, &uid.value) > (known.time, &known.value) {
             *known = uid;

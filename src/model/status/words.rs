@@ -1,5 +1,7 @@
 //! The words of states and conditions. They match whole, so `FailoverComplete` is no failure.
 
+use memchr::memchr2_iter;
+
 use crate::model::status::State;
 
 /// Words for something that went wrong.
@@ -24,7 +26,15 @@ const INITIAL: &str = "creating initializing new pending provisioning";
 const NEGATIONS: &str = "no non not out";
 
 pub(super) fn is_in(list: &str, word: &str) -> bool {
-    list.split(' ').any(|listed| listed.eq_ignore_ascii_case(word))
+    let (list, word) = (list.as_bytes(), word.as_bytes());
+    let Some(initial) = word.first().filter(|_| !word.contains(&b' ')) else { return false };
+    let is_edge = |byte: Option<&u8>| byte.is_none_or(|byte| *byte == b' ');
+    // Every condition of every object is looked up, and splitting the list each time would take a third of a diagnosis.
+    memchr2_iter(initial.to_ascii_lowercase(), initial.to_ascii_uppercase(), list).any(|start| {
+        let (before, rest) = list.split_at(start);
+        is_edge(before.last())
+            && rest.split_at_checked(word.len()).is_some_and(|(listed, after)| is_edge(after.first()) && listed.eq_ignore_ascii_case(word))
+    })
 }
 
 /// The words of a sentence, or of a name in any case: `DNSNotReady`, `HEALTH_WARN`, `cluster-ready`.
