@@ -42,13 +42,16 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     (unboxed != line).then(|| " ".repeat(lost) + unboxed)
 }
 
+/// Begins the result of a failed Ansible task. Cleaning keeps only its standard error.
+pub(crate) const ANSIBLE_FATAL: &str = "fatal: [";
+
 /// Whether no step of cleaning would change a line. It allocates nothing, because every line of a large log passes here.
 fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
     let text = scan::skip_spaces(line);
     let bytes = text.as_bytes();
     let allowed = if frame.stops { b' ' } else { b'\t' };
     let after = |at: usize| text.get(at + 1..).unwrap_or_default();
-    let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
+    let has_code = || line.starts_with(ANSIBLE_FATAL) || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
     let has_markup = || {
         memchr3_iter(b'&', b'*', b'\\', bytes).any(|at| match bytes.get(at..).unwrap_or_default() {
             [b'*', b'*', ..] | [b'\\', b'<', ..] => true,
@@ -208,7 +211,7 @@ fn unquote<'l>(line: &'l str, frame: &ViewerPrefix) -> &'l str {
 /// The end of a command's standard error in Ansible's report of a failure:
 /// `fatal: [node-1]: FAILED! => {…, "stderr": "…\nThe connection to the server …", "stderr_lines": […]}`.
 fn failed(line: &str) -> Option<String> {
-    let (_, stderr) = line.strip_prefix("fatal: [")?.split_once("\"stderr\": \"")?;
+    let (_, stderr) = line.strip_prefix(ANSIBLE_FATAL)?.split_once("\"stderr\": \"")?;
     let stderr = stderr.split_once("\", \"").map_or(stderr, |(stderr, _)| stderr);
     let advice = |it: &str| ["To see the stack trace", "[preflight] If you know"].iter().any(|begin| it.starts_with(begin));
     let mut lines: Vec<&str> = stderr.split("\\n").filter(|it| !it.trim().is_empty() && !advice(it)).collect();

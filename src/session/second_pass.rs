@@ -1,17 +1,17 @@
 //! Finds known messages that the formats have missed in a small paste: in a line that gave no statement, or wrapped over several lines.
 
-use crate::catalogue::level::Level;
-use crate::parse::formats::installer::is_failed_task;
 use std::collections::BTreeSet;
 
 use crate::base::span::{Seen, SourceId, Span};
 use crate::catalogue::distinct_fault;
+use crate::catalogue::level::Level;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
 use crate::diagnose::verdict::Verdict;
 use crate::ingest::sources::lines_of;
 use crate::model::cluster::Cluster;
 use crate::model::statement::statements;
+use crate::parse::formats::installer::is_failed_task;
 use crate::parse::log::said::{message_of_line, truncate};
 use crate::parse::log::shapes::line as log_line;
 use crate::report::SourceReport;

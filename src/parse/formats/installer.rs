@@ -81,7 +81,7 @@ fn is_step(text: &str) -> bool {
 
 /// Whether a line begins the result of a failed Ansible task.
 pub(crate) fn is_failed_task(line: &str) -> bool {
-    line.starts_with("fatal: [") || line.starts_with("failed: [")
+    failed_command::strip_failure_mark(line).is_some()
 }
 
 /// The number of lines of a failed Ansible task that the playbook ignores.

@@ -3,6 +3,7 @@
 use crate::base::strings::truncate;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::{Circumstances, find};
+use crate::ingest::clean::ANSIBLE_FATAL;
 use crate::ingest::window::Lookahead;
 use crate::parse::log::said::unescape;
 use crate::parse::log::shapes::json::Pairs;
@@ -54,7 +55,7 @@ const FRAMES: &[Frame] = &[
 
 /// A line with Ansible's frame, of which cleaning leaves only the standard error.
 pub(super) fn whole_line(look: Lookahead<'_>, at: usize) -> &str {
-    Some(look.as_it_stands(at)).filter(|it| it.starts_with("fatal: [")).unwrap_or_else(|| look.text(at))
+    Some(look.as_it_stands(at)).filter(|it| it.starts_with(ANSIBLE_FATAL)).unwrap_or_else(|| look.text(at))
 }
 
 /// The report that begins at the first line ahead.
@@ -107,10 +108,15 @@ fn in_frame<'a>(frame: &Frame, look: Lookahead<'a>) -> Option<FailedCommand<'a>>
     Some(found)
 }
 
+/// The result of a failed Ansible task or of one of its items, from the host on.
+pub(super) fn strip_failure_mark(line: &str) -> Option<&str> {
+    line.strip_prefix(ANSIBLE_FATAL).or_else(|| line.strip_prefix("failed: ["))
+}
+
 /// `fatal: [host]: FAILED! => {…}`, with the result on one line or on several, as JSON or as YAML.
 fn of_ansible(look: Lookahead<'_>) -> Option<FailedCommand<'_>> {
     let text = whole_line(look, 0).trim();
-    let (host, rest) = text.strip_prefix("fatal: [").or_else(|| text.strip_prefix("failed: ["))?.split_once(']')?;
+    let (host, rest) = strip_failure_mark(text)?.split_once(']')?;
     let (_, result) = rest.split_once(" => ")?;
     let lines = 1 + (1..look.len()).take_while(|at| !result.ends_with('}') && look.text(*at).starts_with([' ', '}'])).count();
     let below = || (1..lines).map(|at| look.text(at).trim());
