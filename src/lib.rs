@@ -48,6 +48,8 @@
 //! The modules are hidden from this documentation, and gain no public items. Paths that a release offered keep working, with the
 //! exceptions listed in `docs/upgrading.md`. `ARCHITECTURE.md` describes the modules.
 
+#![cfg_attr(not(feature = "internal"), allow(dead_code, unused_imports, reason = "only the programs use some private items"))]
+
 // The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
 // module's own documentation from the crate root.
 
