@@ -3090,7 +3090,7 @@
     why: '通常是资源路径、补丁目标或生成器引用了不存在的文件或对象，或目录中没有 kustomization.yaml。错误：{reason|无法加载或应用该 kustomization}。'
     fix: 检查目录，并修正 kustomization.yaml 中错误所指的条目。路径以该文件所在目录为准。
   samples:
-    - 'error: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': open /work/web.yaml: no such file or directory'''
+    - 'error: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': open /shop/web.yaml: no such file or directory'''
 
 - id: kustomize-defined-twice
   source: kubernetes-sigs/kustomize api/resmap/reswrangler.go
