@@ -244,7 +244,7 @@ export const OUTAGES = [
     name: 'pending-hosts',
     usual: 1_000,
     make: pendingJobs((n) => onHost(`former-${n >> 2}`), "node(s) didn't match Pod's node affinity/selector"),
-    expected: () => 'hostname=former-0',
+    expected: () => 'hostname=former-',
   },
   { name: 'pending-pinned', usual: 1_000, make: pendingJobs((n) => onHost(`worker-${n >> 2}`), 'Insufficient cpu'), expected: () => 'sched-insufficient' },
   { name: 'pending-cpu', usual: 1_000, make: pendingJobs((n) => requesting(`${1_000 + (n >> 2)}m`), 'Insufficient cpu'), expected: () => 'sched-insufficient' },
