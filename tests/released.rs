@@ -21,6 +21,8 @@ use serde_json::{Map, Value, json};
 
 #[cfg(feature = "cli")]
 mod calls;
+#[path = "released/196af58e/library.rs"]
+mod library_196af58e;
 #[path = "released/647526c7/library.rs"]
 mod library_647526c7;
 #[path = "released/d0b3e55/library.rs"]
