@@ -2,13 +2,17 @@
 .DEFAULT_GOAL := help
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
+MAKEFLAGS += --no-print-directory
 
 export PATH := $(CURDIR)/.tools:$(CURDIR)/node_modules/.bin:$(PATH)
 export TRUNK_SKIP_VERSION_CHECK := true
 PORT ?= 8080
 REPORTER ?= spec
 STEP := scripts/step.sh
+IN_ORDER = MAKEFLAGS= make REPORTER=$(REPORTER) --no-print-directory
 HOST := --locked --workspace --exclude bindgen-driver --no-default-features --features porthole/cli
+# `bench` has no tests, and selecting it builds the library once more.
+TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
 RUST_TESTS := cargo test --quiet --lib --bins --tests
 # Tests that are slow without optimisation; most try variations of every input. `make check` and `make core` skip them, `make test` runs them.
@@ -24,16 +28,17 @@ KUBECTL_TEST := kubectl_accepts_every_suggested_command
 NODE_TESTS = node --test --test-reporter=$(REPORTER)
 CHROMIUM_TESTS := $(filter-out %/size.test.mjs %/firefox.test.mjs %/webkit.test.mjs,$(wildcard tests/browser/*.test.mjs))
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
+# Without link-time optimisation, the page is built sooner and runs a quarter more slowly. `make ci` tests `dist` instead.
+TESTED_PAGE := quick-page
 PROGRAMS := $(abspath $(or $(CARGO_TARGET_DIR),target))/debug
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist archive reproducible check test bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist archive reproducible check rule test ci bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
 
-# Without link-time optimisation, the page is built sooner and runs a quarter more slowly.
-serve: export CARGO_PROFILE_PAGE_LTO := off
+serve quick-page: export CARGO_PROFILE_PAGE_LTO := off
 serve: ## installs what is missing, builds the page and serves it on this machine (PORT=8080)
 	@scripts/page.sh serve --no-autoreload --port $(PORT)
 
@@ -51,18 +56,24 @@ archive: dist ## on Linux: builds the release archive with the static program in
 reproducible: dist ## builds the last commit in two places and compares every byte
 	@scripts/reproducible.sh
 
-check: source-checks ## before each commit: format, lints, native tests except the slowest (SLOW_TESTS= runs them too)
-	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast -- $(SKIP)
+check: lint-tools ## after a small change: the checks for the paths that changed since it last passed (SINCE=a commit, or all)
+	@scripts/summary.sh node scripts/check.mjs $(SINCE)
 
-test: export CARGO_INCREMENTAL := 0
-test: ## installs what is missing and runs every check
-	@scripts/summary.sh $(MAKE) --no-print-directory all-checks
+rule: ## the fixtures of one rule (RULE=crashloop)
+	@RULE=$(or $(RULE),$(error name the rule, as in RULE=crashloop)) cargo test --quiet $(TESTED) --test integration diagnosis::rules::
+
+test ci: export CARGO_INCREMENTAL := 0
+test: ## installs what is missing, and runs the native tests and then the page's tests in Chromium
+	@scripts/summary.sh $(MAKE) all-tests
+
+ci: ## every check: `make test` on the release page, then lints, docs, installation, Firefox and WebKit
+	@scripts/summary.sh $(MAKE) all-checks
 
 core: ## the fast inner loop: tests of the core alone
 	@$(RUST_TESTS) --locked --no-default-features --features internal -- $(SKIP)
 
-browser: test-tools dist ## builds the page and runs the browser tests alone
-	@$(MAKE) --no-print-directory browser-only
+browser: test-tools $(TESTED_PAGE) ## builds the page and runs its tests in Chromium (FILE=share for tests/browser/share.test.mjs alone)
+	@$(MAKE) chromium-tests $(if $(FILE),CHROMIUM_TESTS=tests/browser/$(FILE).test.mjs)
 
 bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" for one row, OPTIONS=--help for more)
 	@scripts/tools.sh bench
@@ -101,46 +112,82 @@ fmt: lint-tools ## formats the code
 	@scripts/rustfmt.sh
 	@npm run --silent format
 
-lint: ## clippy for the host and for the page
-	@cargo clippy $(HOST) --all-targets -- -D warnings
-	@cargo clippy $(PAGE) --lib --bin page -- -D warnings
+lint: native-lints page-lints ## clippy for the host and for the page
 
-.PHONY: all-checks native-checks source-checks idle-dist browser-only page-module page-tools
-all-checks: lint-tools test-tools
-	@$(MAKE) --jobs=2 native-checks idle-dist
-	@$(MAKE) browser-only
-	@$(STEP) --needs chromium "benchmarks: smoke run" scripts/bench.sh --smoke
+.PHONY: all-tests all-checks idle-page quick-page native-tests quick-tests program-tests script-tests chromium-tests release-page-tests \
+	rust-format script-lints workflow-lints native-lints page-lints driver-lints cargo-checks public-paths installation page-module page-tools
+all-tests: test-tools
+	@$(MAKE) --jobs=2 native-tests idle-page
+	@$(MAKE) chromium-tests
 
-# The native checks often use only one core. The page is built with what they leave.
-idle-dist:
-	@nice -n 19 $(MAKE) dist
+# Most of these steps use one core, so two run at a time.
+all-checks: lint-tools
+	@scripts/tools.sh engines
+	@$(MAKE) test TESTED_PAGE=dist
+	@$(MAKE) --jobs=2 installation public-paths rust-format script-lints workflow-lints
 
-native-checks:
-	@$(STEP) "tests: units of the library, packer" cargo test --quiet $(HOST) --lib --examples --no-fail-fast
-	@$(STEP) "tests: library and terminal program" cargo test --quiet $(HOST) $(OPTIMISED) --bins --test integration --no-fail-fast -- --skip=$(KUBECTL_TEST)
-	@$(STEP) --needs kubectl "tests: suggested commands" cargo test --quiet $(HOST) $(OPTIMISED) --test integration $(KUBECTL_TEST)
-	@$(STEP) "tests: examples in the documentation" cargo test --quiet $(HOST) $(OPTIMISED) --doc
+# The native tests often use only one core. The page is built with what they leave.
+idle-page:
+	@nice -n 19 $(MAKE) $(TESTED_PAGE)
+
+quick-page: dist
+
+native-tests:
+	@$(STEP) "tests: units of the library, packer" cargo test --quiet $(TESTED) --lib --examples --no-fail-fast
+	@$(STEP) "tests: library and terminal program" cargo test --quiet $(TESTED) $(OPTIMISED) --bins --test integration --no-fail-fast -- --skip=$(KUBECTL_TEST)
+	@$(STEP) --needs kubectl "tests: suggested commands" cargo test --quiet $(TESTED) $(OPTIMISED) --test integration $(KUBECTL_TEST)
+	@$(STEP) "tests: examples in the documentation" cargo test --quiet $(TESTED) $(OPTIMISED) --doc
+	@$(IN_ORDER) program-tests script-tests
+
+quick-tests:
+	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP)
+
+# These run the program that the Rust tests have built.
+program-tests:
 	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAMS)/porthole"
 	@$(STEP) "tests: the MCP client, the JSON Schema" $(NODE_TESTS) tests/clients/*.test.mjs
-	@$(MAKE) source-checks
-	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
-	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
-	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
-	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
-	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
-source-checks: lint-tools
-	@$(STEP) "format" scripts/rustfmt.sh --check
-	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
-	@$(STEP) --needs actionlint "workflows" actionlint .github/workflows/*.yml
+script-tests:
 	@$(STEP) "tests: scripts, GitHub Action" $(NODE_TESTS) tests/release/*.test.mjs
-	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
 
-browser-only:
-	@$(STEP) "tests: the page's size and imports" $(NODE_TESTS) tests/browser/size.test.mjs
+chromium-tests:
 	@$(STEP) --needs chromium "tests: the page in Chromium" $(NODE_TESTS) --test-concurrency=2 $(CHROMIUM_TESTS)
+
+release-page-tests:
+	@$(STEP) "tests: the page's size and imports" $(NODE_TESTS) tests/browser/size.test.mjs
+	@$(STEP) --needs chromium "benchmarks: smoke run" scripts/bench.sh --smoke
 	@$(STEP) --needs firefox "tests: the page in Firefox" $(NODE_TESTS) tests/browser/firefox.test.mjs
 	@$(STEP) --needs webkit "tests: the page in WebKit" $(NODE_TESTS) tests/browser/webkit.test.mjs
+
+rust-format:
+	@$(STEP) "format" scripts/rustfmt.sh --check
+
+script-lints:
+	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
+
+workflow-lints:
+	@$(STEP) --needs actionlint "workflows" actionlint .github/workflows/*.yml
+
+native-lints:
+	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
+
+page-lints:
+	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
+
+driver-lints:
+	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
+
+# One after the other, because Cargo locks its folder.
+cargo-checks:
+	@$(IN_ORDER) native-lints page-lints driver-lints
+	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
+
+public-paths:
+	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
+
+# Last, because it overwrites the program that the smoke run uses.
+installation: cargo-checks release-page-tests
+	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
 # The same build as in index.html, so Trunk finds it up to date.
 page-module:

@@ -13,7 +13,7 @@ import { measureEvent, measureStart } from './start.mjs';
  * @property {string} label
  * @property {string} goal
  * @property {() => Promise<string[]>} measure returns a cell for each program, page or reader
- * @property {boolean} [skipInSmoke] whether it needs a build or a tool that `make test` does not provide
+ * @property {boolean} [skipInSmoke] whether it needs a build or a tool that `make ci` does not provide
  */
 
 /** For work that several rows share. @template T @param {() => T} make */

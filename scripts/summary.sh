@@ -2,6 +2,7 @@
 # Runs a command, then lists the results of all its steps (scripts/step.sh). Fails if the command or a step failed.
 # usage: scripts/summary.sh command...
 set -uo pipefail
+[ -z "${STEP_LOG:-}" ] || exec "$@" # an outer summary lists these steps
 STEP_LOG=$(mktemp) || exit
 export STEP_LOG
 trap 'rm -f "$STEP_LOG"' EXIT

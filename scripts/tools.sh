@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh rust|page|lint|test|bench|drains|lab|archive TARGET
+# usage: scripts/tools.sh rust|page|lint|test|engines|bench|drains|lab|archive TARGET
 set -euo pipefail
 unset MAKEFLAGS MFLAGS # rustc warns about the job slots of a parallel make
 cd "$(dirname "$0")/.."
@@ -135,10 +135,13 @@ npm_packages() {
 # What cannot be installed is no error here: scripts/step.sh skips or fails the tests that need it.
 test_tools() {
   has_program chromium || debian "the browser tests drive a real browser" chromium chromium-headless-shell || true
-  has_program firefox || debian "the page has to run in a stock Firefox, too" firefox-esr || true
-  has_program webkit || debian "the page has to run in the engine of Safari, too" webkit2gtk-driver xvfb || true
   need kubectl || debian "its parser checks the commands that Porthole suggests" kubernetes-client || true
   has_chinese_font || debian "Chinese text in the browser tests and screenshots" fonts-noto-cjk || true
+}
+
+other_engines() {
+  has_program firefox || debian "the page has to run in a stock Firefox, too" firefox-esr || true
+  has_program webkit || debian "the page has to run in the engine of Safari, too" webkit2gtk-driver xvfb || true
 }
 
 has_chinese_font() { [ "$(uname -s)" = Darwin ] || [ -n "$(fc-list :lang=zh-cn 2>/dev/null)" ]; }
@@ -153,9 +156,10 @@ case ${1:-} in
   page) install_trunk; install_wasm_bindgen ;;
   lint) rust_target; npm_packages; install_actionlint ;;
   test) npm_packages; test_tools ;;
+  engines) other_engines ;;
   bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
   lab) install_powershell ;;
   archive) static_target "${2:?the Rust target is missing}" ;;
-  *) echo "usage: scripts/tools.sh rust|page|lint|test|bench|drains|lab|archive TARGET" >&2; exit 2 ;;
+  *) echo "usage: scripts/tools.sh rust|page|lint|test|engines|bench|drains|lab|archive TARGET" >&2; exit 2 ;;
 esac

@@ -1,4 +1,4 @@
-# Runs `make test`, and keeps the page that passed. pages.yml calls it for main, and release.yml for a tag.
+# Runs `make ci`, and keeps the page that passed. pages.yml calls it for main, and release.yml for a tag.
 name: Test
 
 on:
@@ -28,7 +28,7 @@ jobs:
       # In a container the checkout belongs to another user, and git refuses to read it without this.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup default 1.95.0 # as in release.yml
-      - run: make test
+      - run: make ci
       - run: |
           cd dist && sha256sum porthole.html | tee porthole.html.sha256
           echo "Built with $(rustc --version): the same release of Rust gives the same porthole.html." > notes.md

@@ -14,6 +14,7 @@ use porthole::session::Session;
 
 use crate::support::catalogue::areas;
 use crate::support::fixture::fixture;
+use crate::support::parallel;
 use crate::support::wording::{breach, breaches, loses_decisive_words};
 
 /// The snapshot file of a rule, by the first word of its id. All others are in `workloads`.
@@ -85,9 +86,9 @@ fn rule_inputs() {
     for folder in sorted_files("tests/rules") {
         let id = folder.file_name().unwrap().to_string_lossy();
         let area = RULE_AREAS.iter().find(|(_, words)| words.contains(&id.split('-').next().unwrap())).map_or("workloads", |it| it.0);
-        for path in sorted_files(&folder) {
+        let paths = sorted_files(&folder);
+        for (path, blocks) in parallel::map(&paths, |path| (path, report(&fixture(path).0))) {
             let name = path.file_stem().unwrap().to_string_lossy();
-            let blocks = report(&fixture(&path).0);
             faults.extend(breaches(&blocks).iter().map(|it| format!("{id}/{name}: {it}")));
             areas.entry(area.to_owned()).or_default().push(format!("{id}/{name}: {}", first_answer(&blocks)));
         }
@@ -102,8 +103,9 @@ fn catalogue_samples() {
     let mut faults = Vec::new();
     for (area, entries) in areas() {
         let lines = answers.entry(area).or_default();
-        for (entry, sample) in entries.iter().flat_map(|entry| entry.samples.iter().map(move |sample| (entry, sample))) {
-            let (id, blocks) = (&entry.id, report(sample));
+        let samples = entries.iter().flat_map(|entry| entry.samples.iter().map(move |sample| (entry, sample)));
+        for (entry, sample, blocks) in parallel::map(samples, |(entry, sample)| (entry, sample, report(sample))) {
+            let id = &entry.id;
             let anchors = entry.patterns.iter().map(|it| anchor(it.clone().leak()).to_lowercase());
             let decisive: Vec<String> = anchors.filter(|it| sample.to_lowercase().contains(it)).collect();
             if loses_decisive_words(&blocks, &decisive) {

@@ -27,6 +27,7 @@ use proptest::test_runner::TestRunner;
 use crate::input::mangled::wrapped;
 use crate::support::catalogue::{Definition, Role, Severity, definitions};
 use crate::support::fixture::fixture;
+use crate::support::parallel;
 
 fn diagnose(files: &[&str]) -> Diagnosis {
     let mut session = Session::default();
@@ -62,14 +63,12 @@ fn samples() -> Vec<(String, String)> {
 }
 
 /// Checks a law for each input with one generated variation, and reports all breaches at once.
-fn check<S: Strategy>(inputs: &[(String, String)], variations: S, law: impl Fn(&str, S::Value) -> Option<String>) {
+fn check<S: Strategy<Value: Send>>(inputs: &[(String, String)], variations: S, law: impl Fn(&str, S::Value) -> Option<String> + Sync) {
     assert!(inputs.len() > 5, "only {} inputs", inputs.len());
     let mut runner = TestRunner::deterministic();
-    let mut breaches = Vec::new();
-    for (name, text) in inputs {
-        let variation = variations.new_tree(&mut runner).unwrap().current();
-        breaches.extend(law(text, variation).map(|breach| format!("{name}: {breach}")));
-    }
+    let cases = inputs.iter().map(|input| (input, variations.new_tree(&mut runner).unwrap().current()));
+    let results = parallel::map(cases, |((name, text), variation)| law(text, variation).map(|breach| format!("{name}: {breach}")));
+    let breaches: Vec<String> = results.into_iter().flatten().collect();
     assert!(breaches.is_empty(), "{} of {} inputs:\n{}", breaches.len(), inputs.len(), breaches.join("\n"));
 }
 

@@ -4,10 +4,17 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::support::fixture::{fixture, is_recording, record, verdict};
+use crate::support::parallel;
 use porthole::catalogue::entries::{entries, entry};
 use porthole::diagnose::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
 use porthole::session::Session;
+
+/// `RULE=id` limits these tests to the inputs of one rule.
+#[expect(clippy::disallowed_methods, reason = "the ban on reading the environment is for the library")]
+fn is_chosen(rule: &str) -> bool {
+    std::env::var_os("RULE").is_none_or(|chosen| chosen == rule)
+}
 
 fn cases(rule: &str, prefix: &str) -> Vec<PathBuf> {
     let folder = Path::new("tests/rules").join(rule);
@@ -35,8 +42,9 @@ fn found(text: &str, path: &Path) -> Vec<Finding> {
 fn every_rule_fires_and_stays_silent_as_expected() {
     let folders = std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().file_name().into_string().unwrap());
     let ids: BTreeSet<String> = folders.chain(RULES.iter().map(|rule| rule.id.to_owned())).collect();
-    let mut wrong = String::new();
-    for id in &ids {
+    assert!(ids.iter().any(|id| is_chosen(id)), "RULE names no rule");
+    let wrong = parallel::map(ids.iter().filter(|id| is_chosen(id)), |id| {
+        let mut wrong = String::new();
         let (fires, silent) = (cases(id, "fires-"), cases(id, "silent-"));
         if fires.is_empty() || silent.is_empty() {
             wrong += &format!("{id}: needs a fires-* and a silent-* input\n");
@@ -50,7 +58,9 @@ fn every_rule_fires_and_stays_silent_as_expected() {
                 wrong += &format!("{}\n  wants {wanted:?}\n  finds {verdicts:?}\n", path.display());
             }
         }
-    }
+        wrong
+    })
+    .concat();
     assert!(wrong.is_empty(), "\n{wrong}");
 }
 
@@ -82,7 +92,7 @@ fn every_link_names_a_rule_or_an_entry() {
 
 #[test]
 fn inputs_without_a_fault_raise_no_alarm() {
-    for path in RULES.iter().flat_map(|rule| cases(rule.id, "silent-healthy")) {
+    for path in RULES.iter().filter(|rule| is_chosen(rule.id)).flat_map(|rule| cases(rule.id, "silent-healthy")) {
         let mut session = Session::default();
         session.add("paste", fixture(&path).0.into_bytes());
         let loud: Vec<_> =

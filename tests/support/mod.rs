@@ -2,6 +2,7 @@
 
 pub mod catalogue;
 pub mod fixture;
+pub mod parallel;
 #[cfg(feature = "cli")]
 pub mod program;
 pub mod prose;

@@ -36,7 +36,7 @@ pub fn rule_inputs() -> &'static [RuleInput] {
             let diagnoses = report.clusters().into_iter().map(|(_, diagnosis)| diagnosis.clone()).collect();
             RuleInput { path, text, diagnosis: report.diagnosis, diagnoses }
         };
-        paths.into_iter().map(analyse).collect()
+        super::parallel::map(paths, analyse)
     });
     &INPUTS
 }
