@@ -48,12 +48,22 @@ mod syntax;
 mod texts;
 
 fn main() -> ExitCode {
+    enable_assertions();
     match generate() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             println!("cargo::error={error}");
             ExitCode::FAILURE
         }
+    }
+}
+
+/// Sets `cfg(checked)` in debug builds. See `[profile.dev]` in `Cargo.toml`.
+#[expect(clippy::disallowed_methods, reason = "cargo passes the profile in a variable")]
+fn enable_assertions() {
+    println!("cargo::rustc-check-cfg=cfg(checked)");
+    if env::var("PROFILE").is_ok_and(|profile| profile == "debug") || env::var("CARGO_CFG_DEBUG_ASSERTIONS").is_ok() {
+        println!("cargo::rustc-cfg=checked");
     }
 }
 

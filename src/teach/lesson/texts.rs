@@ -26,7 +26,7 @@ fn fill<'a>(template: &str, value: &dyn Fn(&str) -> Option<&'a String>) -> Strin
     while let Some((before, after)) = rest.split_once('{') {
         let (name, after) = after.split_once('}').unwrap_or_default();
         let value = value(name);
-        debug_assert!(value.is_some(), "nothing for {{{name}}} in {template}");
+        assert!(!cfg!(checked) || value.is_some(), "nothing for {{{name}}} in {template}");
         out.push_str(before);
         out.push_str(value.map_or("", String::as_str));
         rest = after;

@@ -216,7 +216,7 @@ impl Client {
         } else {
             call.reject.call1(&JsValue::NULL, &failure)
         };
-        debug_assert!(settled.is_ok(), "settling a promise does not throw");
+        assert!(!cfg!(checked) || settled.is_ok(), "settling a promise does not throw");
     }
 }
 
