@@ -20,10 +20,11 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	a_link_gives_the_same_report a_text_does_not_differ_from_itself aliases_do_not_change_the_findings \
 	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
 	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \
-	words_from_the_input_are_quoted_in_commands
+	a_count_of_all_pods_does_not_keep each_incident_reads_the_same_in_its_link swapped_texts_give_the_mirrored \
+	the_link_for_an_incident_says output_is_read_beside_any_file words_from_the_input_are_quoted_in_commands
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
 # The integration tests finish sooner with a little optimisation. The unit tests are a second copy of the library, and do not.
-OPTIMISED := --config profile.dev.package.porthole.opt-level=1
+OPTIMISED := --config profile.dev.package.porthole.opt-level=1 --config profile.dev.package.porthole.codegen-units=4
 KUBECTL_TEST := kubectl_accepts_every_suggested_command
 NODE_TESTS = node --test --test-reporter=$(REPORTER)
 CHROMIUM_TESTS := $(filter-out %/size.test.mjs %/firefox.test.mjs %/webkit.test.mjs,$(wildcard tests/browser/*.test.mjs))

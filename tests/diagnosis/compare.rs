@@ -161,12 +161,12 @@ fn a_text_does_not_differ_from_itself() {
         }
     }
     assert!(files.len() > 100);
-    for file in files {
+    crate::support::parallel::for_each(files, |file| {
         let text = vec![("text".to_owned(), crate::support::fixture::bytes(&file))];
         let it = read(&text, &text).compare();
         assert_eq!((it.differences, it.unseen), (Vec::new(), Vec::new()), "{}", file.display());
         assert_eq!((it.trend, it.known_by, it.swapped), (Trend::Neutral, KnownBy::Given, false), "{}", file.display());
-    }
+    });
 }
 
 /// A list of pods that all have the same age, so that two lists cannot be ordered by time.

@@ -6,6 +6,7 @@ use porthole::explain::panel::explain;
 use porthole::model::part::PartId;
 use porthole::session::Session;
 
+use crate::support::parallel;
 use crate::support::read;
 
 /// The view of the first incident in a file of `tests/rules/`.
@@ -109,7 +110,7 @@ fn a_path_shows_its_broken_hop_and_how_to_test_the_others() {
 
 #[test]
 fn every_incident_has_a_view() {
-    for folder in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules")).expect("the texts of the rules") {
+    parallel::for_each(std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules")).expect("the texts of the rules"), |folder| {
         for file in std::fs::read_dir(folder.expect("a folder").path()).into_iter().flatten().flatten() {
             let mut session = Session::default();
             session.add("paste", std::fs::read(file.path()).expect("a text"));
@@ -120,7 +121,7 @@ fn every_incident_has_a_view() {
                 assert!(has_content, "{}: {}", file.path().display(), report.diagnosis.incidents[at].headline.en);
             }
         }
-    }
+    });
 }
 
 #[test]

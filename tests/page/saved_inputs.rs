@@ -2,6 +2,7 @@
 
 use std::io::Write as _;
 
+use crate::support::parallel;
 use crate::support::{blocks, corpus, seed, session, story};
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -33,12 +34,12 @@ fn check(what: &str, inputs: &[(String, Vec<u8>)]) {
 #[test]
 fn files_and_pastes_are_read_as_before() {
     check("seed", &seed());
-    for entry in std::fs::read_dir("tests/corpus/real").unwrap() {
+    parallel::for_each(std::fs::read_dir("tests/corpus/real").unwrap(), |entry| {
         let name = entry.unwrap().file_name().into_string().unwrap();
         if name != "mangled" && name != "25-client-errors" {
             check(&name, &corpus(&format!("real/{name}")));
         }
-    }
+    });
 }
 
 #[test]

@@ -16,6 +16,7 @@ use porthole::teach::drill::player::Player;
 use porthole::teach::drill::sheet::Sheet;
 
 use crate::support::fixture::Cases;
+use crate::support::parallel;
 
 /// The output of a command, followed by the simulator's note on a `~` line.
 fn printed(answer: &Answer) -> String {
@@ -74,7 +75,7 @@ fn files(folder: &Path) -> Files {
 
 #[test]
 fn every_cluster_becomes_a_drill_that_its_own_commands_solve() {
-    for (name, files) in clusters() {
+    parallel::for_each(clusters(), |(name, files)| {
         let mut session = crate::support::session(&files);
         let report = session.analyze();
         let drill = make(&session, &report, true);
@@ -93,7 +94,7 @@ fn every_cluster_becomes_a_drill_that_its_own_commands_solve() {
             assert!(solution.way.iter().any(|it| exercise.ask(it).found), "{name}: {:?}", solution.way);
         }
         assert_eq!(briefing.hints, 3, "{name}");
-    }
+    });
 }
 
 #[test]

@@ -1,5 +1,8 @@
 //! Age and words: an older event is never more certain than a newer one, and the user's words appear unchanged.
 
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
+
 use super::*;
 
 /// Ages on both sides of the limits of ten minutes and one hour, the newest first.
@@ -35,14 +38,14 @@ fn a_word_that_resembles_a_placeholder_is_not_edited() {
     };
     let slots = |entry: Definition| Some((entry.id, entry.patterns.into_iter().find(|it| it.contains("{key}"))?));
     let patterns: Vec<_> = definitions().filter(is_alarm).filter_map(slots).collect();
-    let quoted = std::cell::Cell::new(0);
+    let quoted = AtomicUsize::new(0);
     check(&patterns, select(&["POD", "POD_CIDR", "NODE", "NODE_NAME", "NAME"][..]), |pattern, word| {
         let message =
             |key: &str| porthole::catalogue::entry::fill_slots(pattern, &|slot| Some(if slot == "key" { key } else { "dock" }.to_owned()));
         let plain = titles(&message("ZEBRA"));
-        quoted.set(quoted.get() + usize::from(plain.contains("ZEBRA")));
+        quoted.fetch_add(usize::from(plain.contains("ZEBRA")), Relaxed);
         let found = titles(&message(word));
         (found != plain.replace("ZEBRA", word)).then_some(found)
     });
-    assert!(quoted.get() > 5, "only {} texts quote the word", quoted.get());
+    assert!(quoted.load(Relaxed) > 5, "only {quoted:?} texts quote the word");
 }
