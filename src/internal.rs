@@ -18,10 +18,10 @@ pub use crate::export::short_comparison::short_comparison;
 pub use crate::layout::diagram::connections::draw as draw_connections;
 pub use crate::layout::scene::face::{Face, Format, Symbol};
 pub use crate::link::message::{FoundLink, find_link};
+pub use crate::link::outgoing::Outgoing;
 pub use crate::link::page_url::page_url;
 pub use crate::link::scope::{Scope, shareable_session};
 pub use crate::model::calls::{calls, references};
-pub use crate::parse::log::access::shared_request;
 pub use crate::ui::diagram::poster::Poster;
 pub use crate::ui::diagram::simulated::simulated;
 pub use crate::ui::diagram::steps::markdown_map;
@@ -62,4 +62,9 @@ pub fn has_only_unrendered(report: &crate::report::Report) -> bool {
 /// The caller and the target of a finding's failing call.
 pub fn failing_call(finding: &crate::diagnose::finding::Finding) -> Option<[&crate::model::object_ref::ObjectRef; 2]> {
     finding.evidence.marks.as_ref()?.call.as_ref().map(|call| [&call.from, &call.to])
+}
+
+/// Whether a link or a shared file can be made within the session's memory limit.
+pub fn has_room_for_sharing(session: &crate::session::Session) -> bool {
+    session.has_room_for_sharing()
 }

@@ -14,6 +14,7 @@ pub mod names;
 pub mod notes;
 #[cfg(feature = "internal")]
 mod one_incident;
+pub(crate) mod outgoing;
 #[cfg(feature = "internal")]
 pub(crate) mod page_url;
 pub mod qr;
@@ -34,6 +35,7 @@ use crate::link::excerpt::kept::prompt_hosts;
 use crate::link::excerpt::plain::changes_texts;
 use crate::link::excerpt::{Detail, Extent};
 use crate::link::notes::Notes;
+use crate::link::outgoing::Outgoing;
 use crate::model::identity::is_same_host;
 use crate::redact::MASK;
 use crate::redact::aliases::{AliasKind, Aliases, HideOptions, Names, Replacement};
@@ -83,15 +85,17 @@ impl ShareInput {
 /// The content of a link. If the whole excerpt is too long, drops the details of healthy pods, and then everything unrelated to the
 /// incidents, provided that the findings stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    let whole = verified(session, report, notes);
-    shortened(session, report, notes, &whole.input.parcel).map_or(whole, Reread::new).trimmed().hidden(session, report, hide)
+    let outgoing = &Outgoing::reduced(session, report);
+    let whole = verified(outgoing, notes);
+    shortened(outgoing, notes, &whole.input.parcel).map_or(whole, Reread::new).trimmed().hidden(session, report, hide)
 }
 
 /// A smaller payload, if `whole` is too long and a smaller one gives the same findings.
-fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload) -> Option<ShareInput> {
+fn shortened(outgoing: &Outgoing<'_>, notes: &Notes, whole: &Payload) -> Option<ShareInput> {
+    let report = outgoing.report();
     let length = Some(whole.link_length(MOST)).filter(|it| *it > COMFORTABLE)?;
     // Rereading and packing the texts is slow, so skip it where it cannot help.
-    let with = |detail| changes_texts(report, detail).then(|| payload(session, report, notes, detail, Extent::Used));
+    let with = |detail| changes_texts(report, detail).then(|| payload(outgoing, notes, detail, Extent::Used));
     let summarised = with(Detail::ReportSummary);
     let measured = summarised.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
     let shorter = measured.filter(|(it, short)| *short < length && same(&opened(it).diagnosis, &report.diagnosis));
@@ -113,7 +117,7 @@ fn includes(payload: &Payload, other: &Payload) -> bool {
 
 /// The content of a shared file, which has no size limit.
 pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    verified(session, report, notes).trimmed().hidden(session, report, hide)
+    verified(&Outgoing::reduced(session, report), notes).trimmed().hidden(session, report, hide)
 }
 
 /// Deterministic pseudonyms for the names in all clusters of a report.
@@ -176,10 +180,10 @@ pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
 }
 
 /// The smallest excerpt with all details that gives the same incidents as the input. If none does, the smallest of all.
-fn verified(session: &Session, report: &Report, notes: &Notes) -> Reread {
-    let with = |extent| payload(session, report, notes, Detail::Whole, extent);
+fn verified(outgoing: &Outgoing<'_>, notes: &Notes) -> Reread {
+    let with = |extent| payload(outgoing, notes, Detail::Whole, extent);
     let reread = |parcel| Reread::new(ShareInput { parcel, ..ShareInput::default() });
-    let is_faithful = |excerpt: &Reread| same(&excerpt.report.diagnosis, &report.diagnosis);
+    let is_faithful = |excerpt: &Reread| same(&excerpt.report.diagnosis, &outgoing.report().diagnosis);
     let mut smallest = reread(with(Extent::Used));
     if smallest.input.parcel.is_too_large() || is_faithful(&smallest) {
         return smallest;
@@ -189,8 +193,8 @@ fn verified(session: &Session, report: &Report, notes: &Notes) -> Reread {
     larger.unwrap_or(smallest)
 }
 
-fn payload(session: &Session, report: &Report, notes: &Notes, detail: Detail, extent: Extent) -> Payload {
-    contents::parcel_of(report, notes, detail, extent, |visit| session.walk(visit))
+fn payload(outgoing: &Outgoing<'_>, notes: &Notes, detail: Detail, extent: Extent) -> Payload {
+    contents::parcel_of(outgoing.report(), notes, detail, extent, |visit| outgoing.walk(visit))
 }
 
 /// The report that the recipient of a payload will see.

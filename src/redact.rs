@@ -23,9 +23,11 @@ mod json;
 mod keys;
 mod labels;
 mod line;
+pub(crate) mod literals;
 mod loose;
 pub mod masker;
 pub mod masks;
+pub(crate) mod personal;
 mod program;
 mod random;
 pub mod scan;
@@ -37,7 +39,9 @@ mod url;
 mod words;
 
 use std::borrow::Cow;
+use std::ops::Range;
 
+use crate::base::order::SharedSort;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
@@ -110,6 +114,27 @@ pub(crate) fn is_host_variable(name: &str) -> bool {
 
 pub(crate) fn is_secret_variable(name: &str) -> bool {
     endpoints::names_secret(name)
+}
+
+/// Whether a value is a secret by its name, and not a switch, a small number or a reference.
+pub(crate) fn is_named_secret(name: &str, value: &str) -> bool {
+    keys::secret(name, value).is_some() && !keys::is_plain_value(value)
+}
+
+/// A text with some ranges replaced. Of overlapping ones, the first counts, and takes the rest of the others with it.
+pub(crate) fn replace_ranges<'a>(text: &'a str, mut edits: Vec<(Range<usize>, Cow<'_, str>)>) -> Cow<'a, str> {
+    if edits.is_empty() {
+        return Cow::Borrowed(text);
+    }
+    edits.order_by_key(|(range, _)| range.start);
+    let (mut out, mut done) = (String::new(), 0);
+    for (range, replacement) in edits {
+        if let Some(between) = text.get(done..range.start) {
+            out.extend([between, &replacement]);
+        }
+        done = done.max(range.end);
+    }
+    Cow::Owned(out + text.get(done..).unwrap_or_default())
 }
 
 /// The mask for a value under `data` of a Secret: [`NOT_BASE64`] if the API server would refuse it, else [`MASK`].

@@ -6,6 +6,7 @@ pub(crate) mod preview;
 mod progress;
 mod quote;
 mod reading;
+mod recurring;
 mod second_pass;
 mod selection;
 mod source_report;
@@ -35,8 +36,9 @@ use crate::model::build::budget::{Amounts, Resource};
 use crate::model::cluster::Cluster;
 use crate::model::provenance::Unrendered;
 use crate::parse::correction::Correction;
-use crate::parse::issue::damage::unused_failure;
+use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::redact::hit::{Found, Tally, tally};
+use crate::redact::literals::Literals;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
 use crate::report::excerpt::Totals;
@@ -56,7 +58,7 @@ pub struct Session {
     successive: bool,
     sources: Vec<Source>,
     /// The number of the first source.
-    first: u32,
+    pub(crate) first: u32,
     on_progress: Option<Callback>,
     /// The input at which the last read was cancelled or exhausted its budget.
     stopped_at: Option<usize>,
@@ -64,6 +66,10 @@ pub struct Session {
     inherited_notices: Vec<Phrase>,
     /// Replaces the default limit for memory, in bytes.
     pub(crate) max_memory: Option<usize>,
+    /// The estimated size of what was read, in bytes.
+    used_memory: usize,
+    /// The secrets that are masked wherever they recur.
+    recurring: Literals,
 }
 
 /// A file or a paste.
@@ -148,7 +154,7 @@ impl Session {
         let texts = self.sources.iter().filter(|it| it.input == input && it.problem.is_none());
         let held = texts.map(|it| {
             let path = it.name.strip_prefix(archive).and_then(|path| path.strip_prefix('/'));
-            Some((path, masked(it.text.as_deref()?, 0, self.secrets(it))))
+            Some((path, self.recurring.apply(masked(it.text.as_deref()?, 0, self.secrets(it)))))
         });
         held.collect()
     }
@@ -163,13 +169,16 @@ impl Session {
 
     /// Reads and diagnoses all inputs. Never fails: any bytes produce a report.
     pub fn analyze(&mut self) -> Report {
-        let (builder, sources) = self.read();
+        let (builder, mut sources) = self.read();
         // Indexed by source id. Ids below `first` belong to another session.
         let digests: Vec<u64> = (0..self.first).map(|_| 0).chain(self.sources.iter().map(|it| it.digest)).collect();
         let unread_lines = unread_lines(&sources);
         let unrendered = unrendered(&sources, self.first);
-        let diagnose = self.diagnoser(&sources);
+        let secret_values = builder.secret_values();
         let mut clusters = builder.clusters(&digests);
+        self.recurring = self.recurring_secrets(secret_values, &clusters);
+        self.mask_recurring(&mut clusters, &mut sources);
+        let diagnose = self.diagnoser(&sources);
         let has_roots = clusters.iter().any(|cluster| cluster.provenance.is_kustomization);
         if has_roots && unrendered.is_empty() {
             clusters.retain(|cluster| !cluster.provenance.origins.is_empty());
@@ -193,7 +202,9 @@ impl Session {
             judged.push((cluster, diagnosis));
         }
         if has_roots {
-            judged.order_by_key(|(_, diagnosis)| std::cmp::Reverse(diagnosis.incidents.first().map(|incident| incident.severity)));
+            judged.order_by_key(|(cluster, diagnosis)| {
+                (std::cmp::Reverse(diagnosis.incidents.first().map(|incident| incident.severity)), cluster.provenance.unrendered.is_empty())
+            });
         }
         let mut clusters = judged.into_iter();
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
@@ -209,6 +220,13 @@ impl Session {
         let threads = 1;
         let buffered = self.inputs.iter().filter(|it| it.origin.is_buffered()).map(|it| it.origin.size()).sum();
         self.read_with(threads, Amounts::with_memory(self.max_memory()).beside(buffered))
+    }
+
+    /// Whether the memory limit leaves room to verify a link, which holds several models and copies of the text at a time.
+    #[cfg(feature = "internal")]
+    pub(crate) fn has_room_for_sharing(&self) -> bool {
+        const MODELS: usize = 4;
+        self.used_memory.saturating_mul(MODELS) <= self.max_memory()
     }
 
     fn max_memory(&self) -> usize {
@@ -244,6 +262,7 @@ impl Session {
         reading.builder.is_partial = !reading.notices.is_empty();
         reading.notices.extend(stop::fold_notice(reading.folded_events).map(|notice| (last, notice)));
         reading.add_notices();
+        self.used_memory = self.max_memory().saturating_sub(reading.left.of(Resource::Memory));
         (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);
         (reading.builder, reading.reports)
     }
@@ -283,7 +302,7 @@ impl Session {
             Some(text) => lines_of(text, start, known, from, to),
             None => self.lines_again(source, from, to),
         };
-        lines.into_iter().map(|(at, line)| masked(&line, at, self.secrets(source)).into_owned()).collect()
+        lines.into_iter().map(|(at, line)| self.recurring.apply(masked(&line, at, self.secrets(source))).into_owned()).collect()
     }
 
     /// The number of secrets in each text, by kind. Scans the texts if necessary.
@@ -335,9 +354,9 @@ impl Session {
 
 /// Number of lines that could not be read and may hide a fault: those inside objects and tables, and those that show a failure.
 fn unread_lines(sources: &[SourceReport]) -> usize {
-    let failure = unused_failure();
+    let failures = [unused_failure(), damaged_row()];
     let count = |block: &BlockReport| {
-        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || issue.message == failure).count()
+        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
     };
     sources.iter().flat_map(|source| &source.blocks).map(count).sum()
 }

@@ -22,7 +22,7 @@ mod requests;
 mod room;
 mod situation;
 mod sources;
-mod timing;
+pub(crate) mod timing;
 mod users;
 mod volumes;
 

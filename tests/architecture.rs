@@ -1,6 +1,7 @@
 //! Rules for the source code that the compiler does not check.
 
 mod diagnosis;
+mod exports;
 mod files;
 mod isolation;
 mod layers;

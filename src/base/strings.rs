@@ -34,7 +34,8 @@ pub(crate) fn without_ordinal(pod: &str) -> Option<&str> {
 
 /// The `CronJob` that a Job's name suggests: `backup` for `backup-29923320`. The number is the scheduled minute since 1970.
 pub(crate) fn without_minute(job: &str) -> Option<&str> {
-    without_number(job, 8..=10)
+    // The hash of a ReplicaSet can be all digits too, but has none below 4.
+    without_number(job, 8..=10).filter(|name| matches!(job.as_bytes().get(name.len() + 1), Some(b'1'..=b'3')))
 }
 
 fn without_number(name: &str, lengths: RangeInclusive<usize>) -> Option<&str> {
@@ -104,6 +105,11 @@ pub(crate) fn hash_of<'a>(words: impl Iterator<Item = &'a str>) -> u64 {
         word.hash(&mut hasher);
     }
     hasher.finish()
+}
+
+/// Whether a name, a command or a message is about migrating a database.
+pub(crate) fn mentions_migration(text: &str) -> bool {
+    ["migrat", "flyway", "liquibase", "alembic"].iter().any(|word| contains_word(text, word))
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use crate::catalogue::entry::{Entry, Harm};
 use crate::catalogue::level::Level;
 use crate::catalogue::pattern::{Matched, words};
 use crate::catalogue::schema::Tag;
-use crate::catalogue::slot_type::accepts;
+use crate::catalogue::slot_type::{API_ADDRESS, accepts};
 use crate::catalogue::syntax::{Pattern, folded};
 use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
 
@@ -183,7 +183,7 @@ impl<'a> Search<'a> {
             return None;
         }
         let mistyped: Vec<_> = slots.extract_if(.., |(name, value)| !accepts(name, value, &self.text)).collect();
-        if mistyped.iter().any(|(name, _)| !entry.can_do_without(name)) {
+        if mistyped.iter().any(|(name, _)| *name == API_ADDRESS || !entry.can_do_without(name)) {
             return None;
         }
         for (_, value) in slots.iter_mut().filter(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {

@@ -2,6 +2,9 @@
 
 use crate::catalogue::terms::named_in;
 
+/// A pattern with this slot matches only the API server, even if no text shows the value.
+pub(super) const API_ADDRESS: &str = "api_address";
+
 /// Whether a value can be what its slot stands for. `text` is the whole message.
 pub(super) fn accepts(slot: &str, value: &str, text: &str) -> bool {
     let is_word = !value.is_empty() && value.bytes().all(|byte| byte.is_ascii_alphabetic());
@@ -10,10 +13,19 @@ pub(super) fn accepts(slot: &str, value: &str, text: &str) -> bool {
         "host" | "address" | "server" | "registry" => {
             !(is_word && is_capitalised(value) && !is_quoted() && named_in(value).is_empty() || value.contains(": "))
         }
+        API_ADDRESS => is_kubernetes_service(value) || KUBERNETES_PATHS.iter().any(|path| text.contains(path)),
         "port" => !is_word || !is_capitalised(value),
         "path" | "file" | "directory" => !is_word || is_quoted() || !ends_phrase(value, text),
         _ => true,
     }
+}
+
+/// Many servers have `/api`, but not these.
+const KUBERNETES_PATHS: [&str; 5] = ["/api/v1/namespaces", "/api/v1/nodes", ".k8s.io/v1", "resourceVersion=", "?timeout=32s"];
+
+/// The Service `kubernetes` has the first address of the Service range.
+fn is_kubernetes_service(host: &str) -> bool {
+    host.starts_with("kubernetes.default") || host.trim_end_matches(']').rsplit(['.', ':']).next() == Some("1")
 }
 
 /// `Failed` begins a sentence. Host names are in lower case, and placeholders in upper case.

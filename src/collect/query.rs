@@ -100,6 +100,9 @@ impl Query {
 impl Detail {
     fn arguments(&self) -> Vec<String> {
         let (mut all, target) = match &self.subject {
+            Subject::Description(resource, target @ Target::Selected(_)) => {
+                (words(&["describe", resource.name(), "--show-events"]), target)
+            }
             Subject::Description(resource, target) => (words(&["describe", resource.name()]), target),
             Subject::Log { of, .. } => (words(&["logs"]), of),
             Subject::Relative(resource, name) => {

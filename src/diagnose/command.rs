@@ -156,7 +156,7 @@ pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
 /// Adapts a step to the cluster's distribution, and adds the flags that select the pasted cluster. `false` if it must not be suggested.
 #[must_use]
 pub(crate) fn fit(cluster: &Cluster, step: &mut Step) -> bool {
-    let mut command = Command::parse(&step.command).without_secret_values();
+    let mut command = Command::parse(&step.command).without_secret_values().with_events();
     if let Place::Node(node) = step.place.clone() {
         if let Some(remote) = command.for_talos(cluster, &node) {
             (command, step.place) = (remote, Place::Kubectl);

@@ -36,15 +36,16 @@ pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     names.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
     names.dedup();
     let pasted = Pasted { names: &names, cluster };
-    for Finding { fix, next, .. } in diagnosis.findings.iter_mut().chain(diagnosis.dismissed.iter_mut().map(|it| &mut it.finding)) {
-        next.retain(|step| !is_managed(&step.place));
-        fit_all(cluster, next);
-        pasted.mark(fix);
+    let may_change = |finding: &Finding| !finding.evidence.iter().any(|line| cluster.provenance.is_left_behind(line.span));
+    for finding in diagnosis.findings.iter_mut().chain(diagnosis.dismissed.iter_mut().map(|it| &mut it.finding)) {
+        let may_change = may_change(finding);
+        pasted.fit_steps(&mut finding.next, may_change);
+        pasted.mark(&mut finding.fix, may_change);
     }
     for it in &mut diagnosis.incidents {
-        it.settle.retain(|step| !is_managed(&step.place));
-        fit_all(cluster, &mut it.settle);
-        it.alternatives.iter_mut().for_each(|it| pasted.mark(it));
+        let may_change = diagnosis.findings.get(it.root).is_some_and(may_change);
+        pasted.fit_steps(&mut it.settle, may_change);
+        it.alternatives.iter_mut().for_each(|it| pasted.mark(it, may_change));
     }
     diagnosis.unexplained.iter_mut().for_each(|it| fit_all(cluster, &mut it.next));
     // A gap is real, whatever its command.
@@ -69,14 +70,22 @@ pub(crate) fn is_managed_host(host: &str) -> bool {
 }
 
 impl Pasted<'_> {
+    /// `may_change` is false if a command would now go to another cluster.
+    fn fit_steps(&self, steps: &mut Vec<Step>, may_change: bool) {
+        steps.retain(|step| !is_managed(&step.place));
+        fit_all(self.cluster, steps);
+        steps.retain(|step| may_change || step.safe || step.place != Place::Kubectl);
+    }
+
     /// Completes the commands between backticks in a sentence, marks those that make changes, and cuts unsafe ones short.
-    fn mark(&self, sentence: &mut Phrase) {
+    fn mark(&self, sentence: &mut Phrase, may_change: bool) {
         for (text, note) in [(&mut sentence.en, CHANGES_MARK.en()), (&mut sentence.zh, CHANGES_MARK.zh())] {
             replace(text, &|command| {
                 let command = Command::parse(&quote_name(command, self.names));
-                let command = command.for_node(self.cluster, None);
+                let command = command.for_node(self.cluster, None).with_events();
                 let note = if command.is_mutating() { note } else { "" };
-                (if command.is_safe_to_suggest() { command.with_access(&self.cluster.access).render() } else { command.outline() }, note)
+                let is_safe = command.is_safe_to_suggest() && (may_change || !command.is_mutating());
+                (if is_safe { command.with_access(&self.cluster.access).render() } else { command.outline() }, note)
             });
         }
     }

@@ -15,3 +15,9 @@ pub struct Line {
 
 /// Finds the line of a span.
 pub type Quote<'a> = &'a dyn Fn(Span) -> Line;
+
+impl From<(String, u32, String)> for Line {
+    fn from((source, number, text): (String, u32, String)) -> Self {
+        Self { source, number, text }
+    }
+}

@@ -26,5 +26,10 @@ pub(crate) fn parcel_of(report: &Report, notes: &Notes, detail: Detail, extent: 
             .texts
             .push(Named { name: "unread".to_owned(), text: format!("{NOT_COLLECTED}reading stopped early before it was shared\n") });
     }
+    // An excerpt has no commands without output, but the recipient must not get a change for an unknown cluster either.
+    let mut evidence = report.diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter());
+    if evidence.any(|line| report.cluster.provenance.is_left_behind(line.span)) {
+        excerpt.texts.push(Named { name: "switch".to_owned(), text: "$ kubectl config use-context $ANOTHER\n".to_owned() });
+    }
     Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }
 }

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::link::excerpt::{Detail, Extent};
 use crate::link::notes::Notes;
+use crate::link::outgoing::Outgoing;
 use crate::link::withheld::with_details_withheld;
 use crate::link::{ShareInput, for_file, for_link, one_incident, payload, session_of, verified};
 use crate::redact::aliases::HideOptions;
@@ -30,19 +31,27 @@ impl Scope {
         self.special(session, report, notes, hide).unwrap_or_else(|| for_file(session, report, notes, hide))
     }
 
+    pub fn outgoing<'a>(self, session: &'a Session, report: &'a Report) -> Outgoing<'a> {
+        if self == Self::Everything { Outgoing::whole(session, report) } else { Outgoing::reduced(session, report) }
+    }
+
     /// `None` if the usual content serves.
     fn special(self, session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> Option<ShareInput> {
         let shared = match self {
             Self::Needed => return None,
-            Self::Everything => ShareInput { parcel: payload(session, report, notes, Detail::Whole, Extent::All), ..ShareInput::default() },
+            Self::Everything => ShareInput {
+                parcel: payload(&Outgoing::whole(session, report), notes, Detail::Whole, Extent::All),
+                ..ShareInput::default()
+            },
             Self::Incident(at) => {
-                let verified = verified(session, report, notes);
+                let outgoing = Outgoing::reduced(session, report);
+                let verified = verified(&outgoing, notes);
                 let (whole, reread) = with_details_withheld(verified.input.parcel, verified.report);
                 if report.diagnosis.incidents.len() == 1 && one_incident::fits_chat(&whole) {
                     return None;
                 }
                 ShareInput {
-                    parcel: one_incident::payload(report, at, &whole, &reread)?,
+                    parcel: one_incident::payload(outgoing.report(), at, &whole, &reread)?,
                     detail: Detail::Incidents,
                     ..ShareInput::default()
                 }

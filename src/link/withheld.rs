@@ -1,46 +1,27 @@
-//! Rewrites lines that a report needs only in part: a request loses its client and most of its path, and changed free text its value.
+//! Leaves out the values of changed scripts and annotations. A report needs only that they differ.
 
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::reduce::outline::Outline;
 use crate::link::{opened, same};
 use crate::model::rollout::Rollouts;
-use crate::parse::log::access::shared_request;
 use crate::report::Report;
 
 /// New lines by their index in an outline.
 type Replacements = BTreeMap<usize, String>;
 
 /// The rewritten payload and its report. Lines stay as they are if an incident depends on the rest of them.
-pub(super) fn with_details_withheld(mut payload: Payload, mut report: Report) -> (Payload, Report) {
-    for replacements in [requests, changed_text] {
-        let replacements = replacements(&payload, &report);
-        if replacements.is_empty() {
-            continue;
-        }
-        let rewritten = replaced(&payload, &replacements);
-        let reread = opened(&rewritten);
-        if same(&reread.diagnosis, &report.diagnosis) {
-            (payload, report) = (rewritten, reread);
-        }
+pub(super) fn with_details_withheld(payload: Payload, report: Report) -> (Payload, Report) {
+    let replacements = changed_text(&payload, &report);
+    if replacements.is_empty() {
+        return (payload, report);
     }
-    (payload, report)
-}
-
-/// A line that the catalogue explains is a message, and stays whole.
-fn requests(payload: &Payload, report: &Report) -> Replacements {
-    if report.sources.iter().flat_map(|source| &source.blocks).all(|block| block.format != "log") {
-        return Replacements::new();
-    }
-    let outline = Outline::new(payload, report);
-    let facts = report.clusters().into_iter().flat_map(|(cluster, _)| &cluster.logs).filter(|fact| !fact.signature.is_empty());
-    let messages: BTreeSet<usize> = facts.flat_map(|fact| [fact.span, fact.last_span]).filter_map(|span| outline.line_of(span)).collect();
-    let lines =
-        outline.blocks().filter(|block| block.report.format == "log").flat_map(|block| &block.items).flat_map(|item| item.lines.clone());
-    lines.filter(|at| !messages.contains(at)).filter_map(|at| Some((at, shared_request(outline.lines.get(at)?)?))).collect()
+    let rewritten = replaced(&payload, &replacements);
+    let reread = opened(&rewritten);
+    if same(&reread.diagnosis, &report.diagnosis) { (rewritten, reread) } else { (payload, report) }
 }
 
 /// The two revisions still differ afterwards, so that the recipient sees which field has changed.

@@ -60,6 +60,7 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::provenance::Cautions;
 use crate::parse::cell::is_name;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Row};
@@ -71,6 +72,7 @@ pub struct Builder {
     parts: Vec<Part>,
     seen: Vec<Observed>,
     logs: Logs,
+    cautions: Cautions,
     specs: specs::Specs,
     /// The reports about systemd units, each with its part.
     units: Vec<(u32, UnitReport)>,
@@ -102,6 +104,11 @@ impl Builder {
     /// The clusters in the texts, the one with most objects first. `digests` are the hashes of the sources.
     pub fn clusters(self, digests: &[u64]) -> Vec<Cluster> {
         roots::clusters(self, digests)
+    }
+
+    /// The values of the variables with a secret's name.
+    pub(crate) fn secret_values(&self) -> Vec<String> {
+        self.specs.secret_values.iter().cloned().collect()
     }
 
     /// The lines that record an output as not collected.

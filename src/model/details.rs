@@ -97,6 +97,12 @@ impl Fields {
         self.made.get_mut()
     }
 
+    /// The fields, to be masked. They are not extracted if the kept text lacks this key.
+    pub(super) fn with_key(&mut self, key: &str) -> Option<&mut Map<String, Seen<String>>> {
+        self.get(key);
+        self.made_mut()
+    }
+
     /// The fields extracted so far.
     pub(super) fn made(&self) -> Option<&Map<String, Seen<String>>> {
         self.made.get()

@@ -70,6 +70,7 @@ impl Graph {
         let mut links = selectors::links(cluster, &graph, &calls);
         let by_name = names::written(&graph).into_iter().chain(calls);
         links.extend(names::resolve(cluster, &graph, by_name.collect()));
+        links.retain(|link| !calls::is_unconfirmed_word(cluster, link));
         links.extend(calls::outside(&graph, &links));
         links.extend(logged::links(cluster, &graph, logged, &links));
         links.extend(refusals::links(cluster, &graph));

@@ -218,13 +218,13 @@ impl Pod {
 
     /// The value of `--name=` in its commands; `true` for a flag without a value.
     pub fn flag(&self, name: &str) -> Option<Seen<String>> {
-        let mut arguments = self.containers.iter().flat_map(|it| &it.command);
-        arguments.find_map(|it| {
+        let mut arguments = self.containers.iter().flat_map(|container| container.command.iter().map(move |it| (container, it)));
+        arguments.find_map(|(container, it)| {
             let value = it.value.strip_prefix("--")?.strip_prefix(name)?;
             if value.is_empty() {
                 Some(Seen::new("true".to_owned(), it.span))
             } else {
-                Some(Seen::new(value.strip_prefix('=')?.to_owned(), it.span))
+                Some(Seen::new(self.expand(container, value.strip_prefix('=')?)?, it.span))
             }
         })
     }

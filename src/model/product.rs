@@ -14,7 +14,7 @@ pub struct Product {
     pub placement: Placement,
     /// Pod-name prefixes; a pod matches if its name is the prefix or continues with `-`.
     pub prefixes: Vec<&'static str>,
-    /// Its own namespaces: every pod there belongs to it.
+    /// Its own namespaces.
     pub namespaces: Vec<&'static str>,
     /// Names of its images (last path part, without tag).
     pub images: Vec<&'static str>,

@@ -1,6 +1,6 @@
 //! Where the lines of a text came from: the command above them, the file around them, and their place in their log.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::Clock;
@@ -16,6 +16,7 @@ pub struct Provenance {
     pub(crate) series: Vec<Series>,
     /// The last requests in each log, sorted by the pod's name.
     pub(crate) traffic: Vec<Traffic>,
+    pub(crate) cautions: Cautions,
     /// The systemd units whose state the text shows.
     pub(crate) units: Vec<Unit>,
     /// The events whose UID is that of an earlier object with the same name, sorted.
@@ -32,6 +33,22 @@ pub struct Provenance {
     pub(crate) is_kustomization: bool,
     /// Whether the cluster is the rest of an input that has such roots.
     pub(crate) is_beside_kustomizations: bool,
+}
+
+/// Lines that show no fault, but make a change unsafe.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Cautions {
+    /// The last command that selected another cluster.
+    pub last_switch: Option<Span>,
+    /// A line about a migration, by the name of the pod that logged it; the name is empty if unknown.
+    pub migrations: BTreeMap<String, Span>,
+}
+
+impl Cautions {
+    pub(crate) fn append(&mut self, next: Self) {
+        self.last_switch = next.last_switch.or(self.last_switch);
+        self.migrations.extend(next.migrations);
+    }
 }
 
 /// A folder whose files become objects only when a program renders them.
@@ -125,6 +142,12 @@ impl Provenance {
     /// Whether a collector gathered a line, so that nobody chose it.
     pub(crate) fn is_collected(&self, line: Span) -> bool {
         self.origin(line).is_some_and(|it| it.collected)
+    }
+
+    /// Whether the user has selected another cluster since a line was printed, and its own cluster has no name to put into a command.
+    pub(crate) fn is_left_behind(&self, line: Span) -> bool {
+        let is_named = self.origin(line).is_some_and(|origin| !origin.command.is_empty() && !origin.lacks_context);
+        !is_named && self.cautions.last_switch.is_some_and(|switch| line < switch)
     }
 
     /// The sources that one of Porthole's collectors wrote.

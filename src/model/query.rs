@@ -11,4 +11,5 @@ pub mod replicas;
 pub mod services;
 pub mod storage;
 pub(crate) mod templates;
+pub(crate) mod tolerations;
 pub mod workload;

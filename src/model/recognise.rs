@@ -1,6 +1,8 @@
 //! Recognises the product of a pod by its namespace, name and images. Looks at no other pod.
 
 use crate::base::i18n::Phrase;
+use crate::base::strings::{has_random_end, without_generated, without_ordinal};
+use crate::model::application::is_system_namespace;
 use crate::model::component::{Certainty, Placement, Recognised};
 use crate::model::pod::Pod;
 use crate::model::product::Product;
@@ -11,17 +13,20 @@ use crate::phrase;
 /// Namespaces of the control plane's static pods: kubeadm and similar installers, and `OpenShift`.
 const CONTROL_PLANE_NAMESPACES: &[&str] =
     &["kube-system", "openshift-etcd", "openshift-kube-apiserver", "openshift-kube-controller-manager", "openshift-kube-scheduler"];
+/// Words for the workloads of add-ons, which applications seldom use.
+const ADD_ON_WORDS: [&str; 7] = ["operator", "controller", "manager", "webhook", "agent", "node", "ds"];
 
 /// The catalogue's product for a pod.
 ///
-/// The name decides first (the longest prefix wins), then a namespace that belongs to a product, then the first image. A name that nothing
-/// confirms yields to the image, and to a part of the namespace's product. Static pods are recognised only in
-/// the control plane's namespaces, or if the namespace is unknown.
+/// The name decides first (the longest prefix wins), then a namespace that belongs to a product, then the first image. Each of these
+/// needs a second sign where another workload could have it by chance. A name that nothing confirms yields to the image, and to a part of
+/// the namespace's product. Static pods are recognised only in the control plane's namespaces, or if the namespace is unknown.
 pub fn recognise(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<Recognised> {
+    let (of_image, of_namespace) = (|| by_image(pod_name, images), || by_namespace(namespace, pod_name, images));
     match by_name(namespace, pod_name, images) {
         Some(named) if named.certainty == Certainty::Certain || named.placement == Placement::Static => Some(named),
-        Some(named) => by_image(images).or_else(|| by_namespace(namespace).filter(|own| is_part_of(own, pod_name))).or(Some(named)),
-        None => by_namespace(namespace).or_else(|| by_image(images)),
+        Some(named) => of_image().or_else(|| of_namespace().filter(|own| is_part_of(own, pod_name))).or(Some(named)),
+        None => of_namespace().or_else(of_image),
     }
 }
 
@@ -32,7 +37,7 @@ pub(crate) fn recognise_pod(pod: &Pod, name: &str) -> Option<Recognised> {
     let labelled = pod.labels.get("app.kubernetes.io/name").and_then(|label| products::product(label));
     let Some(product) = labelled.filter(|product| product.placement != Placement::Static) else { return found };
     let is_settled = found.as_ref().is_some_and(|own| own.certainty == Certainty::Certain || own.product == product.id);
-    if is_settled || by_image(&images).is_some() {
+    if is_settled || by_image(name, &images).is_some() {
         return found;
     }
     let sign = phrase!("it has the label `app.kubernetes.io/name={id}`", "带有标签 `app.kubernetes.io/name={id}`", id = product.id);
@@ -65,13 +70,49 @@ fn by_name(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<R
         || owns(product, namespace)
         || (product.placement == Placement::Static && namespace.is_some())
         || images.iter().any(|image| product.images.contains(&base_name(image)));
+    if !confirmed && product.placement != Placement::Static && !has_second_sign(product, prefix, namespace, pod_name) {
+        return None;
+    }
     let certainty = if confirmed { Certainty::Certain } else { Certainty::Likely };
     Some(recognised(product, certainty, phrase!("its name starts with `{prefix}`", "名称以 `{prefix}` 开头", prefix = prefix)))
 }
 
-fn by_namespace(namespace: Option<&str>) -> Option<Recognised> {
+/// Whether more than the first word of a name points at a product.
+fn has_second_sign(product: &Product, prefix: &str, namespace: Option<&str>, pod_name: &str) -> bool {
+    let workload = without_ordinal(pod_name).unwrap_or_else(|| without_generated(pod_name, true));
+    let rest = workload.get(prefix.len()..).unwrap_or_default();
+    let is_of_daemon_set = has_random_end(pod_name) && pod_name.rsplit_once('-').is_some_and(|(owner, _)| owner == workload);
+    let is_for_add_ons = |namespace: &str| is_system_namespace(namespace) || namespace.ends_with("-system") || mentions(namespace, product);
+    prefix.contains('-')
+        || rest
+            .split('-')
+            .take_while(|word| !word.contains(|c: char| c.is_ascii_digit()))
+            .all(|word| word.is_empty() || ADD_ON_WORDS.contains(&word))
+        || product.placement == Placement::PerNode && is_of_daemon_set
+        || mentions(rest, product)
+        || has_part(product, pod_name)
+        || namespace.is_some_and(|namespace| is_for_add_ons(namespace) || namespace.eq_ignore_ascii_case(&format!("{:?}", product.role)))
+}
+
+fn has_part(product: &Product, pod_name: &str) -> bool {
+    record(product.id).is_some_and(|record| record.part_in(pod_name).is_some())
+}
+
+/// Whether a name or an image reference contains the first word of one of a product's names.
+fn mentions(text: &str, product: &Product) -> bool {
+    let first_words = [product.id].into_iter().chain(product.prefixes.iter().copied()).filter_map(|name| name.split('-').next());
+    first_words.filter(|first| *first != "kube").any(|first| text.split(['-', '/', '.', ':']).any(|word| word == first))
+}
+
+fn by_namespace(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<Recognised> {
     let namespace = namespace?;
     let product = products::by_namespace(namespace)?;
+    let has_image = images.first().is_some_and(|image| product.images.contains(&base_name(image)) || mentions(image, product));
+    let mut words = without_generated(pod_name, true).split('-');
+    let is_named_after_it = words.all(|word| ADD_ON_WORDS.contains(&word) || namespace.split('-').any(|own| own == word));
+    if !has_image && !is_named_after_it && !has_part(product, pod_name) && !mentions(pod_name, product) {
+        return None;
+    }
     let sign = phrase!(
         "its namespace `{namespace}` belongs to {name}",
         "所在命名空间 `{namespace}` 属于 {name}",
@@ -81,12 +122,16 @@ fn by_namespace(namespace: Option<&str>) -> Option<Recognised> {
     Some(recognised(product, Certainty::Likely, sign))
 }
 
-fn by_image(images: &[&str]) -> Option<Recognised> {
-    // Further containers are usually sidecars.
-    images.first().map(|image| base_name(image)).and_then(|image| {
-        let product = products::by_image(image)?;
-        Some(recognised(product, Certainty::Likely, phrase!("its image is `{image}`", "镜像是 `{image}`", image = image)))
-    })
+/// Beside an unknown image, a known one may be a sidecar's, even if it comes first.
+fn by_image(pod_name: &str, images: &[&str]) -> Option<Recognised> {
+    let (first, others) = images.split_first()?;
+    let image = base_name(first);
+    let product = products::by_image(image)?;
+    let is_known = |other: &&str| products::by_image(base_name(other)).is_some() || mentions(other, product);
+    if !others.iter().all(is_known) && !mentions(pod_name, product) {
+        return None;
+    }
+    Some(recognised(product, Certainty::Likely, phrase!("its image is `{image}`", "镜像是 `{image}`", image = image)))
 }
 
 fn recognised(product: &Product, certainty: Certainty, sign: Phrase) -> Recognised {

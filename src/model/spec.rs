@@ -3,7 +3,7 @@
 
 mod node;
 mod pod;
-mod selector;
+pub(crate) mod selector;
 mod service;
 
 pub(crate) use self::node::{Content, Node};

@@ -19,6 +19,8 @@ pub struct KubeContext {
     context: Option<String>,
     kubeconfig: Option<String>,
     namespace: Option<String>,
+    /// Whether a command has selected another cluster since the reader last reset this.
+    pub(super) has_switched: bool,
 }
 
 impl KubeContext {
@@ -43,6 +45,7 @@ impl KubeContext {
 
     /// `None` is a context whose name the text does not show.
     fn switch_to(&mut self, context: Option<&str>) {
+        self.has_switched = true;
         (self.context, self.namespace) = (context.filter(|name| is_literal(name)).map(str::to_owned), None);
     }
 
@@ -53,7 +56,7 @@ impl KubeContext {
         if let Some(file) = exported_kubeconfig(&words) {
             // `--kubeconfig` takes no list of files, so a colon can only follow a drive letter.
             let file = Some(file.replace("$HOME/", "~/").replace('\\', "/")).filter(|file| is_literal(file) && file.rfind(':') <= Some(1));
-            *self = Self { kubeconfig: file, ..Self::default() };
+            *self = Self { kubeconfig: file, has_switched: true, ..Self::default() };
             return None;
         }
         match (tool, words.get(1..).unwrap_or_default()) {

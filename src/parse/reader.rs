@@ -18,6 +18,7 @@ use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::{is_log_preamble, is_prose};
 use crate::parse::objects::yaml_comments::count_filler;
+use crate::parse::record::Record;
 use crate::parse::skim::Skim;
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::identify;
@@ -275,6 +276,9 @@ impl Reader<'_> {
         let span = look.span(0).to(look.span(used - 1));
         self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
         self.kube_context.read_answer(&typed, look.text(used));
+        if std::mem::take(&mut self.kube_context.has_switched) {
+            self.sink.record(Record::ContextSwitch(span));
+        }
         // Too long for a typed command: a web page removed the line breaks of the output. The kernel may also write after a prompt.
         if (typed.len() > MAX_COMMAND_LEN || typed.starts_with('[')) && sentence::sentence_meaning(&typed).is_some() {
             self.sink.begin(span, &self.context);
@@ -304,6 +308,10 @@ impl Reader<'_> {
     fn unrecognised(&mut self, look: Lookahead<'_>) -> &mut Unrecognised {
         self.skim.count_unrecognised(1);
         let left_over = self.left_over.get_or_insert_with(|| Unrecognised::new(&self.context));
+        // Text from a screenshot often has an empty line between two rows.
+        left_over.follows_table = self.read.last().is_some_and(|above| {
+            above.part.format == "table" && above.command.as_deref() == self.command.as_deref() && look.span(0).line <= above.lines.1 + 2
+        });
         left_over.line(look);
         left_over
     }

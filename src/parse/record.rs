@@ -45,6 +45,10 @@ pub enum Record<'a> {
     LogPeer(LogOf<'a>, &'a str, Span),
     /// A log line says that its program listens on a port, of one address if it names that.
     LogListener(LogOf<'a>, Option<core::net::IpAddr>, u16, Span),
+    /// A line of a log reports a migration of data.
+    LogMigration(LogOf<'a>, Span),
+    /// The command on this line selects another cluster for the commands after it.
+    ContextSwitch(Span),
 }
 
 /// A list as a whole.

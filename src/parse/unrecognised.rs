@@ -5,7 +5,7 @@ use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, MatchCertainty, Part};
 use crate::parse::issue::Issue;
-use crate::parse::issue::damage::{shows_failure, unused_failure};
+use crate::parse::issue::damage::{damaged_row, resembles_row, shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::phrase;
 
@@ -20,8 +20,10 @@ pub struct Unrecognised {
     first: Vec<Span>,
     foreign: Option<String>,
     only_comments: bool,
-    /// The first line that shows a failed container.
-    failure: Option<Span>,
+    /// The first line that may hide a fault.
+    failure: Option<Issue>,
+    /// Whether the next line is directly below a table.
+    pub(super) follows_table: bool,
     skimmed: bool,
 }
 
@@ -34,6 +36,7 @@ impl Unrecognised {
             foreign: context.asked.foreign.clone(),
             only_comments: true,
             failure: None,
+            follows_table: false,
             skimmed: false,
         }
     }
@@ -48,7 +51,9 @@ impl Unrecognised {
         self.count += 1;
         self.only_comments &= is_filler(look.text(0));
         if self.failure.is_none() && self.foreign.is_none() && shows_failure(look.text(0)) {
-            self.failure = Some(span);
+            self.failure = Some(Issue { span, message: unused_failure() });
+        } else if self.failure.is_none() && self.follows_table && resembles_row(look.text(0)) {
+            self.failure = Some(Issue { span, message: damaged_row() });
         } else if self.first.len() < MAX_ISSUES {
             self.first.push(span);
         }
@@ -77,8 +82,8 @@ impl Unrecognised {
             }
             (None, None) => not_recognised(),
         };
-        let failure = self.failure.map(|span| Issue { span, message: unused_failure() });
-        let issues = failure.into_iter().chain(self.first.iter().map(|span| Issue { span: *span, message: message.clone() })).collect();
+        let issues =
+            self.failure.into_iter().chain(self.first.iter().map(|span| Issue { span: *span, message: message.clone() })).collect();
         let taken_for = match &self.foreign {
             Some(tool) => phrase!("output from {tool}, not kubectl", "{tool} 的输出，不是 kubectl 的输出", tool = tool),
             None if self.skimmed => phrase!(

@@ -1,6 +1,7 @@
 //! Text that the user has chosen to mask, beyond the secrets that are recognised.
 
 use crate::base::order::SharedSort;
+use crate::redact::replace_ranges;
 use std::borrow::Cow;
 
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
@@ -46,20 +47,8 @@ impl Masks {
         for (index, mask) in self.texts.iter().enumerate() {
             matches.extend(text.match_indices(mask.as_str()).map(|(at, _)| (at, at + mask.len(), index)));
         }
-        if matches.is_empty() {
-            return Cow::Borrowed(text);
-        }
-        matches.order_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
-        let (mut out, mut done) = (String::new(), 0);
-        for (from, to, index) in matches {
-            if let Some(between) = text.get(done..from) {
-                out.push_str(between);
-                out.push_str(&Self::replacement(index));
-            }
-            done = done.max(to);
-        }
-        out.push_str(text.get(done..).unwrap_or_default());
-        Cow::Owned(out)
+        matches.order_by(|a, b| b.1.cmp(&a.1));
+        replace_ranges(text, matches.into_iter().map(|(from, to, index)| (from..to, Self::replacement(index).into())).collect())
     }
 }
 

@@ -18,14 +18,23 @@ impl Session {
     /// The source name, 1-based number and text of the line where a span begins. Includes the continuation lines of an event's message
     /// or a folded YAML value; a very long line is cut to the part around the span.
     pub fn line_text(&self, span: Span) -> (String, u32, String) {
+        self.quote(span, &|_, line| line)
+    }
+
+    /// Like [`Self::line_text`]. `rewrite` gets each line with its number, before it is joined or shortened.
+    pub(crate) fn quote(&self, span: Span, rewrite: &dyn Fn(u32, String) -> String) -> (String, u32, String) {
         let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
+        let around = || Some(rewrite(span.line, self.recurring.apply(excerpt(source, span, self.secrets(source))?.into()).into_owned()));
+        let read = |from: u32, to: u32| -> Vec<String> {
+            self.lines(span.source.0, from, to).into_iter().zip(from..).map(|(line, number)| rewrite(number, line)).collect()
+        };
         if is_deep_in_long_line(source, span)
-            && let Some(text) = excerpt(source, span, self.secrets(source))
+            && let Some(text) = around()
         {
             return (source.name.clone(), span.line, text);
         }
         let last = Some(span.last).filter(|last| (span.line..span.line + LONG_MESSAGE).contains(last)).unwrap_or(span.line);
-        let mut lines = self.lines(span.source.0, span.line, last.saturating_add(1)).into_iter();
+        let mut lines = read(span.line, last.saturating_add(1)).into_iter();
         let mut line = lines.next().unwrap_or_default();
         // The span of a list has many lines too, but none of them is part of a message.
         for more in lines.filter(|it| !it.trim().is_empty()) {
@@ -35,14 +44,14 @@ impl Session {
             line = [line.trim_end(), " ", more.trim()].concat();
         }
         if last == span.line && continuation_indent(&line).is_some() {
-            let whole = unfold(&line, self.lines(span.source.0, last.saturating_add(1), last.saturating_add(1 + MAX_FOLDED_LINES)));
+            let whole = unfold(&line, read(last.saturating_add(1), last.saturating_add(1 + MAX_FOLDED_LINES)));
             line = if whole.len() > line.len() { shorten_quote(&whole, LONG_LINE) } else { line };
         }
         let text = match line.len() {
             0..=LONG_LINE => line,
             // The span covers most of the line, as for an event.
             length if (span.end - span.start) as usize >= length / 2 => shorten_quote(&line, LONG_LINE),
-            _ => excerpt(source, span, self.secrets(source)).unwrap_or(line),
+            _ => around().unwrap_or(line),
         };
         (source.name.clone(), span.line, text)
     }

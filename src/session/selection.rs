@@ -1,5 +1,5 @@
 //! Which files of a folder or an archive are read. Source code and documentation mention errors without reporting any, and the files of a
-//! chart or an overlay are not yet objects. kubectl output is read wherever it is.
+//! chart or an overlay are not yet objects. kubectl output is read wherever it is, except among the samples of a repository.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +16,9 @@ const SOURCE_CODE: &str = "bash bat bazel bzl c cc cjs cpp cs css cue dart ex ex
 const DOCUMENTS: &str = "adoc htm html ipynb markdown md mdx rst svg";
 /// Files that only the folder of a software project has.
 const REPOSITORY_FILES: &str = ".github Cargo.toml Dockerfile LICENSE Makefile go.mod package.json pom.xml pyproject.toml";
+const SAMPLE_FOLDERS: &str = "docs testdata fixtures";
+/// A folder with one of these has a folder for each namespace, which may have any name.
+const BUNDLE_ENTRIES: &str = "kube-system nodes.json nodes.yaml";
 const MANIFESTS: &str = "yaml yml json";
 
 /// Why a file is not read.
@@ -28,6 +31,8 @@ pub(super) enum Skip {
     Unrendered,
     /// It is in a repository, and declares no object.
     NoManifest,
+    /// It is among the documents or test data of a repository, and declares no object.
+    Sample,
 }
 
 /// What to do with a file.
@@ -46,6 +51,7 @@ pub(super) struct Selection {
     kustomizations: BTreeMap<String, Kustomization>,
     roots: Roots,
     repositories: BTreeSet<String>,
+    bundles: BTreeSet<String>,
     /// Without other files, documents and hidden files are what the user wants to have read.
     has_other_files: bool,
 }
@@ -54,6 +60,11 @@ impl Selection {
     pub(super) fn learn(&mut self, path: &str) {
         self.has_other_files |= !is_hidden(path) && !has_extension(path, DOCUMENTS);
         let Some((folder, name)) = path.rsplit_once('/') else { return };
+        for (parent, entry) in steps_of(path).chain([(folder, name)]) {
+            if is_listed(BUNDLE_ENTRIES, entry) && !self.bundles.contains(parent) {
+                self.bundles.insert(parent.to_owned());
+            }
+        }
         if is_listed(REPOSITORY_FILES, name) {
             self.repositories.insert(folder.to_owned());
         } else if renderer(path).is_some() && !is_hidden(path) {
@@ -90,13 +101,31 @@ impl Selection {
         } else if self.has_other_files && has_extension(path, DOCUMENTS) {
             Choice::Skip(Skip::Document)
         } else if folders_of(path).any(|folder| self.unrendered.contains(folder) && !is_followed(folder)) {
-            Choice::Preview(Skip::Unrendered)
+            if self.is_sample(path) { Choice::Skip(Skip::Sample) } else { Choice::Preview(Skip::Unrendered) }
         } else if folders_of(path).any(|folder| self.repositories.contains(folder)) {
-            Choice::Preview(Skip::NoManifest)
+            Choice::Preview(if self.is_sample(path) { Skip::Sample } else { Skip::NoManifest })
         } else {
             Choice::Read(Role::Text)
         }
     }
+
+    fn is_sample(&self, path: &str) -> bool {
+        let is_project = |folder: &str| self.repositories.contains(folder) || self.unrendered.contains(folder);
+        let mut is_sample = false;
+        for (parent, name) in steps_of(path).skip_while(|(parent, _)| !is_project(parent)) {
+            if name.trim_start_matches('_') == "artifacts" {
+                return false;
+            }
+            let is_namespace = parent.ends_with("/namespaces") || self.bundles.contains(parent) && !is_project(parent);
+            is_sample |= is_listed(SAMPLE_FOLDERS, name) && !is_namespace;
+        }
+        is_sample
+    }
+}
+
+/// The name of each folder on a path below the first, with its parent.
+fn steps_of(path: &str) -> impl Iterator<Item = (&str, &str)> {
+    folders_of(path).filter_map(|folder| folder.rsplit_once('/'))
 }
 
 /// The program that renders the folder of this file, if the file is its entry point.
@@ -110,11 +139,11 @@ pub(super) fn renderer(path: &str) -> Option<Renderer> {
 
 /// Whether the first bytes of a file overrule the reason to skip it.
 pub(super) fn is_wanted(skip: Skip, path: &str, head: &[u8]) -> bool {
-    let is_manifest = skip == Skip::NoManifest && has_extension(path, MANIFESTS) && declares_objects(head);
+    let is_manifest = matches!(skip, Skip::NoManifest | Skip::Sample) && has_extension(path, MANIFESTS) && declares_objects(head);
     let is_template = skip == Skip::Unrendered && path.contains("/templates/");
     // In YAML, `error: …` is a setting.
     let weakest = if has_extension(path, "yaml yml") { Output::Structured } else { Output::Sentence };
-    is_manifest || !is_template && (is_list(head) || begins_like_output(head, weakest))
+    is_manifest || skip != Skip::Sample && !is_template && (is_list(head) || begins_like_output(head, weakest))
 }
 
 /// How many files were skipped, and why.
@@ -124,6 +153,7 @@ pub(super) fn summary(skipped: impl Iterator<Item = (Skip, usize)>) -> Phrase {
         Skip::Document => phrase!("{n} ‹document|documents›", "{n} 个文档", n = n),
         Skip::Hidden => phrase!("{n} hidden ‹file or folder|files or folders›", "{n} 个隐藏文件或文件夹", n = n),
         Skip::Unrendered => phrase!("{n} ‹file|files› of charts or overlays", "{n} 个 Chart 或 overlay 中的文件", n = n),
+        Skip::Sample => phrase!("{n} ‹file|files› of samples or test data", "{n} 个示例或测试数据文件", n = n),
         Skip::NoManifest => phrase!("{n} ‹file|files› without manifests", "{n} 个不含清单的文件", n = n),
     };
     let (en, zh): (Vec<String>, Vec<String>) = skipped.map(part).map(|it| (it.en, it.zh)).unzip();

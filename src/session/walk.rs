@@ -33,7 +33,7 @@ impl Session {
                     }
                     for line in 0..lines {
                         let number = window.number(line);
-                        visit(source, number, &window.masked(line, secrets));
+                        visit(source, number, &self.recurring.apply(window.masked(line, secrets)));
                     }
                     window.advance(lines);
                 }

@@ -7,7 +7,8 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::node_fit::{selected, untolerated};
+use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::node_fit::untolerated;
 use crate::model::spec::{Node as Field, Selector};
 
 const ANTI_AFFINITY: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.*";
@@ -65,8 +66,7 @@ impl<'a> Neighbours<'a> {
     /// Whether the paste shows all scheduling rules of a pod, and all of them are modelled.
     pub fn is_decidable(&self, pod: &Pod) -> bool {
         let is_unmodelled = |path: &str, value: &str| {
-            path.contains(".required")
-                && (path.contains(".matchFields.") || path.contains(".namespaceSelector.") || matches!(value, "Gt" | "Lt"))
+            path.contains(".required") && path.contains(".namespaceSelector.")
                 || path.starts_with("resourceClaims.")
                 || path.starts_with("schedulingGates.")
                 || path == "schedulerName" && value != "default-scheduler"
@@ -120,8 +120,9 @@ impl<'a> Neighbours<'a> {
 
 /// The domains that can take one more pod. By default, a cordoned node still counts as a domain.
 fn within_skew<'a>(cluster: &'a Cluster, pod: &Pod, term: &Field, taken: &[&str], is_open: &dyn Fn(&str) -> bool) -> Vec<&'a str> {
+    let choice = NodeChoice::of(pod);
     let counts = |node: &Node| {
-        (term.text_at("nodeAffinityPolicy") == Some("Ignore") || selected(pod, node) != Some(false))
+        (term.text_at("nodeAffinityPolicy") == Some("Ignore") || choice.matches(node) != Some(false))
             && (term.text_at("nodeTaintsPolicy") != Some("Honor") || is_open(&node.id.name) && untolerated(pod, node).is_empty())
     };
     let nodes = cluster.nodes.values().filter(|it| counts(it));

@@ -68,6 +68,9 @@ pub const MOST: usize = 500;
 
 /// Every single failure that causes an outage, worst first, and the number of failures simulated.
 pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
+    if !cluster.lists_replicas() {
+        return (Vec::new(), 0);
+    }
     let mut known = Known::new(cluster);
     known.replicas.index_workloads();
     known.assumes_capacity = known.nodes.len() > LARGE_CLUSTER_NODES;

@@ -5,6 +5,7 @@ use crate::diagnose::facts::releases::minor;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
+use crate::model::query::tolerations::{Toleration, UNREACHABLE};
 
 /// How often the node controller checks nodes. Source: `--node-monitor-period`.
 const MONITOR_PERIOD: u32 = 5;
@@ -80,24 +81,5 @@ fn secs(text: &str) -> Option<u32> {
 
 /// How long a pod stays on an unreachable node; `None` means indefinitely.
 pub fn tolerates(pod: &Pod, usual: u32) -> Option<u32> {
-    const KEY: &str = "node.kubernetes.io/unreachable";
-    for at in 0..16 {
-        let part = |name: &str| pod.fields.get(format!("tolerations.{at}{name}").as_str()).map(|it| it.value.as_str());
-        if let Some(line) = part("") {
-            // `node.kubernetes.io/unreachable:NoExecute op=Exists for 300s`
-            let (taint, _) = line.split_once(' ').unwrap_or((line, ""));
-            if matches!(taint, "op=Exists" | ":NoExecute") || taint.strip_prefix(KEY).is_some_and(|it| matches!(it, "" | ":NoExecute")) {
-                return line.split_once(" for ").and_then(|(_, it)| secs(it));
-            }
-            continue;
-        }
-        let (key, effect) = (part(".key"), part(".effect"));
-        if key.is_none() && part(".operator").is_none() {
-            break;
-        }
-        if key.is_none_or(|it| it == KEY) && effect.is_none_or(|it| it == "NoExecute") {
-            return part(".tolerationSeconds").and_then(secs);
-        }
-    }
-    Some(usual)
+    Toleration::all_of(pod).find(|toleration| toleration.tolerates(UNREACHABLE)).map_or(Some(usual), |toleration| secs(toleration.seconds))
 }

@@ -98,7 +98,9 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     let (mut sentences, mut sites) = (Vec::new(), Vec::new());
     let entries: Vec<&str> = down.iter().filter(|it| it.tier == Tier::Entry).map(|it| it.name.as_str()).collect();
     if !entries.is_empty() {
-        let has_other = cluster.pods_of(Role::Ingress).any(|pod| Tier::of(pod) == Tier::Entry && serves(pod));
+        // A controller that no record knows still has the word in its name.
+        let may_be_entry = |pod: &Pod| Tier::of(pod) == Tier::Entry || pod.component.is_none() && pod.id.name.contains("ingress");
+        let has_other = cluster.pods.values().any(|pod| may_be_entry(pod) && serves(pod));
         if has_other || !cluster.scope.covers_all(&Kind::Pod) {
             sentences.push(phrase!(
                 "Every site behind {names} is down.",

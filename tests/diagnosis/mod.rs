@@ -20,6 +20,7 @@ mod many_policies;
 mod misreads;
 mod next_steps;
 mod operators;
+mod rollbacks;
 mod rules;
 mod suggested_commands;
 mod verdicts;

@@ -137,3 +137,30 @@ fn a_base_is_not_judged_if_an_overlay_changes_it_or_it_includes_itself() {
         assert!(report.diagnosis.headline().title.en.ends_with("render them first"), "{overlay}");
     }
 }
+
+#[test]
+fn sample_output_in_a_repository_is_skipped_and_counted() {
+    const PODS: &str = "NAME    READY   STATUS             RESTARTS   AGE\nweb-0   0/1     CrashLoopBackOff   14         2h\n";
+    for (beside, path, is_read) in [
+        ("go.mod", "docs/pods.txt", false),
+        ("go.mod", "pkg/testdata/dump/pods.txt", false),
+        ("go.mod", "test/fixtures/artifacts/pods.txt", true),
+        ("go.mod", "gather/namespaces/docs/pods.txt", true),
+        ("go.mod", "dump/docs/pods.txt", true),
+        ("notes.txt", "docs/pods.txt", true),
+    ] {
+        let report = read(&[(beside, "ferry\n"), ("dump/kube-system/fares.yaml", MANIFEST), (path, PODS)]);
+        assert_eq!(report.diagnosis.incidents.len(), usize::from(is_read), "{path}");
+        assert_eq!(skipped(&report).contains("1 file of samples"), !is_read, "{path}");
+    }
+}
+
+#[test]
+fn the_headline_names_skipped_manifests_beside_sound_ones() {
+    let ready = "NAME    READY   STATUS    RESTARTS   AGE\nweb-0   1/1     Running   0          2h\n";
+    let listed = [("base/kustomization.yaml", "resources: [fares.yaml]\n"), ("base/fares.yaml", MANIFEST)];
+    for beside in [&[("fares.yaml", MANIFEST)][..], &[("pods.txt", ready)], &listed] {
+        let headline = read(&[&[("chart/Chart.yaml", "name: ferry\n")], beside].concat()).diagnosis.headline();
+        assert!(headline.title.en.contains("chart"), "{headline:?}");
+    }
+}

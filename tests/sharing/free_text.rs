@@ -1,7 +1,6 @@
 //! Secrets without a name or a known format stay out of links, unless something shown depends on their line.
 
 use porthole::base::i18n::Lang;
-use porthole::export::line::Line;
 use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text};
 use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
@@ -27,14 +26,7 @@ fn in_link(scope: Scope) -> Vec<&'static str> {
 
 #[test]
 fn a_link_leaves_out_free_text() {
-    let kept = [
-        "an annotation in JSON on one line",
-        "a header of a gateway route",
-        "a warning in a log",
-        "a log without an error",
-        "the error itself",
-        "a label",
-    ];
+    let kept = ["an annotation in JSON on one line", "a header of a gateway route", "a label"];
     assert_eq!(in_link(Scope::Needed), kept, "SECURITY.md lists what a link keeps");
 }
 
@@ -46,11 +38,9 @@ fn everything_masked_keeps_it() {
 #[test]
 fn the_text_for_an_assistant_quotes_only_the_proof() {
     let leaking = cases_that_leak(|session, report| {
-        let quote = |span| {
-            let (source, number, text) = session.line_text(span);
-            Line { source, number, text }
-        };
-        assistant_text(report, Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE)
+        let outgoing = porthole::internal::Outgoing::reduced(session, report);
+        let quote = |span| outgoing.line_text(span).into();
+        assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE)
     });
-    assert_eq!(leaking, ["a warning in a log", "the error itself"], "both lines are quoted as proof");
+    assert!(leaking.is_empty(), "{leaking:?}");
 }

@@ -1,5 +1,9 @@
 //! Shared links and files are short, and give the same report when they are opened.
 
+use std::sync::Mutex;
+
+use crate::support::parallel;
+
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Finding;
 use porthole::link::contents::NAME;
@@ -15,13 +19,16 @@ pub type Inputs = Vec<(String, Vec<u8>)>;
 
 /// Normalises a quoted line so that a field looks the same in YAML and JSON. If both were pasted, either may be quoted.
 fn plain(line: &str) -> String {
-    line.trim().trim_end_matches(',').replace('"', "")
+    // Clients are numbered in the order in which their lines are read.
+    let pieces = line.trim().trim_end_matches(',').split("client-");
+    pieces.map(|piece| piece.trim_start_matches(|c: char| c.is_ascii_digit())).collect::<String>().replace('"', "")
 }
 
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
-    let reduced = |line: String| plain(&porthole::internal::shared_request(&line).unwrap_or(line));
-    let quotes = |it: &Finding| it.evidence.iter().map(|it| reduced(session.line_text(it.span).2)).collect::<Vec<_>>();
+    let outgoing = porthole::internal::Outgoing::reduced(session, report);
+    let report = outgoing.report();
+    let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&outgoing.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
     let findings = report
         .diagnosis
@@ -68,10 +75,10 @@ fn cases() -> Vec<(String, Inputs)> {
 
 #[test]
 fn a_link_gives_the_same_report() {
-    let (mut differ, mut changes) = (Vec::new(), Vec::new());
+    let (differ, changes) = (Mutex::new(Vec::new()), Mutex::new(Vec::new()));
     let cases = cases();
     assert!(cases.len() > 300, "{}", cases.len());
-    for (name, inputs) in &cases {
+    parallel::for_each(&cases, |(name, inputs)| {
         let (session, report) = read(inputs);
         let shared = for_file(&session, &report, &Notes::default(), HideOptions::default());
         let (again, same) = opened(&shared);
@@ -79,7 +86,7 @@ fn a_link_gives_the_same_report() {
         let size = |it: &ShareInput| it.parcel.texts.iter().map(|it| it.text.len()).sum::<usize>();
         let (last, after_two) = opened(&further);
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
-            changes.push(name);
+            changes.lock().unwrap().push(name);
         }
         // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
         let quoted = !name.ends_with("mangled");
@@ -88,9 +95,10 @@ fn a_link_gives_the_same_report() {
             let only = |these: &[String], those: &[String], sign| {
                 these.iter().filter(|it| !those.contains(it)).fold(String::new(), |diff, it| format!("{diff}    {sign} {it}\n"))
             };
-            differ.push(format!("{name}\n{}{}", only(&before, &after, '-'), only(&after, &before, '+')));
+            differ.lock().unwrap().push(format!("{name}\n{}{}", only(&before, &after, '-'), only(&after, &before, '+')));
         }
-    }
+    });
+    let (differ, changes) = (differ.into_inner().unwrap(), changes.into_inner().unwrap());
     assert!(changes.is_empty(), "handed on again, these grow or change: {changes:?}");
     assert!(differ.is_empty(), "{} of {} differ\n{}", differ.len(), cases.len(), differ.join(""));
 }

@@ -55,3 +55,22 @@ fn the_mcp_server_goes_on_after_a_malformed_request() {
     assert_eq!(codes, [Some(-32_700), Some(-32_600), Some(-32_600), Some(-32_601), None]);
     assert_eq!(replies[4]["id"], 2);
 }
+
+#[test]
+fn a_link_is_refused_past_the_memory_limit() {
+    let rows: String = (0..4_000).map(|number| format!("dock-{number:<6}   1/1     Running   0          9d\n")).collect();
+    let refused = fed(&["link", "--max-memory", "16Mi", "-"], format!("NAME          READY   STATUS    RESTARTS   AGE\n{rows}").as_bytes());
+    assert!(refused.status.code() == Some(1) && err(&refused).contains("too large to share"), "{}", err(&refused));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_failed_save_keeps_the_earlier_file() {
+    let folder = crate::support::program::scratch("failed-save");
+    let file = folder.join("cluster.porthole");
+    std::fs::write(&file, "earlier").unwrap();
+    let script = "trap '' XFSZ; ulimit -f 0; \"$0\" link --lang en --save \"$1\" tests/corpus/seed";
+    let failed = std::process::Command::new("sh").args(["-c", script, env!("CARGO_BIN_EXE_porthole")]).arg(&file).output().unwrap();
+    assert!(err(&failed).contains("cannot write"), "{}", err(&failed));
+    assert_eq!((std::fs::read_to_string(&file).unwrap().as_str(), folder.read_dir().unwrap().count()), ("earlier", 1));
+}

@@ -8,4 +8,6 @@ mod conventions;
 mod diagnose;
 mod handing_over;
 mod messages;
+mod pastes;
+mod planted_secrets;
 mod short_answer;

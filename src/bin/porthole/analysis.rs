@@ -6,13 +6,14 @@ use porthole::base::i18n::{Lang, Phrase};
 use porthole::base::span::Span;
 use porthole::export::clean::printable;
 use porthole::export::line::Line;
+use porthole::internal::Outgoing;
 use porthole::phrase;
 use porthole::redact::masks::Masks;
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
 
 use crate::inputs::{self, Input};
-use crate::options::Options;
+use crate::options::{Format, Options};
 use crate::output::notice;
 use crate::{gb18030, memory, progress};
 
@@ -60,10 +61,17 @@ pub fn analyze(session: &mut Session) -> Report {
     report
 }
 
+/// What may be printed in the chosen format. Text and JSON are for the user's own terminal and programs.
+pub fn for_format<'a>(session: &'a Session, report: &'a Report, options: &Options) -> Outgoing<'a> {
+    match options.format {
+        Format::Text | Format::Json => Outgoing::whole(session, report),
+        Format::Markdown | Format::Assistant => options.scope.outgoing(session, report),
+    }
+}
+
 /// The line of a span, for quoting.
-pub fn line(session: &Session, span: Span) -> Line {
-    let (source, number, text) = session.line_text(span);
-    Line { source, number, text }
+pub fn line(outgoing: &Outgoing<'_>, span: Span) -> Line {
+    outgoing.line_text(span).into()
 }
 
 pub fn warn_of_stops(report: &Report, lang: Lang) {
@@ -78,7 +86,7 @@ pub fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
         return Vec::new();
     }
     progress::watch(session);
-    session.read();
+    session.analyze();
     let (copy, counts) = session.masked_copy(masks);
     *session = copy;
     counts

@@ -11,6 +11,7 @@ use porthole::export::json::json;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
+use porthole::internal::Outgoing;
 use porthole::internal::{
     ASSISTANT_SIZE, Scope, Source, assistant_text, closing_line, has_only_unrendered, headlines, is_incident_excerpt, markdown_map,
 };
@@ -19,7 +20,7 @@ use porthole::phrase;
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
 
-use crate::analysis::{analyze_masked, line};
+use crate::analysis::{analyze_masked, for_format, line};
 use crate::options::{Format, Options};
 use crate::output::{self, notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
@@ -29,7 +30,7 @@ use crate::{FAILED, FOUND, NOT_KUBECTL, save};
 pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phrase> {
     session.dismiss(options.dismissals.clone());
     let report = analyze_masked(&mut session, options);
-    let printed = print(&session, &report, options);
+    let printed = print(&for_format(&session, &report, options), options);
     if let Some((kept, all)) = cut_lines(&report.sources).filter(|_| !is_incident_excerpt(&report)) {
         let excerpt = phrase!(
             "this is an excerpt with {kept} of {all} lines; pods that the incidents do not affect were left out",
@@ -62,8 +63,8 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
     printed.map(|()| code)
 }
 
-fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
-    let (lang, quote) = (options.lang, |span| line(session, span));
+fn print(outgoing: &Outgoing<'_>, options: &Options) -> Result<(), Phrase> {
+    let (report, lang, quote) = (outgoing.report(), options.lang, |span| line(outgoing, span));
     match options.format {
         Format::Json => print_json(&json(report, lang, &quote)),
         Format::Text if options.quiet => print_headlines(report, options),
@@ -74,15 +75,15 @@ fn print(session: &Session, report: &Report, options: &Options) -> Result<(), Ph
         }
         Format::Markdown => output::print(&(markdown(&compose(report, lang, &quote), lang) + &markdown_map(report, lang))),
         Format::Assistant if !report.understood() => print_blocks(&compose(report, lang, &quote), options),
-        Format::Assistant => output::print(&for_assistant(session, report, options)),
+        Format::Assistant => output::print(&for_assistant(outgoing, options)),
     }
 }
 
 /// The text for an assistant. With `--full`, it has the lines around each error.
-pub fn for_assistant(session: &Session, report: &Report, options: &Options) -> String {
-    let lines = |source, from, to| session.lines(source, from, to);
-    let source = Source { quote: &|span| line(session, span), lines: (options.scope == Scope::Everything).then_some(&lines) };
-    assistant_text(report, options.lang, &source, options.size.unwrap_or(ASSISTANT_SIZE))
+pub fn for_assistant(outgoing: &Outgoing<'_>, options: &Options) -> String {
+    let lines = |source, from, to| outgoing.lines(source, from, to);
+    let source = Source { quote: &|span| line(outgoing, span), lines: (options.scope == Scope::Everything).then_some(&lines) };
+    assistant_text(outgoing.report(), options.lang, &source, options.size.unwrap_or(ASSISTANT_SIZE))
 }
 
 /// Lines are not wrapped, so that other programs can count and search them.

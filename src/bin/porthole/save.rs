@@ -2,7 +2,7 @@
 
 mod page;
 
-use std::fs::{File, OpenOptions};
+use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
@@ -121,7 +121,19 @@ pub fn report_losses(shared: &ShareInput, options: &Options) {
     shortened.into_iter().chain(differs).for_each(|it| notice(&it, options.lang));
 }
 
+/// Refuses to share an input that would exhaust the memory.
+pub fn check_memory(session: &Session) -> Result<(), Phrase> {
+    if porthole::internal::has_room_for_sharing(session) {
+        return Ok(());
+    }
+    Err(phrase!(
+        "the input is too large to share within the memory limit; share one namespace, or raise --max-memory if this machine has more",
+        "在内存上限之内无法分享这么大的输入；请只分享一个命名空间，或在本机内存充足时调大 --max-memory"
+    ))
+}
+
 pub fn payload(session: &Session, report: &Report, options: &Options) -> Result<Payload, Phrase> {
+    check_memory(session)?;
     let masked = |it: &Dismissal| Dismissal { reason: options.masks.apply(&it.reason).into_owned(), ..it.clone() };
     let notes = Notes { dismissals: options.dismissals.iter().map(masked).collect(), ..Notes::default() };
     let shared = options.scope.file(session, report, &notes, options.hide);
@@ -156,12 +168,7 @@ fn new_file(extension: &str) -> Result<PathBuf, Phrase> {
 }
 
 fn write_file(path: &Path, bytes: &[u8], options: &Options) -> Result<(), Phrase> {
-    private()
-        .create(true)
-        .truncate(true)
-        .open(path)
-        .and_then(|mut file| file.write_all(bytes))
-        .map_err(|error| unwritable(path, &error))?;
+    replace_file(path, bytes).map_err(|error| unwritable(path, &error))?;
     let saved = phrase!(
         "saved {path}; only recognised secrets are masked, so review it before you share it",
         "已保存 {path}；只遮盖了能识别的敏感信息，分享前请检查",
@@ -169,6 +176,23 @@ fn write_file(path: &Path, bytes: &[u8], options: &Options) -> Result<(), Phrase
     );
     notice(&saved, options.lang);
     Ok(())
+}
+
+/// Writes beside the file and renames, so that a failure keeps the earlier file. A device or a pipe is written directly.
+fn replace_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    if path.exists() {
+        // This also refuses a read-only file, which renaming would replace.
+        let mut existing = private().open(path)?;
+        if !path.is_file() {
+            return existing.write_all(bytes);
+        }
+    }
+    let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let draft = target.with_file_name(format!(".porthole-{}.tmp", std::process::id()));
+    let mut file = private().create_new(true).open(&draft)?;
+    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    drop(file);
+    written.and_then(|()| fs::rename(&draft, &target)).inspect_err(|_| drop(fs::remove_file(&draft)))
 }
 
 /// Masking can miss a secret, so other users of the machine may not read the files.

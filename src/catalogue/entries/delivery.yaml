@@ -294,7 +294,7 @@
   patterns:
     - 'Failed to load target state: … exit status 1: Error: {reason...}'
     - 'Manifest generation error (cached): {reason...}'
-    - 'failed exit status 1: Error: {reason...}'
+    - '` failed exit status 1: Error: {reason...}'
     - 'failed exit status 1: Error: {reason...} Use --debug flag to render out'
     - 'Failed to load target state: … exit status 1: Error: {reason...} Use --debug flag to render out'
   programs: [argocd, argo, application]

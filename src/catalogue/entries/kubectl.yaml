@@ -5013,10 +5013,10 @@
   signal: pod-api-unreachable
   superseded_by: [pod-api-unreachable, coredns-api-unreachable]
   patterns:
-    - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: i/o timeout'
-    - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: connect: connection refused'
-    - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: connect: no route to host'
-    - 'Get "https://{address}:443/version{path}": dial tcp {address_again}:443: i/o timeout'
+    - 'Get "https://{api_address}:443/api{path}": dial tcp {address}:443: i/o timeout'
+    - 'Get "https://{api_address}:443/api{path}": dial tcp {address}:443: connect: connection refused'
+    - 'Get "https://{api_address}:443/api{path}": dial tcp {address}:443: connect: no route to host'
+    - 'Get "https://{api_address}:443/version{path}": dial tcp {address}:443: i/o timeout'
     - 'dial tcp 10.96.0.1:443: {reason...}'
     - 'dial tcp 10.43.0.1:443: {reason...}'
     - 'dial tcp 10.152.183.1:443: {reason...}'

@@ -636,11 +636,11 @@
   en:
     title: 'the rollout of {replicaset|the workload} is stuck'
     why: The new pods were not created or did not become ready in time. Any old pods keep serving as far as the update strategy allows.
-    fix: Find out why the new pods are failing. To roll back a Deployment, use `kubectl rollout undo`.
+    fix: Find out why the new pods are failing.
   zh:
     title: '{replicaset|工作负载} 的发布停滞'
     why: 新 Pod 未能及时创建或就绪。如果有旧 Pod，它们会在更新策略允许的范围内继续提供服务。
-    fix: 查明新 Pod 失败的原因。如需回滚 Deployment，使用 `kubectl rollout undo`。
+    fix: 查明新 Pod 失败的原因。
   next:
     - kubectl get pods{all}
     - kubectl describe deployments{all}

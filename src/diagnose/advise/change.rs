@@ -64,8 +64,8 @@ fn describe_difference(difference: &Difference<'_>) -> Wording {
         (Some([Some(before), Some(after)]), _) => say!(replaced, field, before, after),
         (Some([None, Some(after)]), _) => say!(added, field, after),
         (Some([Some(before), None]), _) => say!(removed, field, before),
-        (_, Some("kubectl.kubernetes.io/restartedAt")) => say!(restarted),
-        (_, Some(key)) if key.contains("checksum") || key.contains("hash") => say!(configuration, field = quoted_field(key)),
+        _ if difference.is_restart() => say!(restarted),
+        (_, Some(key)) if difference.is_checksum() => say!(configuration, field = quoted_field(key)),
         _ => say!(edited, field),
     }
 }

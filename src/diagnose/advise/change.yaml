@@ -5,7 +5,7 @@ en:
   replaced: '{field} went from `{before}` to `{after}`'
   added: '{field} was set to `{after}`'
   removed: '{field} (`{before}`) was removed'
-  restarted: its pods were restarted
+  restarted: its pods were restarted, so they may have read a changed ConfigMap or Secret
   configuration: its configuration is different ({field})
   edited: '{field} was edited'
   previous_works: The previous revision still has ready pods, so this rollout is the likely cause.
@@ -17,7 +17,7 @@ zh:
   replaced: '{field} 从 `{before}` 改为 `{after}`'
   added: '{field} 设为 `{after}`'
   removed: 删除了 {field}（`{before}`）
-  restarted: 重启了 Pod
+  restarted: 重启了 Pod，可能因此读到了已修改的 ConfigMap 或 Secret
   configuration: 配置已更改（{field}）
   edited: 修改了 {field}
   previous_works: 上一个修订版本仍有就绪的 Pod，因此原因很可能是这次发布。

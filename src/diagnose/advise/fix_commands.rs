@@ -29,7 +29,7 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate) {
 
 /// A pod is only ever deleted, which its owner expects. A manifest is the source itself.
 fn owner<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Owner<'a>> {
-    Owner::of(cluster.graph.spec(id).filter(|spec| spec.id.kind != Kind::Pod && spec.form != Form::Manifest)?)
+    Owner::of(cluster, cluster.graph.spec(id).filter(|spec| spec.id.kind != Kind::Pod && spec.form != Form::Manifest)?)
 }
 
 fn how_to_roll_back(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
@@ -39,9 +39,11 @@ fn how_to_roll_back(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
 }
 
 fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
-    let origin = cluster.graph.spec(&change.object).and_then(|spec| cluster.provenance.origin(spec.span));
+    let line = cluster.graph.spec(&change.object).map(|spec| spec.span);
+    let origin = line.and_then(|line| cluster.provenance.origin(line));
     // The context of other outputs may have been chosen after this one was printed.
-    let may_be_elsewhere = cluster.name.is_some() && origin.is_some_and(|origin| origin.lacks_context);
+    let may_be_elsewhere = cluster.name.is_some() && origin.is_some_and(|origin| origin.lacks_context)
+        || line.is_some_and(|line| cluster.provenance.is_left_behind(line));
     if may_be_elsewhere || !change.commands.iter().all(Command::is_safe_to_suggest) {
         return None;
     }

@@ -1,9 +1,11 @@
 //! Who controls an object, and so where a change to it belongs.
 
+use crate::base::kind::Kind;
 use crate::base::kind::is_foreign;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_owner as texts;
+use crate::model::cluster::{Cluster, Other};
 
 pub(super) enum Owner<'a> {
     /// The kind and the name of a custom resource.
@@ -17,12 +19,15 @@ pub(super) enum Owner<'a> {
 
 impl<'a> Owner<'a> {
     /// An operator can copy the marks of its resource, so the reference comes first.
-    pub(super) fn of(spec: &'a Spec) -> Option<Self> {
+    pub(super) fn of(cluster: &Cluster, spec: &'a Spec) -> Option<Self> {
         for reference in spec.root.select("metadata.ownerReferences.*") {
             let group = reference.text_at("apiVersion").and_then(|version| version.split_once('/'));
             if group.is_some_and(|(group, _)| is_foreign(group)) {
                 return Some(Self::Operator(reference.text_at("kind")?, reference.text_at("name")?));
             }
+        }
+        if cluster.others_of(&Kind::parse("Application")).any(|application| lists(application, &spec.id)) {
+            return Some(Self::GitOps("Argo CD"));
         }
         let (mark, release) = spec.delivered_by()?;
         let ObjectRef { namespace, name, .. } = release.value;
@@ -55,4 +60,13 @@ impl<'a> Owner<'a> {
             }
         }
     }
+}
+
+/// Whether an Application of Argo CD has an object among its resources. With tracking by label, the object has no mark of its own.
+fn lists(application: &Other, id: &ObjectRef) -> bool {
+    let named = application.below("status.resources").filter(|(_, seen)| seen.value == id.name);
+    named.filter_map(|(path, _)| path.strip_suffix(".name")).any(|item| {
+        let field = |key: &str| application.text_at(&format!("status.resources.{item}.{key}"));
+        field("kind") == id.kind.name() && field("namespace") == id.namespace.as_deref().unwrap_or_default()
+    })
 }

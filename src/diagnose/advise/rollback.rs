@@ -1,20 +1,21 @@
 //! Offers a rollback if the fault came with the current revision of a Deployment: what that revision changed appears in the evidence,
 //! or only the previous revision works.
 
+mod proof;
+
 use std::collections::BTreeSet;
 
 use crate::base::span::Seen;
 use crate::base::strings::MASK;
 use crate::diagnose::advise::change::{fails_only_in_new_pods, quoted_field};
+use crate::diagnose::advise::rollback::proof::Migration;
 use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_rollback as texts;
 use crate::model::rollout::template::{Difference, differences};
-use crate::model::rollout::{MAX_AGE_SECS, Revision, revision_of};
+use crate::model::rollout::{MAX_AGE_SECS, revision_of};
 
-/// A revision that was replaced sooner may be a failed attempt.
-const MIN_WORKING_SECS: i64 = 3_600;
 /// Shorter words appear in a message by chance.
 const MIN_WORD_LEN: usize = 3;
 
@@ -27,7 +28,7 @@ pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(FixComman
     let live = input.others.get(&deployment.id)?;
     let (&(_, set), earlier) =
         input.rollouts.revisions_of(&live.id).split_last().filter(|((number, _), _)| Some(*number) == revision_of(live))?;
-    let (previous, old) = last_working(input, earlier, set)?;
+    let (previous, old) = proof::last_working(input, live, earlier, set)?;
     let is_recent = input.age_of(set).is_some_and(|age| age <= MAX_AGE_SECS);
     let is_current = |pod: &Pod| pod.owner.as_ref().is_some_and(|it| it.value.name == set.id.name);
     let only_current_fails = root.objects().filter_map(|id| input.pods.get(id)).all(is_current);
@@ -51,28 +52,25 @@ pub(super) fn rollback(input: &Input<'_>, root: &Candidate) -> Option<(FixComman
     if !is_in_evidence && !input.rollouts.of(&live.id).is_some_and(|rollout| fails_only_in_new_pods(input, root, rollout)) {
         return None;
     }
+    let differences = differences(old, live);
+    // An annotation only restarts the pods. Unless a tool such as Helm reverts their configuration too, it stays as it is.
+    let is_mere_restart =
+        differences.iter().all(|difference| difference.is_restart() || difference.is_checksum() && deployment.delivered_by().is_none());
+    let migration = proof::migration(input, deployment, set);
+    if is_mere_restart || migration == Migration::Shown || proof::needs_deleted_object(input, old) {
+        return None;
+    }
     let (name, of) = (deployment.name(), namespace_flag(&deployment.id));
     let command =
         command!("kubectl rollout undo deployment/{name}{of} --to-revision={previous}", name, of, previous = previous.to_string());
-    let settings: BTreeSet<String> = differences(old, live).iter().map(Difference::setting).collect();
+    let settings: BTreeSet<String> = differences.iter().map(Difference::setting).collect();
     let fields = settings.iter().map(|setting| quoted_field(setting)).collect::<Vec<_>>().join(", ");
     let has_masked_values = before.iter().any(|(_, field)| field.value.contains(MASK));
     let mut offer = if has_masked_values { say!(roll_back_masked, previous, fields) } else { say!(roll_back, previous, fields) };
-    if settings.contains("image") {
+    if migration == Migration::Possible {
         offer = say!(check_migration).then(&offer);
     }
     Some((FixCommands { object: deployment.id.clone(), commands: vec![command] }, offer))
-}
-
-/// The earlier revision that still serves the most pods. If none does, the last one, unless it may have failed too.
-fn last_working<'a>(cluster: &Cluster, earlier: &[Revision<'a>], current: &Other) -> Option<Revision<'a>> {
-    let ready = |set: &Other| set.replicas().map_or(0, |count| count.ready);
-    // Of equal ones, this is the last.
-    let &(revision, set) = earlier.iter().max_by_key(|(_, set)| ready(set))?;
-    let age = |set: &Other| cluster.age_of(set);
-    let has_lasted = earlier.len() == 1 || age(set).zip(age(current)).is_some_and(|(old, new)| old - new >= MIN_WORKING_SECS);
-    let is_failing = set.replicas().is_some_and(|count| count.wanted > 0);
-    (ready(set) > 0 || has_lasted && !is_failing).then_some((revision, set))
 }
 
 /// The spec of a ReplicaSet has no template, so these come from the observed objects.

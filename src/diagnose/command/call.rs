@@ -92,6 +92,10 @@ impl Call {
         self.replace_words(from..from + count, with);
     }
 
+    pub(super) fn add_option(&mut self, option: &str) {
+        self.words.push(Word { before: " ".to_owned(), spelling: option.to_owned(), text: option.to_owned(), role: Role::Argument });
+    }
+
     pub(super) fn replace_word(&mut self, at: usize, with: Command) {
         self.replace_words(at..at + 1, with);
     }

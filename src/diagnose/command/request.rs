@@ -1,6 +1,7 @@
 //! Compares a suggested command with one that was typed in the text.
 
 use crate::base::kind::Kind;
+use crate::diagnose::command::call::Program;
 use crate::diagnose::command::{Call, Command};
 
 /// Short and long forms of the same word.
@@ -21,9 +22,20 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 /// Options whose value may be the next word.
 const WITH_VALUE: &[&str] = &["-n", "-o", "-c", "-l", "-u", "--context", "--kubeconfig", "--field-selector", "--sort-by", "--tail"];
+const SHOW_EVENTS: &str = "--show-events";
 /// Options that change only the length, order or labels of an output, or select the cluster.
-const IRRELEVANT: &[&str] =
-    &["--limit-bytes", "--prefix", "--ignore-errors", "--tail", "--no-pager", "--sort-by", "--timestamps", "--context", "--kubeconfig"];
+const IRRELEVANT: &[&str] = &[
+    SHOW_EVENTS,
+    "--limit-bytes",
+    "--prefix",
+    "--ignore-errors",
+    "--tail",
+    "--no-pager",
+    "--sort-by",
+    "--timestamps",
+    "--context",
+    "--kubeconfig",
+];
 
 impl Command {
     /// Whether the user ran this command, in any order of its words, with any further options and through any pipe.
@@ -35,7 +47,20 @@ impl Command {
     /// Its words up to the first pipe or `;`, in their short forms.
     pub(crate) fn short_words(&self) -> Vec<&str> {
         let first = self.calls.iter().take_while(|call| !call.follows("|") && !call.follows(";")).flat_map(Call::texts);
-        first.filter(|word| !word.starts_with("--tail")).flat_map(|word| word.split('=')).map(short_form).collect()
+        first.filter(|word| !word.starts_with("--tail") && *word != SHOW_EVENTS).flat_map(|word| word.split('=')).map(short_form).collect()
+    }
+
+    /// Since 1.36, kubectl omits the events when it describes several objects, unless they are requested.
+    pub(crate) fn with_events(mut self) -> Self {
+        for call in self.calls.iter_mut().filter(|call| call.program() == Program::Kubectl && call.verb() == Some("describe")) {
+            let words = Request::new(std::slice::from_ref(call)).arguments.len();
+            // The program, the verb and the kind come before the names.
+            let is_about_several = words == 3 || words > 4;
+            if is_about_several && !call.texts().any(|word| word.starts_with(SHOW_EVENTS)) {
+                call.add_option(SHOW_EVENTS);
+            }
+        }
+        self
     }
 
     /// The outputs that the command requests: `ls; df -h` requests two.

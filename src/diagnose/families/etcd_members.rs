@@ -17,8 +17,9 @@ pub fn members(cluster: &Cluster) -> Option<Proof<Wording>> {
             None => Proof::new(span, note),
         });
     };
+    let silent_nodes = cluster.silent_among(&cluster.topology.control_plane);
     for it in &cluster.topology.control_plane {
-        let silent = cluster.nodes.get(&it.node).filter(|node| !node.answers());
+        let silent = cluster.nodes.get(&it.node).filter(|_| silent_nodes.contains(it.node.as_str()));
         match &it.etcd {
             Presence::Seen(id) => {
                 let Some(pod) = cluster.pods.get(id) else { continue };

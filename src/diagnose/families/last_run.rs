@@ -4,6 +4,7 @@ use crate::base::span::Seen;
 use crate::base::time::Stamp;
 use crate::diagnose::families::termination::out_of_memory;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
+use crate::model::probe::ProbeTiming;
 
 /// The default `terminationGracePeriodSeconds`.
 const GRACE_SECS: i64 = 30;
@@ -15,10 +16,8 @@ const THIRD_BACK_OFF_SECS: i64 = 40;
 /// The probe that can kill the container, if the last run ended with a signal's code or with 0 just when that probe can first have failed.
 pub(crate) fn probe_in_time(it: &Container) -> Option<(&'static str, &Seen<String>)> {
     let (name, probe) = ["Startup", "Liveness"].into_iter().find_map(|name| Some((name, it.probes.get(name)?)))?;
-    let setting = |key: &str| {
-        probe.value.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<i32>().ok().map(i64::from))
-    };
-    let (delay, period, timeout, failures) = (setting("delay=")?, setting("period=")?, setting("timeout=")?, setting("#failure=")?);
+    let timing = ProbeTiming::parse(&probe.value);
+    let [delay, period, timeout, failures] = [timing.delay?, timing.period?, timing.timeout?, timing.failures?].map(i64::from);
     let grace = match it.exit_code.as_ref()?.value {
         0 | 143 => 0,
         137 if !out_of_memory(it) => GRACE_SECS,

@@ -4,6 +4,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::families_probes as texts;
 use crate::model::event::Event;
+use crate::model::probe::ProbeTiming;
 
 /// The newest event in which a probe of that name (`Readiness`, `Liveness`, `Startup`) failed.
 pub fn failed_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &str) -> Option<&'a Event> {
@@ -48,8 +49,6 @@ pub fn budget(pod: &Pod, probe: &str) -> Option<u64> {
 
 /// Like [`budget`], from the probe's definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
 pub fn budget_of(definition: &str) -> Option<u64> {
-    let number = |key: &str| definition.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<u64>().ok());
-    // Releases after 1.36 print the field names of the API.
-    let failures = number("#failure=").or_else(|| number("failureThreshold="))?;
-    Some(number("delay=")?.saturating_add(number("period=")?.saturating_mul(failures)))
+    let timing = ProbeTiming::parse(definition);
+    u64::try_from(i64::from(timing.delay?) + i64::from(timing.period?) * i64::from(timing.failures?)).ok()
 }

@@ -48,7 +48,12 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
         return (Some(Limit::ErrorsContinue), Some(Doubt::Own(doubt)));
     }
     // Beside an incident, a doubt adds nothing.
-    let doubt = || open_warning(ranked).or_else(|| unsettled_object(ranked)).or_else(|| unsettled_resource(ranked, unconfirmed));
+    let doubt = || {
+        unrendered(ranked)
+            .or_else(|| open_warning(ranked))
+            .or_else(|| unsettled_object(ranked))
+            .or_else(|| unsettled_resource(ranked, unconfirmed))
+    };
     if let Some(doubt) = (!ranked.has_incidents).then(doubt).flatten() {
         return (Some(Limit::Unsettled), Some(doubt));
     }
@@ -58,6 +63,12 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
     }
     let n = unconfirmed.len();
     (None, (n > 0).then(|| Doubt::Own(say!(no_fault_but, n))))
+}
+
+/// The note about the charts or overlays that were skipped.
+fn unrendered(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let markers: BTreeSet<_> = ranked.input.provenance.unrendered.iter().map(|folder| folder.span).collect();
+    ranked.candidates.iter().position(|note| note.evidence.iter().any(|line| markers.contains(&line.span))).map(Doubt::Note)
 }
 
 /// The custom resources whose status is not plainly good or idle, and the built-in objects whose conditions name a failure.

@@ -52,7 +52,7 @@ pub(super) fn about_application(cluster: &Cluster) -> Vec<Gap> {
     let all = [
         (
             recent_logs(cluster, pod),
-            phrase!("Something is still broken? A ready pod can fail its requests.", "仍有故障？已就绪的 Pod 也可能无法处理请求。"),
+            phrase!("Is something still broken? A ready pod can fail its requests.", "仍有故障？已就绪的 Pod 也可能无法处理请求。"),
         ),
         (objects(cluster, pod), phrase!("What changed, and how requests reach the pods.", "最近的变更，以及请求如何到达 Pod。")),
     ];

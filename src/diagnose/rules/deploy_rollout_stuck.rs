@@ -132,7 +132,7 @@ fn finding(input: &Input<'_>, id: &ObjectRef, shown: Option<&Other>, mut evidenc
         Some(check) => mechanism.then(&serving).then(&check),
         None => mechanism.then(&serving),
     })
-    .fix(say!(fix, of, name))
+    .fix(say!(fix))
     .run(command!("kubectl get pods{of}{selector} -o wide", of, selector).suggest(say!(shows_pods_not)))
     .run(command!("kubectl rollout history deployment{of} {name}", of, name).suggest(say!(shows_revisions_you)))
     .proof(evidence)

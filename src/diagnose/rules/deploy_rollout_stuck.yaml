@@ -14,7 +14,7 @@ en:
   deployment_pods_cannot: 'The Deployment''s pods cannot be created: {reason} {message}'
   why_new_pods: The new pods did not become ready within the progress deadline (10 minutes by default). Kubernetes does not roll back automatically.
   title: 'The rollout of {name} is stuck: its new pods are not becoming ready'
-  fix: Find out why the new pods are not ready. To roll back in the meantime, run `kubectl rollout undo deployment{of} {name}`.
+  fix: Find out why the new pods are not ready.
   shows_pods_not: the pods that are not ready
   shows_revisions_you: the revisions you can roll back to
 zh:
@@ -33,6 +33,6 @@ zh:
   deployment_pods_cannot: 它的 Pod 无法创建：{reason} {message}
   why_new_pods: 它的新 Pod 没有在期限内（默认 10 分钟）就绪。Kubernetes 不会自动回滚。
   title: '{name} 的发布停滞：新 Pod 一直没有就绪'
-  fix: 先查明新 Pod 为何未就绪；在此之前可以用 `kubectl rollout undo deployment{of} {name}` 恢复旧版本。
+  fix: 先查明新 Pod 为何未就绪。
   shows_pods_not: 未就绪的 Pod
   shows_revisions_you: 可以回滚到的版本

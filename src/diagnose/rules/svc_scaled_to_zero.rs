@@ -83,11 +83,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &Templates<'_>, running:
             .about(&service.id)
             .also(vec![zero.id.clone()])
             // Source: kubernetes/enhancements 2021-scale-from-zero: an HPA can do so by default since 1.37.
-            .fix(say!(fix))
-            .fix_commands(
-                &zero.id,
-                command!("kubectl scale {resource}{of} {workload} --replicas=1 --current-replicas=0", resource, of, workload),
-            )
+            .fix(say!(fix, workload))
             .run(command!("kubectl describe {resource}{of} {workload}", resource, of, workload).suggest(say!(shows_when_scaled)))
             .run(
                 command!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields", resource, of, workload)

@@ -2,7 +2,7 @@ en:
   summary: A Service selects a workload that is scaled to zero.
   title: 'Service {name} has no pods: {workload} is scaled to 0'
   why: No other workload in the text matches the Service's selector, so clients get "connection refused". This is expected if {workload} was stopped on purpose.
-  fix: Find out what scaled the workload down. An autoscaler that scales to 0, such as KEDA, will also scale it back up. Otherwise, scale it up if it should be running.
+  fix: Was {workload} stopped on purpose, for example for a restore or by an autoscaler? Find out who scaled it down before you scale it up.
   shows_when_scaled: when it was scaled down
   shows_who_set: who set `replicas`
   note_scaled_replicas: scaled to 0 replicas
@@ -13,7 +13,7 @@ zh:
   summary: Service 指向的工作负载被缩容到了 0。
   title: Service {name} 没有可用的 Pod：{workload} 已缩容到 0
   why: 文本中没有其他工作负载带有该 Service 选择的标签，访问它会得到 "connection refused"。如果是有意停止 {workload} 的，则属正常。
-  fix: 先确认是谁缩容的：能缩容到 0 的自动扩缩组件（如 KEDA）也会重新扩容。否则，如果它应当运行，请将其扩容。
+  fix: 是否有意停止了 {workload}（例如正在恢复数据，或由自动扩缩组件缩容）？扩容之前，请先确认是谁缩容的。
   shows_when_scaled: 何时被缩容
   shows_who_set: 是谁设置了 `replicas`
   note_scaled_replicas: 期望副本数为 0

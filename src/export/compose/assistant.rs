@@ -12,7 +12,6 @@ use crate::export::document::Block;
 use crate::export::line::Line;
 use crate::export::markdown::markdown;
 use crate::export::words;
-use crate::parse::log::access::shared_request;
 use crate::report::Report;
 use crate::{phrase, text};
 
@@ -40,14 +39,6 @@ pub struct Source<'a> {
     pub lines: Option<&'a dyn Fn(u32, u32, u32) -> Vec<String>>,
 }
 
-impl Source<'_> {
-    /// A line of proof. A request is reduced as in a link, unless all lines may be shown.
-    fn proof(&self, span: Span) -> Line {
-        let line = (self.quote)(span);
-        Line { text: shared_request(&line.text).filter(|_| self.lines.is_none()).unwrap_or(line.text), ..line }
-    }
-}
-
 /// What gets room first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
@@ -70,7 +61,7 @@ struct Piece {
 
 /// The text, of at most `size` characters.
 pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: usize) -> String {
-    let quote = |span| source.proof(span);
+    let quote = |span| (source.quote)(span);
     let mut writer = Writer { composer: Composer::with_inputs(lang, &quote, &report.sources), pieces: Vec::new() };
     let diagnosis = &report.diagnosis;
     writer.composer.paragraph(&PREAMBLE.phrase());
@@ -101,7 +92,7 @@ pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: us
 
 /// One incident in full: its cause, proof, fix, effects and impact.
 pub fn incident_blocks(report: &Report, incident: usize, lang: Lang, source: &Source<'_>) -> Option<Vec<Block>> {
-    let quote = |span| source.proof(span);
+    let quote = |span| (source.quote)(span);
     let mut composer = Composer::with_inputs(lang, &quote, &report.sources);
     composer.incident(report.diagnosis.incidents.get(incident)?, &report.diagnosis);
     Some(composer.blocks)

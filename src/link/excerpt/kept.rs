@@ -33,6 +33,7 @@ impl Kept {
                 cited.extend(finding.evidence.iter().map(|it| place(it.span)));
                 cited.extend(finding.edits().iter().map(|it| place(it.span)));
             }
+            cited.extend(cluster.provenance.cautions.migrations.values().map(|line| place(*line)));
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
             let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));

@@ -10,6 +10,7 @@ impl Builder {
         let parts = count(self.parts.len());
         let pods = next.seen.iter().filter_map(|it| if let Observation::Pod(pod) = &it.what { Some(&**pod) } else { None });
         self.specs.append(next.specs, pods);
+        self.cautions.append(next.cautions);
         self.logs.append(next.logs, parts);
         // A program is noted once for all consecutive commands that use it.
         if let Some(at) = next.first_program

@@ -7,6 +7,7 @@ use crate::model::build::logs::Logs;
 use crate::model::build::observed::Observed;
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
+use crate::model::provenance::Cautions;
 use crate::parse::correction::CorrectedFields;
 use crate::parse::format::{Context, Typed};
 use crate::parse::kubectl_command::KubectlCommand;
@@ -17,6 +18,7 @@ pub(crate) struct Detached {
     parts: Vec<Part<ContextChange>>,
     seen: Vec<Observed>,
     logs: Logs,
+    cautions: Cautions,
     specs: Specs,
     units: Vec<(u32, UnitReport)>,
     program: String,
@@ -35,8 +37,21 @@ struct ContextChange {
 
 impl Builder {
     pub(crate) fn detach(self) -> Detached {
-        let Self { parts, seen, logs, specs, units, program, first_program, roots, successive: _, is_partial: _, budget: _, counted: _ } =
-            self;
+        let Self {
+            parts,
+            seen,
+            logs,
+            cautions,
+            specs,
+            units,
+            program,
+            first_program,
+            roots,
+            successive: _,
+            is_partial: _,
+            budget: _,
+            counted: _,
+        } = self;
         let mut previous = Context::default();
         let mut change = |context: Context| {
             let change = ContextChange {
@@ -51,13 +66,13 @@ impl Builder {
         };
         let parts = parts.into_iter().map(|part| part.map_context(&mut change)).collect();
         let roots = roots.into_iter().map(|(root, builder)| (root, builder.detach())).collect();
-        Detached { parts, seen, logs, specs, units, program, first_program, roots }
+        Detached { parts, seen, logs, cautions, specs, units, program, first_program, roots }
     }
 }
 
 impl Detached {
     pub(crate) fn attach(self) -> Builder {
-        let Self { parts, seen, logs, specs, units, program, first_program, roots } = self;
+        let Self { parts, seen, logs, cautions, specs, units, program, first_program, roots } = self;
         let mut current = Context::default();
         let mut context = |change: ContextChange| {
             current = Context {
@@ -71,6 +86,6 @@ impl Detached {
         };
         let parts = parts.into_iter().map(|part| part.map_context(&mut context)).collect();
         let roots = roots.into_iter().map(|(root, detached)| (root, detached.attach())).collect();
-        Builder { parts, seen, logs, specs, units, program, first_program, roots, ..Builder::default() }
+        Builder { parts, seen, logs, cautions, specs, units, program, first_program, roots, ..Builder::default() }
     }
 }

@@ -78,6 +78,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let mut specs = builder.specs;
     for (at, cluster) in clusters.iter_mut().enumerate() {
+        cluster.provenance.cautions = builder.cautions.clone();
         platform::platform(cluster);
         let own = specs.take(cluster);
         let calls = calls.iter().filter(|(part, _)| parts.get(*part).is_some_and(|it| it.cluster == at)).map(|(_, call)| call);

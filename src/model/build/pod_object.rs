@@ -169,6 +169,14 @@ fn container(
     if let Some(last_started) = of_last("startedAt").and_then(seen) {
         fields.insert(LAST_STARTED.to_owned(), last_started);
     }
+    for held in [of_status("allocatedResources"), of_status("resources").and_then(|actual| actual.get("requests"))].into_iter().flatten() {
+        let wanted = |resource: &str| spec.get("resources")?.get("requests")?.get(resource)?.str();
+        for amount in held.children().filter(|amount| amount.str() != wanted(amount.key())) {
+            if let Some(value) = seen(amount) {
+                fields.insert(format!("resources.held.{}", amount.key()), value);
+            }
+        }
+    }
     Container {
         name: spec.get("name").and_then(Value::str).unwrap_or_default().to_owned(),
         init,

@@ -85,10 +85,11 @@ impl Sink for Builder {
     }
 
     fn record(&mut self, record: Record<'_>) {
-        if self.ignored() {
-            return;
-        }
         match record {
+            // It belongs to no part.
+            Record::ContextSwitch(line) => self.cautions.last_switch = Some(line),
+            _ if self.ignored() => {}
+            Record::LogMigration(of, line) => drop(self.cautions.migrations.insert(of.name.unwrap_or_default().to_owned(), line)),
             Record::Row(row) => self.row(row),
             Record::Usage(row) => self.usage(row),
             Record::Described(it) => self.described(it),

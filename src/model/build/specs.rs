@@ -6,7 +6,7 @@ mod mask;
 mod object;
 mod row;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use self::object::status;
 use crate::base::kind::Kind;
@@ -19,6 +19,7 @@ use crate::model::provenance::Origin;
 use crate::model::spec::{Form, ManifestNotes, Spec};
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
+use crate::redact::is_named_secret;
 
 /// The specs of all clusters in the text.
 #[derive(Default)]
@@ -28,6 +29,8 @@ pub(super) struct Specs {
     /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
     first_pods: BTreeMap<ObjectRef, String>,
     pub notes: ManifestNotes,
+    /// The values of the variables with a secret's name. They never enter a cluster.
+    pub secret_values: BTreeSet<String>,
     /// The namespace that a Kustomization gives to all objects.
     pub namespace: Option<String>,
     /// The lines of the last YAML document that was not read completely.
@@ -55,6 +58,7 @@ impl Specs {
         for sighting in pods.filter(is_sibling).flat_map(|pod| &pod.sightings) {
             next.by_sighting.remove(sighting);
         }
+        self.secret_values.extend(next.secret_values);
         self.by_sighting.extend(next.by_sighting);
         for (owner, name) in next.first_pods {
             if self.first_pods.get(&owner).is_none_or(|first| name < *first) {
@@ -95,6 +99,13 @@ impl Specs {
 
     fn add(&mut self, mut spec: Spec) {
         spec.expanded = expanded::variables(&spec);
+        for variable in spec.containers().into_iter().flat_map(|container| container.select("env.*")) {
+            if let Some((name, value)) = variable.text_at("name").zip(variable.text_at("value"))
+                && is_named_secret(name, value)
+            {
+                self.secret_values.insert(value.to_owned());
+            }
+        }
         mask::mask(&mut spec);
         self.uncharged_bytes += footprint::of_spec(&spec);
         self.uncharged_manifests += usize::from(spec.form == Form::Manifest);

@@ -121,10 +121,8 @@ fn quorum(cluster: &Cluster, control_plane: &[ControlPlaneNode], etcd: EtcdLayou
         return None;
     }
     let ready = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);
-    // Pods on an unreachable node keep their last status, so they do not count as alive.
-    // If there is only one member, it must be alive, because the list itself was read from it.
-    let node_up = |name: &str| control_plane.len() == 1 || cluster.nodes.get(name).is_none_or(crate::model::node::Node::answers);
-    let alive = control_plane.iter().filter(|it| node_up(&it.node) && it.etcd.pod().is_some_and(ready)).count();
+    let silent = cluster.silent_among(control_plane);
+    let alive = control_plane.iter().filter(|it| !silent.contains(it.node.as_str()) && it.etcd.pod().is_some_and(ready)).count();
     let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
     Some(Quorum::new(count(control_plane.len()), count(alive)))
 }
@@ -135,4 +133,21 @@ fn converged(cluster: &Cluster, control_plane: &[String]) -> Option<bool> {
         return None;
     }
     Some(cluster.nodes.keys().all(|node| control_plane.contains(node)))
+}
+
+impl Cluster {
+    /// The control-plane nodes whose pods count as down, because pods on an unreachable node keep their last status. kubectl needed a
+    /// quorum to list the nodes, so `NotReady` alone does not show that a majority is down.
+    pub(crate) fn silent_among<'a>(&self, members: &'a [ControlPlaneNode]) -> BTreeSet<&'a str> {
+        let names = members.iter().map(|member| member.node.as_str());
+        let silent: BTreeSet<&str> = names.filter(|name| self.nodes.get(*name).is_some_and(|node| !node.answers())).collect();
+        let lacks_leader = || {
+            self.logs
+                .iter()
+                .map(|fact| &fact.message)
+                .chain(self.messages.iter().map(|error| &error.text))
+                .any(|text| text.contains("etcdserver: no leader"))
+        };
+        if 2 * silent.len() < members.len() || lacks_leader() { silent } else { BTreeSet::new() }
+    }
 }

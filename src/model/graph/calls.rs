@@ -11,7 +11,9 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::{Address, words};
 use crate::model::graph::link::{Link, Relation};
+use crate::model::graph::{Break, State};
 use crate::model::object_ref::ObjectRef;
+use crate::model::records::record_named;
 use crate::model::spec::{Content, Node, Spec};
 use crate::redact::is_host_variable;
 
@@ -205,4 +207,18 @@ fn of_command(container: &Node) -> Vec<Found<'_>> {
     let written = all.iter().enumerate().filter_map(|(at, word)| Some((at, Address::parse(word)?)));
     let written = written.map(|(at, it)| (at, Address { port: it.port_or_default(), ..it }));
     written.chain(Address::of_clients(&all)).filter_map(|(at, address)| Some((*fields.get(at)?, address))).collect()
+}
+
+/// Whether the only sign of a called Service is a bare word in a variable, which may as well be a setting: `STS_ENDPOINTS=regional`.
+pub(super) fn is_unconfirmed_word(cluster: &Cluster, link: &Link) -> bool {
+    let word = link.wanted.name.as_str();
+    let is_bare =
+        link.relation == Relation::Calls && link.port.is_none() && link.field.text() == Some(word) && word.chars().all(char::is_alphabetic);
+    if !is_bare || !matches!(link.state, State::NotPasted | State::Broken(Break::Missing(_))) {
+        return false;
+    }
+    let namespace = link.from.namespace.as_deref();
+    let mut logged = cluster.pods_starting(namespace, &link.from.name).flat_map(|pod| cluster.logs_named(&pod.id.name));
+    let is_known_program = record_named(None, word, &[]).is_some();
+    !is_known_program && cluster.pods_starting(namespace, word).next().is_none() && !logged.any(|fact| fact.message.contains(word))
 }

@@ -4,7 +4,7 @@ use crate::model::details::Fields;
 use crate::model::pod::Pod;
 
 /// The beginnings of the fields that `node_fit` reads.
-const FIELDS: [&str; 4] = ["nodeSelector", "affinity.nodeAffinity.", "tolerations.", "resources."];
+const FIELDS: [&str; 5] = ["overhead.", "nodeSelector", "affinity.nodeAffinity.", "tolerations.", "resources."];
 
 type Settings<'a> = Vec<(&'a str, &'a str)>;
 

@@ -5,9 +5,12 @@ use std::fmt;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
+use crate::model::spec::selector::meets;
 
 /// The API path of the required node affinity.
 const TERMS: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
+/// The only key that `matchFields` allows.
+const NAME_FIELD: &str = "metadata.name";
 
 /// A node selector and a required node affinity.
 pub(crate) struct NodeChoice<'a> {
@@ -33,8 +36,9 @@ impl<'a> NodeChoice<'a> {
         Self { selector, terms: if has_terms { (0..pod.fields.len()).map_while(|number| term(pod, number)).collect() } else { Vec::new() } }
     }
 
+    /// Whether it requires no label. The pod of a DaemonSet names its node.
     pub(crate) fn is_empty(&self) -> bool {
-        self.selector.is_empty() && self.terms.iter().all(Vec::is_empty)
+        self.selector.is_empty() && !self.terms.iter().flatten().any(Expression::is_about_label)
     }
 
     /// `None` if the labels of the node are unknown.
@@ -66,7 +70,7 @@ impl<'a> NodeChoice<'a> {
         }
         let mut positions = Vec::new();
         for term in &self.terms {
-            let lists = term.iter().filter(|expression| expression.operator == "In");
+            let lists = term.iter().filter(|expression| expression.operator == "In" && expression.is_about_label());
             let rarest = lists.min_by_key(|expression| expression.listed_nodes(cluster).map(<[usize]>::len).sum::<usize>())?;
             positions.extend(rarest.listed_nodes(cluster).flatten());
         }
@@ -81,12 +85,12 @@ fn pair<'a>(key: &'a str, value: &'a str) -> (&'a str, &'a str) {
     if key.parse::<u32>().is_ok() { value.split_once('=').unwrap_or((value, "")) } else { (key, value) }
 }
 
-/// A term that only names nodes requires no label.
 fn term(pod: &Pod, number: usize) -> Option<Vec<Expression<'_>>> {
-    let expression = |at: usize| Expression::read(pod, &format!("{TERMS}.{number}.matchExpressions.{at}"));
-    let expressions: Vec<_> = (0..pod.fields.len()).map_while(expression).collect();
-    let exists = !expressions.is_empty() || pod.fields.contains_key(&format!("{TERMS}.{number}.matchFields.0.key"));
-    exists.then_some(expressions)
+    let mut expressions = Vec::new();
+    for list in ["matchExpressions", "matchFields"] {
+        expressions.extend((0..pod.fields.len()).map_while(|at| Expression::read(pod, &format!("{TERMS}.{number}.{list}.{at}"))));
+    }
+    (!expressions.is_empty()).then_some(expressions)
 }
 
 impl<'a> Expression<'a> {
@@ -96,20 +100,17 @@ impl<'a> Expression<'a> {
         Some(Self { key: field("key")?, operator: field("operator")?, values: values.collect() })
     }
 
+    pub(super) fn is_about_label(&self) -> bool {
+        self.key != NAME_FIELD
+    }
+
     fn listed_nodes<'c>(&self, cluster: &'c Cluster) -> impl Iterator<Item = &'c [usize]> {
         self.values.iter().map(|value| cluster.positions_of_nodes(self.key, value))
     }
 
     fn matches(&self, node: &Node) -> bool {
-        let label = node.labels.get(self.key);
-        let is_listed = || label.is_some_and(|value| self.values.contains(&value.as_str()));
-        match self.operator {
-            "In" => is_listed(),
-            "NotIn" => !is_listed(),
-            "Exists" => label.is_some(),
-            "DoesNotExist" => label.is_none(),
-            _ => true,
-        }
+        let value = if self.key == NAME_FIELD { Some(&node.id.name) } else { node.labels.get(self.key) };
+        meets(value.map(String::as_str), self.operator, &self.values)
     }
 }
 
@@ -140,7 +141,9 @@ mod tests {
                 "apiVersion: v1\nkind: Node\nmetadata:\n  name: {name}\n  uid: u\n  labels: {{{labels}}}\nstatus:\n  phase: Running\n---\n"
             )
         };
-        let nodes = [("ash", "size: s1, disk: ssd"), ("elm", "size: s19"), ("oak", "size: s40, disk: ssd"), ("yew", "")].map(node).concat();
+        let nodes = [("ash", "size: s1, disk: ssd"), ("elm", "size: s19, cores: '8'"), ("oak", "size: s40, disk: ssd"), ("yew", "")]
+            .map(node)
+            .concat();
         let affinity = format!("{{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{terms}]}}}}}}");
         let spec = format!("spec:\n  nodeSelector: {{{selector}}}\n  affinity: {affinity}\n");
         let mut session = Session::default();
@@ -159,6 +162,9 @@ mod tests {
         for (selector, terms, expected) in [
             ("", String::new(), "ash elm oak"),
             ("disk: ssd", String::new(), "ash oak"),
+            ("", "{matchExpressions: [{key: cores, operator: Gt, values: ['4']}]}".to_owned(), "elm"),
+            ("", "{matchExpressions: [{key: cores, operator: Lt, values: ['4']}]}".to_owned(), ""),
+            ("", size("In", "s1") + ", {matchFields: [{key: metadata.name, operator: In, values: [oak]}]}", "ash oak"),
             ("disk: hdd", String::new(), ""),
             ("", size("In", &twenty.join(", ")), "ash elm"),
             ("disk: ssd", size("In", "s40, s19, s40"), "oak"),

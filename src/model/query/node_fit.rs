@@ -6,6 +6,7 @@ use crate::model::node::Node;
 use crate::model::pod::{Container, Pod};
 use crate::model::quantity::milli;
 use crate::model::query::node_choice::NodeChoice;
+use crate::model::query::tolerations::Toleration;
 
 /// The node selector: key and value.
 pub fn selector(pod: &Pod) -> Vec<(&str, &str)> {
@@ -14,7 +15,7 @@ pub fn selector(pod: &Pod) -> Vec<(&str, &str)> {
 
 /// The required node affinity, as `disktype=nvme`. Only API objects show it.
 pub fn affinity(pod: &Pod) -> Vec<String> {
-    NodeChoice::of(pod).terms.iter().flatten().map(ToString::to_string).collect()
+    NodeChoice::of(pod).terms.iter().flatten().filter(|expression| expression.is_about_label()).map(ToString::to_string).collect()
 }
 
 /// Whether a node matches the pod's node selector and required affinity; `None` if its labels are unknown.
@@ -29,44 +30,37 @@ pub fn untolerated<'a>(pod: &Pod, node: &'a Node) -> Vec<&'a str> {
 }
 
 fn tolerates(pod: &Pod, taint: &str) -> bool {
-    let (label, effect) = taint.rsplit_once(':').unwrap_or((taint, ""));
-    let (key, value) = label.split_once('=').unwrap_or((label, ""));
-    let mut numbers: Vec<&str> = pod.fields.keys().filter_map(|path| path.strip_prefix("tolerations.")?.split('.').next()).collect();
-    numbers.dedup();
-    numbers.into_iter().any(|at| {
-        let part = |name: &str| pod.fields.get(format!("tolerations.{at}{name}").as_str()).map(|it| it.value.as_str());
-        // Describe: `key=value:Effect op=Exists for 300s`.
-        if let Some(line) = part("") {
-            let mut words = line.split(' ');
-            let exists = line.contains("op=Exists");
-            let first = words.next().filter(|it| !it.starts_with("op=")).unwrap_or_default();
-            let (label, of) = first.rsplit_once(':').unwrap_or((first, ""));
-            let (have, with) = label.split_once('=').unwrap_or((label, ""));
-            return (have == key && (exists || with == value) || have.is_empty() && exists) && (of.is_empty() || of == effect);
-        }
-        let of = part(".effect");
-        let exists = part(".operator") == Some("Exists");
-        let some = part(".key").is_some() || part(".operator").is_some();
-        some && part(".key").is_none_or(|it| it == key)
-            && (exists || part(".value").unwrap_or_default() == value)
-            && of.is_none_or(|it| it == effect)
-    })
+    Toleration::all_of(pod).any(|toleration| toleration.tolerates(taint))
 }
 
 /// The request of a pod for a resource, in thousandths; `None` if it has none or it is unknown.
-/// Source: API reference, Pod: its own request, else the sum of the containers, or the largest init container if that is more.
+/// Source: k8s.io/component-helpers, `PodRequests`.
 pub fn request(pod: &Pod, resource: &str) -> Option<i64> {
     if resource == "pods" {
         return Some(1000);
     }
-    let of_pod = |section: &str| milli(&pod.fields.get(format!("resources.{section}.{resource}").as_str())?.value);
-    let of = |it: &Container| {
-        let field = |section: &str| it.fields.get(format!("resources.{section}.{resource}").as_str());
-        field("requests").or_else(|| field("limits")).and_then(|amount| milli(&amount.value)).unwrap_or(0)
+    let of_pod = |section: &str| milli(&pod.fields.get(&format!("{section}.{resource}"))?.value);
+    let of_containers = Some(peak_of_containers(pod, resource)).filter(|amount| *amount > 0);
+    let own = of_pod("resources.requests").or(of_containers).or_else(|| of_pod("resources.limits"));
+    own.into_iter().chain(of_pod("overhead")).reduce(i64::saturating_add)
+}
+
+/// An init container runs beside the sidecars before it. During a resize, a container holds the greater of the old and the new amount.
+fn peak_of_containers(pod: &Pod, resource: &str) -> i64 {
+    let amount = |container: &Container| {
+        let field = |section: &str| milli(&container.fields.get(&format!("resources.{section}.{resource}"))?.value);
+        field("requests").or_else(|| field("limits")).max(field("held")).unwrap_or(0)
     };
-    let together: i64 = pod.containers.iter().filter(|it| !it.init || it.sidecar).map(of).sum();
-    let first = pod.containers.iter().filter(|it| it.init).map(of).max().unwrap_or(0);
-    of_pod("requests").or(Some(together.max(first)).filter(|it| *it > 0)).or_else(|| of_pod("limits"))
+    let (first, regular): (Vec<&Container>, Vec<&Container>) = pod.containers.iter().partition(|container| container.init);
+    let (mut running, mut peak) = (0_i64, 0);
+    for container in first.into_iter().chain(regular) {
+        let together = running.saturating_add(amount(container));
+        peak = peak.max(together);
+        if !container.init || container.sidecar {
+            running = together;
+        }
+    }
+    peak
 }
 
 /// The allocatable amount of a resource on a node, in thousandths.

@@ -112,3 +112,10 @@ impl<'a> Replicas<'a> {
         at.iter().filter_map(|at| self.services.get(*at)).collect()
     }
 }
+
+impl Cluster {
+    /// Whether its pods come from a complete list. A pod that was pasted alone says nothing about its replicas.
+    pub(crate) fn lists_replicas(&self) -> bool {
+        self.pods.is_empty() || self.scope.listings.iter().any(|listing| listing.complete && listing.kind == Kind::Pod)
+    }
+}

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Seen;
 use crate::model::cluster::Other;
+use crate::redact::{self, MASK};
 
 /// A longer value does not fit into a sentence.
 const MAX_VALUE_LEN: usize = 160;
@@ -11,6 +12,8 @@ const MAX_VALUE_LEN: usize = 160;
 const NAMED_LISTS: [&str; 2] = ["env", "volumes"];
 /// Fields whose keys a driver chooses.
 const FREE_MAPS: [&str; 2] = ["volumeAttributes", "options"];
+/// Fields that hold neither a name, nor a quantity, nor a word of the API.
+const CHOSEN_VALUES: [&str; 6] = ["args", "command", "httpHeaders", "labels", "path", "subPath"];
 
 pub(crate) struct Difference<'a> {
     /// Such as `image`, `env.DB_HOST`, `args.--port` or `resources.limits.memory`.
@@ -27,8 +30,28 @@ impl<'a> Difference<'a> {
     /// The values before and after, if they can be shown. One of them is `None` if the field was added or removed.
     pub(crate) fn values(&self) -> Option<[Option<&'a str>; 2]> {
         let sides = [&self.before, &self.after];
-        (!self.is_free_text && sides.iter().map(|values| values.len()).max() == Some(1))
+        (!self.is_free_text && self.private_values().next().is_none() && sides.iter().map(|values| values.len()).max() == Some(1))
             .then(|| sides.map(|values| values.first().map(|seen| seen.value)))
+    }
+
+    /// The values that the user chooses freely, and that a variable would not keep readable.
+    pub(crate) fn private_values(&self) -> impl Iterator<Item = &'a str> {
+        let is_chosen = self.field.split('.').any(|key| CHOSEN_VALUES.contains(&key));
+        let variable = format!("env.{}", self.field.rsplit('.').next().unwrap_or_default().trim_start_matches('-'));
+        let is_private = move |value: &&str| {
+            value.contains(MASK) && *value != MASK || !is_plain_path(value) && redact::changed(&variable, value).is_some()
+        };
+        self.before.iter().chain(&self.after).filter(move |_| is_chosen).map(|seen| seen.value).filter(is_private)
+    }
+
+    /// Whether it is the annotation that `kubectl rollout restart` sets.
+    pub(crate) fn is_restart(&self) -> bool {
+        self.field == "annotations.kubectl.kubernetes.io/restartedAt"
+    }
+
+    /// Whether it is an annotation that restarts the pods when their configuration changes.
+    pub(crate) fn is_checksum(&self) -> bool {
+        self.field.strip_prefix("annotations.").is_some_and(|key| key.contains("checksum") || key.contains("hash"))
     }
 
     /// The first key of the field, or the name of the variable.

@@ -1,5 +1,6 @@
 //! Label selectors. Source: k8s.io/apimachinery, `labels.Requirement`.
 
+use std::cmp::Ordering;
 use std::fmt;
 
 use crate::model::spec::Node;
@@ -29,14 +30,8 @@ impl<'a> Selector<'a> {
         self.pairs.iter().all(|pair| label(&pair.key) == pair.text())
             && self.expressions.iter().all(|expression| {
                 let value = label(expression.text_at("key").unwrap_or_default());
-                let is_listed = value.is_some() && expression.select("values.*").iter().any(|it| it.text() == value);
-                match expression.text_at("operator") {
-                    Some("In") => is_listed,
-                    Some("NotIn") => !is_listed,
-                    Some("Exists") => value.is_some(),
-                    Some("DoesNotExist") => value.is_none(),
-                    _ => false,
-                }
+                let listed: Vec<&str> = expression.select("values.*").into_iter().filter_map(Node::text).collect();
+                meets(value, expression.text_at("operator").unwrap_or_default(), &listed)
             })
     }
 
@@ -68,5 +63,20 @@ impl fmt::Display for Selector<'_> {
             }
         });
         f.write_str(&pairs.chain(expressions).collect::<Vec<_>>().join(","))
+    }
+}
+
+/// Whether the value of a label meets one requirement. `Gt` and `Lt` compare whole numbers.
+pub(crate) fn meets(value: Option<&str>, operator: &str, listed: &[&str]) -> bool {
+    let is_listed = || value.is_some_and(|value| listed.contains(&value));
+    let order = || Some(value?.parse::<i64>().ok()?.cmp(&listed.first()?.parse().ok()?));
+    match operator {
+        "In" => is_listed(),
+        "NotIn" => !is_listed(),
+        "Exists" => value.is_some(),
+        "DoesNotExist" => value.is_none(),
+        "Gt" => order() == Some(Ordering::Greater),
+        "Lt" => order() == Some(Ordering::Less),
+        _ => false,
     }
 }

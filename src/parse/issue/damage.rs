@@ -1,6 +1,8 @@
 //! Signs that a damaged copy hides a fault from the readers, and the messages that name the damage.
 
 use crate::base::i18n::Phrase;
+use crate::base::strings::has_random_end;
+use crate::base::time::parse_age;
 use crate::phrase;
 
 /// States of a container that mean a failure.
@@ -48,5 +50,22 @@ pub(crate) fn lost_indentation() -> Phrase {
     phrase!(
         "This output lost its indentation, so some fields may have been misread. Save the output to a file and open that file.",
         "这段输出丢失了缩进，部分字段可能读取有误。请把输出保存为文件后再打开。",
+    )
+}
+
+/// Whether a line below a table may be a row of it: it has a generated name, a cell such as `0/1`, or a name first and an age last.
+pub(crate) fn resembles_row(line: &str) -> bool {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let (Some(first), Some(last)) = (words.first(), words.last()) else { return false };
+    let is_ratio = |word: &&str| matches!(word.as_bytes(), [_, b'/'] | [_, b'/', _]);
+    let ends_in_age = words.len() > 2 && first.contains('-') && parse_age(last).is_some();
+    words.len() <= 2 && has_random_end(first) || ends_in_age || words.iter().skip(1).take(2).any(is_ratio)
+}
+
+/// The message for such a line.
+pub(crate) fn damaged_row() -> Phrase {
+    phrase!(
+        "This line looks like a damaged row of the table above. Copy the output again as text.",
+        "这一行像是上方表格中已损坏的一行。请重新以文本形式复制该输出。",
     )
 }

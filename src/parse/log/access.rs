@@ -6,16 +6,18 @@
 //! {"level":"info","method":"GET","path":"/cart","status":500}
 //! ```
 
+use core::net::IpAddr;
+
 use crate::base::strings::hash_of;
 use crate::parse::log::line::{Body, Line};
-use crate::parse::log::said::{message_of_line, time_of_line};
-use crate::parse::log::shapes;
-use crate::parse::record::Level;
+use crate::parse::log::said::message_of_line;
 
 const STATUS_KEYS: [&str; 5] = ["status", "status_code", "statusCode", "response_code", "DownstreamStatus"];
 const PATH_KEYS: [&str; 5] = ["path", "uri", "url", "request_uri", "RequestPath"];
 const METHOD_KEYS: [&str; 3] = ["method", "request_method", "RequestMethod"];
 const BACKEND_KEYS: [&str; 4] = ["proxy_upstream_name", "RouterName", "upstream_cluster", "backend"];
+const CLIENT_KEYS: [&str; 6] = ["remote_addr", "remote_ip", "client_ip", "client", "ip", "ClientHost"];
+const DURATION_KEYS: [&str; 7] = ["duration", "duration_ms", "request_time", "latency", "responseTime", "elapsed", "Duration"];
 /// Path segments that probes and monitoring request.
 const PROBE_PATHS: [&str; 12] =
     ["health", "healthz", "healthy", "healthcheck", "live", "livez", "liveness", "ready", "readyz", "readiness", "ping", "metrics"];
@@ -23,8 +25,8 @@ const PROBE_PATHS: [&str; 12] =
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Request<'a> {
     /// `-` if the line has none.
-    method: &'a str,
-    path: &'a str,
+    pub(crate) method: &'a str,
+    pub(crate) path: &'a str,
     pub(crate) status: u16,
     /// What a proxy calls the target of the request; empty if the line names none.
     pub(crate) backend: &'a str,
@@ -38,8 +40,7 @@ impl<'a> Request<'a> {
             Body::Plain => Self::quoted(line)?,
             Body::Json | Body::Logfmt => Self::in_fields(line)?,
         };
-        let is_probe =
-            request.segments().any(|segment| PROBE_PATHS.contains(&segment.trim_start_matches('_'))) || line.contains("kube-probe/");
+        let is_probe = request.segments().any(is_probe_segment) || line.contains("kube-probe/");
         (request.path.starts_with('/') && !is_probe).then_some(request)
     }
 
@@ -92,20 +93,34 @@ impl<'a> Request<'a> {
     }
 }
 
-/// A line of an access log with only its pod, time, method, first path segment, status and backend; `None` for other lines.
-/// A request that is logged as a warning or an error also keeps its message, which is evidence.
-pub fn shared_request(text: &str) -> Option<String> {
-    let line = shapes::line(text).unwrap_or_default();
-    let request = Request::read(text, line.body)?;
-    let request = if line.level < Level::Warning {
-        request.reduced()
-    } else {
-        let level = if line.level == Level::Warning { "WARN" } else { "ERROR" };
-        format!("{level} {}", request.with_message(&line)?)
-    };
-    let pod = if line.pod.is_empty() { "" } else { text.split_inclusive("] ").next()? };
-    let time = time_of_line(&line).map_or_else(|| line.time.to_owned(), |time| time.utc().replace(" UTC", "Z").replacen(' ', "T", 1));
-    Some(format!("{pod}{time} {request}").trim_start().to_owned())
+pub(crate) fn is_probe_segment(segment: &str) -> bool {
+    PROBE_PATHS.contains(&segment.trim_start_matches('_'))
+}
+
+/// The address of the client in a line that records a request, or its number in a shared line.
+pub(crate) fn client_of(line: &str) -> Option<&str> {
+    let before_request = line.split('"').next()?.split(' ');
+    let mut words = CLIENT_KEYS.iter().filter_map(|key| field(line, key)).chain(before_request);
+    let is_client = |word: &&str| word.parse::<IpAddr>().is_ok() || word.starts_with("client-");
+    words.find_map(|word| Some(word).filter(is_client).or_else(|| Some(word.rsplit_once(':')?.0).filter(is_client)))
+}
+
+/// How long a request took, as its line writes it. A field keeps its key, which may name the unit.
+pub(crate) fn duration_of(line: &str) -> Option<String> {
+    let is_amount = |word: &&str| word.trim_end_matches(['m', 'µ', 'u', 'n', 's']).parse::<f32>().is_ok_and(f32::is_finite);
+    if let Some((key, value)) = DURATION_KEYS.iter().find_map(|key| Some((key, field(line, key).filter(is_amount)?))) {
+        return Some(format!("{key}={value}"));
+    }
+    let mut unquoted = line.split('"').step_by(2);
+    let timers = unquoted.next()?.split(' ').find(|word| word.matches('/').count() == 4);
+    // HAProxy's last timer is the total. Envoy writes flags after the status, and then the bytes received and sent before the duration.
+    let after: Vec<&str> = unquoted.flat_map(str::split_whitespace).skip(1).collect();
+    let has_flags = after.first().is_some_and(|word| !is_amount(word));
+    let of_envoy = || after.iter().copied().filter(is_amount).nth(2).filter(|_| has_flags);
+    if let Some(millis) = timers.and_then(|word| word.rsplit('/').next()).filter(is_amount).or_else(of_envoy) {
+        return Some(format!("{millis}ms"));
+    }
+    after.into_iter().filter(is_amount).find(|word| word.contains(['.', 's'])).map(str::to_owned)
 }
 
 /// The backend in a part of the line after the request. Parts at odd places are quoted, and most of those come from the client.

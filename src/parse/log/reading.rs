@@ -1,6 +1,7 @@
 //! Reads logs line by line: finds where they end and which lines have a meaning.
 
 use crate::base::span::Span;
+use crate::base::strings::mentions_migration;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
@@ -247,6 +248,9 @@ impl LogReading {
             (of.name.is_some() && self.rows <= MAX_STARTUP_LINES && level < Level::Error).then(|| listener(line.rest)).flatten()
         {
             sink.record(Record::LogListener(of, ip, port, span));
+        }
+        if self.rows <= MAX_STARTUP_LINES && mentions_migration(line.rest) {
+            sink.record(Record::LogMigration(of, span));
         }
         let signature = signature(text, level, &of);
         if signature.is_none() && level < Level::Warning {

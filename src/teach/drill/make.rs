@@ -7,6 +7,7 @@ use crate::base::strings::without_ordinal;
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
 use crate::link::aliases;
+use crate::link::outgoing::Outgoing;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 use crate::parse::fence::is_fence;
@@ -19,9 +20,9 @@ use crate::teach::drill::kubectl::Kubectl;
 /// Replaces every category of name with pseudonyms.
 const ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 
-/// Makes a drill from a session's texts. With `masked`, names are replaced by consistent pseudonyms.
+/// Makes a drill from a session's texts. With `masked`, it can be shared: its text is reduced, and names are replaced by consistent pseudonyms.
 pub fn make(session: &Session, report: &Report, masked: bool) -> Drill {
-    let texts = outputs(session, report);
+    let texts = outputs(&if masked { Outgoing::reduced(session, report) } else { Outgoing::whole(session, report) });
     let drill = |texts: Vec<Named>| Drill { texts, cluster: report.shown, ..Drill::default() };
     if !masked {
         return drill(texts);
@@ -67,9 +68,10 @@ fn own_workloads(report: &Report) -> Vec<String> {
 }
 
 /// Reduces each text to its commands and their outputs.
-fn outputs(session: &Session, report: &Report) -> Vec<Named> {
+fn outputs(outgoing: &Outgoing<'_>) -> Vec<Named> {
+    let report = outgoing.report();
     let mut texts: Vec<Named> = report.sources.iter().map(|it| Named { name: it.name.clone(), text: String::new() }).collect();
-    session.walk(&mut |source, number, line| {
+    outgoing.walk(&mut |source, number, line| {
         let (Some(of), Some(into)) = (report.sources.get(source as usize), texts.get_mut(source as usize)) else { return };
         let block = of.blocks.iter().find(|it| (it.lines.0..=it.lines.1).contains(&number));
         let output = block.is_some_and(|it| it.format != "unknown" || it.command.is_some());

@@ -46,7 +46,7 @@ pub(super) fn beyond_status(app: &App) -> Html {
             if let Some(change) = &summary.diagnosis.last_change { <p class="last-change">{ prose(&app.p(change)) }</p> }
             if has_pods && !is_collection {
                 <details class="fold still-broken">
-                    <summary>{ app.t(text!("Something is still broken", "仍然有故障")) }</summary>
+                    <summary>{ app.t(text!("Is something still broken?", "仍然有故障吗？")) }</summary>
                     <CollectPanel app={app.clone()} {namespace} />
                 </details>
             }

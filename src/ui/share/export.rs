@@ -21,6 +21,7 @@ use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::diagram::file::svg;
 use crate::ui::diagram::poster::Poster;
+use crate::ui::lesson::homework::without_states;
 use crate::ui::share::address::summary_link;
 use crate::ui::share::export_strings as strings;
 use crate::ui::share::homework;
@@ -193,9 +194,10 @@ async fn text_of(app: &App, format: Format, target: ExportTarget) -> Option<Stri
         return app.services.client.report(format == Format::Json, lang).await.ok();
     }
     let analysis = app.state.analysis.as_ref()?;
-    let scene = if target == ExportTarget::Seen { app.state.scene().map(|it| (*it.0).clone()) } else { whole_scene(app).await }?;
+    let (scene, diagnosis) = app.services.client.shared_picture(picture_request(app, target)?).await.ok()?;
+    let scene = if app.state.hides_states() { Rc::unwrap_or_clone(without_states(&scene)) } else { scene };
     let (name, time) = (analysis.brief.handles.get(analysis.brief.shown).map(String::as_str), analysis.brief.newest_time.as_deref());
-    let mut poster = Poster::new(scene, &analysis.brief.diagnosis, app.state.drawn_incident(), name, time, lang);
+    let mut poster = Poster::new(scene, &diagnosis, app.state.drawn_incident(), name, time, lang);
     // The picture of a lesson must not give away the answer.
     if app.state.hides_states() {
         poster.remove_answer();
@@ -210,17 +212,20 @@ async fn text_of(app: &App, format: Format, target: ExportTarget) -> Option<Stri
     Some(app.services.client.masks().apply(&picture).into_owned())
 }
 
-/// The scene of the current view. The architecture in the page is folded to fit, but a file has room for all of it.
-async fn whole_scene(app: &App) -> Option<Scene> {
-    if app.state.layout_request().is_some() || app.state.hides_states() {
-        return app.state.scene().map(|it| (*it.0).clone());
+/// The request for the current view. The architecture in the page is folded to fit, but a file has room for all of it.
+fn picture_request(app: &App, target: ExportTarget) -> Option<SharingRequest> {
+    if let Some(request) = app.state.layout_request() {
+        return Some(SharingRequest::View(request));
+    }
+    if target == ExportTarget::Seen || app.state.hides_states() {
+        return app.state.diagram_request().map(SharingRequest::Diagram);
     }
     let (incident, namespace) = (app.state.drawn_incident(), app.state.namespace().map(str::to_owned));
     let opened = match app.state.scene().map(|scene| Level::of_scene(&scene)) {
         Some(Level::Application) | None => app.state.diagram_request()?.opened,
         Some(level) => vec![level.chip()],
     };
-    app.services.client.diagram(&DiagramRequest { incident, namespace, opened, ..diagram_request(&LayoutRequest::default()) }).await.ok()
+    Some(SharingRequest::Diagram(DiagramRequest { incident, namespace, opened, ..diagram_request(&LayoutRequest::default()) }))
 }
 
 /// Masks the long names in a poster. This must precede painting, which may truncate a name so that no mask matches it.

@@ -75,8 +75,9 @@ pub const REGISTRIES: Text = text!("Image registries", "镜像仓库");
 pub const REPLACED: Text = text!("Replacements", "替换对照");
 pub const REVIEW: Text = text!("Review before sharing", "分享前检查");
 pub const REVIEW_WHY: Text = text!(
-    "Porthole does not recognise every secret. Check the text that others will receive, and mask anything confidential.",
-    "Porthole 无法识别所有敏感信息。请检查对方将收到的文本，并遮盖其中需要保密的内容。"
+    "Porthole does not recognise every secret, nor people's names. Requests and errors lose their private values here, but stay whole \
+    on the screen and in JSON. Check the text that others will receive, and mask anything confidential.",
+    "Porthole 无法识别所有敏感信息，也无法识别人名。此处的请求和报错已脱敏，屏幕上和 JSON 中仍是完整的行。请检查对方将收到的文本，并遮盖其中需要保密的内容。"
 );
 pub const SHARED_TEXT: Text = text!("Shared text", "将要分享的文本");
 pub const FILES_TEXT: Text =

@@ -13,8 +13,8 @@ pub const NONE: Text = text!(
 );
 #[cfg(feature = "web")]
 pub(super) const UNRANKED: Text = text!(
-    "Not checked: this text is an excerpt, or has too many nodes. Run `porthole whatif` on the full output to find single points of failure.",
-    "未检查：这份文本只是节选，或节点过多。请对完整输出执行 `porthole whatif` 来查找单点故障。"
+    "Not checked: this text has no complete list of pods, or too many nodes. Run `porthole whatif` on the full output to find single points of failure.",
+    "未检查：这份文本没有完整的 Pod 列表，或节点过多。请对完整输出执行 `porthole whatif` 来查找单点故障。"
 );
 pub const CHOOSE: Text = text!("Choose what fails", "选择故障对象");
 pub const NODE_ACTION: Text = text!("What happens to the node", "对节点的操作");

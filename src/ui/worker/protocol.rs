@@ -153,6 +153,9 @@ pub enum Response<'a> {
     Completions(Vec<String>),
     #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::Page),
+    /// A scene to export, with the diagnosis for its caption.
+    #[cfg(feature = "web")]
+    Picture((Scene, crate::diagnose::diagnosis::Diagnosis)),
 }
 
 /// The user's settings for an analysis.

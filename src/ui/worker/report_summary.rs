@@ -61,7 +61,7 @@ pub struct ReportSummary<'a> {
 impl<'a> ReportSummary<'a> {
     pub fn new(report: &'a Report) -> Self {
         let is_excerpt = is_excerpt(&report.sources);
-        let is_unranked = is_excerpt || report.cluster.nodes.len() > MOST;
+        let is_unranked = is_excerpt || !report.cluster.lists_replicas() || report.cluster.nodes.len() > MOST;
         let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
         Self {
             sources: Cow::Borrowed(&report.sources),

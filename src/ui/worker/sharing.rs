@@ -1,14 +1,20 @@
-//! The requests for links and files of a chosen scope, and for the text for an assistant.
+//! The requests for links and files of a chosen scope, for exported pictures, and for the text for an assistant.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Lang;
 use crate::export::compose::assistant::{Source, assistant_text};
 use crate::export::line::Line;
+use crate::layout::diagram::{DiagramRequest, draw};
+use crate::layout::layout;
+use crate::layout::request::LayoutRequest;
+use crate::layout::scene::Scene;
+use crate::link::outgoing::Outgoing;
 use crate::link::review::review_text;
 use crate::link::scope::Scope;
 use crate::link::{ShareInput, aliases};
 use crate::redact::aliases::HideOptions;
+use crate::report::Report;
 use crate::ui::worker::protocol::Response;
 use crate::ui::worker::state::WorkerState;
 
@@ -18,6 +24,8 @@ pub enum SharingRequest {
     File(Scope, HideOptions),
     /// The text that the file contains.
     FileText(Scope, HideOptions),
+    Diagram(DiagramRequest),
+    View(LayoutRequest),
     Assistant {
         size: usize,
         has_context: bool,
@@ -32,10 +40,17 @@ impl WorkerState {
             SharingRequest::Link(scope, hide) => Response::Handover(self.handover(self.scoped(scope, false, hide)?)),
             SharingRequest::File(scope, hide) => Response::Handover(self.handover(self.scoped(scope, true, hide)?)),
             SharingRequest::FileText(scope, hide) => Response::Text(review_text(&self.scoped(scope, true, hide)?.parcel)),
+            SharingRequest::Diagram(ref request) => self.picture(&|report| draw(report, request))?,
+            SharingRequest::View(ref request) => self.picture(&|report| layout(report, request))?,
             SharingRequest::Assistant { size, has_context, is_chinese, hide } => {
                 Response::Text(self.for_assistant(size, has_context, if is_chinese { Lang::Zh } else { Lang::En }, hide)?)
             }
         })
+    }
+
+    fn picture(&self, lay_out: &dyn Fn(&Report) -> Scene) -> Option<Response<'static>> {
+        let outgoing = self.outgoing_without_masks()?;
+        Some(Response::Picture((lay_out(outgoing.report()), outgoing.report().diagnosis.clone())))
     }
 
     fn scoped(&self, scope: Scope, is_file: bool, hide: HideOptions) -> Option<ShareInput> {
@@ -46,12 +61,10 @@ impl WorkerState {
     }
 
     fn for_assistant(&self, size: usize, has_context: bool, lang: Lang, hide: HideOptions) -> Option<String> {
-        let (_, report) = self.shared()?;
-        let quote = |span: crate::base::span::Span| {
-            let (source, number, text) = self.shared_session(span.source.0).line_text(span);
-            Line { source, number, text }
-        };
-        let lines = |source, from, to| self.shared_session(source).lines(source, from, to);
+        let (session, report) = self.shared()?;
+        let outgoing = Outgoing::reduced(session, report);
+        let (report, quote) = (outgoing.report(), |span| outgoing.line_text(span).into());
+        let lines = |source, from, to| outgoing.lines(source, from, to);
         let source = Source { quote: &quote, lines: has_context.then_some(&lines) };
         let hidden = |size: usize| aliases(report, hide).text(&assistant_text(report, lang, &source, size));
         // Pseudonyms can be longer than the names that they replace.

@@ -5,7 +5,6 @@ use std::cell::{OnceCell, RefCell};
 use std::ops::ControlFlow;
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::base::span::Span;
 use crate::base::visible::reveal_for_page;
 use crate::compare::follow_up::Conversation;
 use crate::explain::connection::{Connection, connection};
@@ -15,7 +14,6 @@ use crate::explain::incident::{self as fault, Group};
 use crate::explain::panel::explain;
 use crate::export::compose::compose;
 use crate::export::json::json;
-use crate::export::line::Line;
 use crate::export::markdown::markdown;
 use crate::export::summary::summary;
 use crate::ingest::origin::Origin;
@@ -24,6 +22,7 @@ use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest, TableData};
 use crate::link::notes::Notes;
+use crate::link::outgoing::Outgoing;
 use crate::link::review::review_text;
 use crate::link::{Handover, ShareInput, aliases, for_file, for_link, masked_secrets};
 use crate::model::object_ref::ObjectRef;
@@ -246,18 +245,22 @@ impl WorkerState {
     /// The masked copy of the inputs that are shown; `None` if there are no masks or no report.
     fn masked(&self) -> Option<&MaskedCopy> {
         let report = self.report.as_ref().filter(|_| !self.masks.is_empty())?;
-        let session = self.other_side.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session);
-        Some(self.masked.get_or_init(|| MaskedCopy::new(session, report, &self.masks)))
+        Some(self.masked.get_or_init(|| MaskedCopy::new(self.shown_session(), report, &self.masks)))
     }
 
     /// The session and the report that everything shared is made from.
     pub(super) fn shared(&self) -> Option<(&Session, &Report)> {
-        self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (&self.session, it)))
+        self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (self.shown_session(), it)))
     }
 
-    /// The session that shared lines of a source are read from.
-    pub(super) fn shared_session(&self, source: u32) -> &Session {
-        self.masked().map_or_else(|| self.session_of(source), |it| &it.session)
+    fn shown_session(&self) -> &Session {
+        self.other_side.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session)
+    }
+
+    /// For pictures, whose requests name objects as the screen does. The page applies the user's masks to them.
+    #[cfg(feature = "web")]
+    pub(super) fn outgoing_without_masks(&self) -> Option<Outgoing<'_>> {
+        Some(Outgoing::reduced(self.shown_session(), self.report.as_ref()?))
     }
 
     /// The index of an incident in the report that is shared. Masks can change the order.
@@ -267,11 +270,9 @@ impl WorkerState {
 
     /// The whole report as JSON or as Markdown.
     pub fn report(&self, as_json: bool, lang: Lang) -> Option<String> {
-        let (_, report) = self.shared()?;
-        let quote = |span: Span| {
-            let (source, number, text) = self.shared_session(span.source.0).line_text(span);
-            Line { source, number, text }
-        };
+        let (session, report) = self.shared()?;
+        let outgoing = if as_json { Outgoing::whole(session, report) } else { Outgoing::reduced(session, report) };
+        let (report, quote) = (outgoing.report(), |span| outgoing.line_text(span).into());
         if as_json {
             return serde_json::to_string_pretty(&json(report, lang, &quote)).ok();
         }
@@ -280,8 +281,8 @@ impl WorkerState {
 
     /// The summary of an incident, with `link` as its last line.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
-        let (_, report) = self.shared()?;
-        let text = summary(report, self.shared_incident(incident), lang);
+        let (session, report) = self.shared()?;
+        let text = summary(Outgoing::reduced(session, report).report(), self.shared_incident(incident), lang);
         let text = if hide == HideOptions::default() { text } else { aliases(report, hide).text(&text) };
         Some(if link.is_empty() { text } else { [&text, link].join("\n") })
     }

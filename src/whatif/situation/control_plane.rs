@@ -82,13 +82,13 @@ impl<'a> ControlPlane<'a> {
 
 /// The nodes that run an etcd member, each with whether it is alive; `None` if they cannot be counted.
 fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
-    let answers = |node: &str| cluster.nodes.get(node).is_none_or(Node::answers);
+    let silent = cluster.silent_among(&cluster.topology.control_plane);
+    let answers = |node: &str| !silent.contains(node);
     let topology = &cluster.topology;
     if topology.quorum.is_some() {
-        let only = topology.control_plane.len() == 1;
         let ready = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);
         let all = topology.control_plane.iter();
-        return Some(all.map(|it| (it.node.as_str(), (only || answers(&it.node)) && it.etcd.pod().is_some_and(ready))).collect());
+        return Some(all.map(|it| (it.node.as_str(), answers(&it.node) && it.etcd.pod().is_some_and(ready))).collect());
     }
     // k3s and RKE2 embed etcd, and mark its nodes with the `etcd` role.
     let listed = cluster.scope.covers_all(&Kind::Node) && topology.etcd != EtcdLayout::External;
@@ -103,13 +103,14 @@ fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
 
 /// The nodes whose API server works, as far as the text shows.
 fn servers(cluster: &Cluster) -> Vec<&str> {
+    let silent = cluster.silent_among(&cluster.topology.control_plane);
     let works = |it: &&ControlPlaneNode| {
         let pod = match &it.api_server {
             Presence::Seen(id) => cluster.pods.get(id).and_then(Pod::is_ready) != Some(false),
             Presence::Absent { .. } => false,
             Presence::NotShown => true,
         };
-        pod && cluster.nodes.get(&it.node).is_none_or(Node::answers)
+        pod && !silent.contains(it.node.as_str())
     };
     cluster.topology.control_plane.iter().filter(works).map(|it| it.node.as_str()).collect()
 }

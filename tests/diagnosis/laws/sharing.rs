@@ -1,6 +1,7 @@
 //! Sharing: a link or a saved file gives the same incidents as its text.
 
 use porthole::ingest::link_format::Payload;
+use porthole::internal::Outgoing;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
 use porthole::link::{for_file, for_link};
@@ -16,8 +17,11 @@ fn difference(text: &str, is_link: bool) -> Option<String> {
     let shared = if is_link { for_link } else { for_file }(&session, &report, &Notes::default(), HideOptions::default());
     let mut recipient = Session::default();
     recipient.add(NAME, if is_link { Payload::of_link(&shared.parcel.link()).unwrap().file() } else { shared.parcel.file() });
-    let view = |it: &Diagnosis| (incidents(it), it.incidents.iter().map(|it| it.headline.en.clone()).collect::<Vec<_>>());
-    let (sent, received) = (view(&report.diagnosis), view(&recipient.analyze().diagnosis));
+    let headlines = |it: &Diagnosis| it.incidents.iter().map(|it| it.headline.en.clone()).collect::<Vec<_>>();
+    // A headline loses the private values that it quotes.
+    let sent = (incidents(&report.diagnosis), headlines(&Outgoing::reduced(&session, &report).report().diagnosis));
+    let opened = recipient.analyze().diagnosis;
+    let received = (incidents(&opened), headlines(&opened));
     (sent != received || shared.differs).then(|| format!("{sent:?} became {received:?}"))
 }
 

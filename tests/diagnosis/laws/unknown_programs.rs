@@ -1,7 +1,6 @@
 //! Unknown programs: an error that no entry knows is still quoted, beside the workload that fails with it and its last change.
 
 use porthole::base::i18n::Lang;
-use porthole::export::line::Line;
 use porthole::internal::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole::link::for_link;
 use porthole::link::notes::Notes;
@@ -57,11 +56,9 @@ fn shared(text: &str) -> [String; 2] {
     session.add("paste", text.as_bytes().to_vec());
     let report = session.analyze();
     let link = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    let quote = |span| {
-        let (source, number, text) = session.line_text(span);
-        Line { source, number, text }
-    };
-    let for_assistant = assistant_text(&report, Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE);
+    let outgoing = porthole::internal::Outgoing::reduced(&session, &report);
+    let quote = |span| outgoing.line_text(span).into();
+    let for_assistant = assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE);
     [link.parcel.texts.iter().map(|named| named.text.as_str()).collect(), for_assistant]
 }
 

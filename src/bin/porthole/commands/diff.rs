@@ -16,7 +16,7 @@ use porthole::session::Session;
 use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
-use crate::analysis::{analyze, apply_masks, line, session, warn_of_stops, warn_of_unused_masks};
+use crate::analysis::{analyze, apply_masks, for_format, line, session, warn_of_stops, warn_of_unused_masks};
 use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, VERBOSE};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json, print_report_text};
@@ -78,7 +78,8 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
     warn_of_unused_masks(&masked_in_first.iter().zip(masked_in_second).map(|(a, b)| a + b).collect::<Vec<_>>(), lang);
     warn_of_stops(&first, lang);
     warn_of_stops(&second, lang);
-    let comparison = compare(&first, &second, false);
+    let (one, other) = (for_format(&one, &first, options), for_format(&other, &second, options));
+    let comparison = compare(one.report(), other.report(), false);
     let quote = |span: Span| line(if (span.source.0 as usize) < first.sources.len() { &one } else { &other }, span);
     let (before, after) = (before.to_string_lossy(), after.to_string_lossy());
     let (before, after) = (options.masks.apply(&before), options.masks.apply(&after));

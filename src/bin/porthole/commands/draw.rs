@@ -1,6 +1,7 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
+use porthole::internal::Outgoing;
 use porthole::internal::{Poster, scene_for_file};
 use porthole::layout::request::LayoutRequest;
 use porthole::text;
@@ -31,8 +32,10 @@ pub const DRAW: Command = Command {
 };
 
 fn draw(options: &Options) -> Result<u8, Phrase> {
-    let (_, report) = analyzed(&options.paths(0)?, options)?;
-    let scene = scene_for_file(&report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
+    let (session, report) = analyzed(&options.paths(0)?, options)?;
+    let outgoing = Outgoing::reduced(&session, &report);
+    let report = outgoing.report();
+    let scene = scene_for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let time = report.cluster.now.as_ref().map(|it| it.value.utc());
     let poster = Poster::new(scene, &report.diagnosis, Some(0), report.cluster.name.as_deref(), time.as_deref(), options.lang);
     print(&match options.drawing {
@@ -40,5 +43,5 @@ fn draw(options: &Options) -> Result<u8, Phrase> {
         Drawing::Drawio => poster.drawio(),
         Drawing::Svg => poster.svg(None),
     })?;
-    Ok(exit_code(&report, None))
+    Ok(exit_code(report, None))
 }

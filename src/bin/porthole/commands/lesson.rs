@@ -2,6 +2,7 @@
 
 use porthole::base::i18n::Phrase;
 use porthole::export::lesson;
+use porthole::internal::Outgoing;
 use porthole::teach::lesson::{questions, steps};
 use porthole::text;
 
@@ -31,11 +32,13 @@ pub const LESSON: Command = Command {
 
 fn print_lesson(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
+    let outgoing = Outgoing::reduced(&session, &report);
+    let report = outgoing.report();
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
-    let quote = |span| line(&session, span);
-    let mut blocks = lesson::steps(&steps(&report), options.lang, &quote);
-    blocks.extend(lesson::sheet(&questions(&report, options.set), options.key, options.lang, &quote));
+    let quote = |span| line(&outgoing, span);
+    let mut blocks = lesson::steps(&steps(report), options.lang, &quote);
+    blocks.extend(lesson::sheet(&questions(report, options.set), options.key, options.lang, &quote));
     print_blocks(&blocks, options).map(|()| 0)
 }

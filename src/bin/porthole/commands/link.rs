@@ -10,7 +10,7 @@ use porthole::{phrase, text};
 use super::{Command, PATHS};
 use crate::analysis::analyzed;
 use crate::environment::variable;
-use crate::flags::{FULL, HIDE, INCIDENT, MASK, PAGE_URL, REVIEW, SAVE};
+use crate::flags::{FULL, HIDE, INCIDENT, MASK, MAX_MEMORY, PAGE_URL, REVIEW, SAVE};
 use crate::options::Options;
 use crate::output::{notice, print};
 use crate::{NOT_KUBECTL, save};
@@ -38,6 +38,7 @@ pub const LINK: Command = Command {
         FULL,
         REVIEW,
         MASK,
+        MAX_MEMORY,
         HIDE,
         PAGE_URL,
         SAVE.with_help(text!(
@@ -76,6 +77,7 @@ fn link(options: &Options) -> Result<u8, Phrase> {
         let reviewed = || print(&review_text(&save::payload(&session, &report, options)?));
         return if options.review { reviewed() } else { save::write(&session, &report, options) }.map(|()| 0);
     }
+    save::check_memory(&session)?;
     let shared = options.scope.link(&session, &report, &Notes::default(), options.hide);
     save::report_losses(&shared, options);
     let payload = shared.parcel;

@@ -53,7 +53,7 @@ fn mcp(options: &Options) -> Result<u8, Phrase> {
         );
         notice(&warning, options.lang);
     }
-    match serve(&Tools::new(session, report, options), io::stdin().lock(), io::stdout().lock()) {
+    match serve(&Tools::new(&session, &report, options), io::stdin().lock(), io::stdout().lock()) {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
             Err(phrase!("the connection to the assistant failed: {why}", "与助手的连接出错：{why}", why = error))
         }

@@ -4,12 +4,12 @@ use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
-use porthole::session::Session;
+use porthole::internal::Outgoing;
 use porthole::{phrase, text};
 use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};
-use crate::analysis::analyzed;
+use crate::analysis::{analyzed, for_format};
 use crate::flags::{COLOR, FORMAT, JSON, MASK};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
@@ -59,6 +59,8 @@ fn check(options: &Options) -> Result<u8, Phrase> {
         return Err(options.usage_error(&phrase!("reach requires a source, a destination and a path", "reach 需要来源、目标和路径")));
     };
     let (session, report) = analyzed(&options.paths(2)?, options)?;
+    let outgoing = for_format(&session, &report, options);
+    let report = outgoing.report();
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
@@ -66,8 +68,8 @@ fn check(options: &Options) -> Result<u8, Phrase> {
     let answer = reach::reach(&report.cluster, &from.to_string_lossy(), &to.to_string_lossy())
         .map_err(|problem| Phrase::untranslated(translate(&problem, lang)))?;
     match options.format {
-        Format::Json => print_json(&to_json(&answer, &session, lang)),
-        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks(&answer, &session, lang), options),
+        Format::Json => print_json(&to_json(&answer, &outgoing, lang)),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks(&answer, &outgoing, lang), options),
     }?;
     Ok(match answer.outcome {
         Outcome::Passes => 0,
@@ -81,18 +83,18 @@ fn translate(phrase: &Phrase, lang: Lang) -> String {
 }
 
 /// The file, the number and the text of the line of a hop.
-fn line(hop: &Hop, session: &Session) -> Option<(String, u32, String)> {
-    let (source, number, quoted) = session.line_text(hop.line?);
+fn line(hop: &Hop, outgoing: &Outgoing<'_>) -> Option<(String, u32, String)> {
+    let (source, number, quoted) = outgoing.line_text(hop.line?);
     Some((printable(&source, MAX_CHARS), number, printable(&quoted, MAX_CHARS)))
 }
 
-pub fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
+pub fn blocks(answer: &Reach, outgoing: &Outgoing<'_>, lang: Lang) -> Vec<Block> {
     let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
     for hop in &answer.hops {
         let label =
             phrase!("{stage}: {outcome}", "{stage}：{outcome}", stage = hop.stage.label().phrase(), outcome = hop.outcome.label().phrase());
         blocks.extend([Block::Label(translate(&label, lang)), Block::Paragraph(translate(&hop.what, lang))]);
-        if let Some((source, number, text)) = line(hop, session) {
+        if let Some((source, number, text)) = line(hop, outgoing) {
             blocks.push(Block::Quotes(vec![Quotation { place: format!("{source}:{number}"), text, note: String::new() }]));
         }
     }
@@ -101,9 +103,9 @@ pub fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
     blocks
 }
 
-fn to_json(answer: &Reach, session: &Session, lang: Lang) -> Value {
+fn to_json(answer: &Reach, outgoing: &Outgoing<'_>, lang: Lang) -> Value {
     let hop = |it: &Hop| {
-        let evidence = line(it, session).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
+        let evidence = line(it, outgoing).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
         json!({ "stage": it.stage.id(), "outcome": it.outcome.id(), "what": translate(&it.what, lang), "evidence": evidence })
     };
     json!({

@@ -9,7 +9,7 @@ use porthole::whatif::ranking::single_points;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;
-use crate::analysis::analyzed;
+use crate::analysis::{analyzed, for_format};
 use crate::flags::{COLOR, FORMAT, IF, JSON, MASK};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
@@ -51,7 +51,9 @@ pub const WHATIF: Command = Command {
 };
 
 fn simulate(options: &Options) -> Result<u8, Phrase> {
-    let (_, report) = analyzed(&options.paths(0)?, options)?;
+    let (session, report) = analyzed(&options.paths(0)?, options)?;
+    let outgoing = for_format(&session, &report, options);
+    let report = outgoing.report();
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }

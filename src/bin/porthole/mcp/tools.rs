@@ -8,6 +8,7 @@ use porthole::explain::find::find;
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
 use porthole::export::markdown::markdown;
+use porthole::internal::Outgoing;
 use porthole::internal::{ASSISTANT_SIZE, Scope, Source, incident_blocks, object_blocks, object_of_line, shareable_session};
 use porthole::model::object_ref::ObjectRef;
 use porthole::report::Report;
@@ -42,7 +43,7 @@ const TOOLS: [Tool; 5] = [
         description: "The cluster in a few lines, its incidents with their proof, unexplained errors, and what the input does not show.",
         arguments: &[],
         required: 0,
-        run: |tools, _| Ok(for_assistant(&tools.session, &tools.report, tools.options)),
+        run: |tools, _| Ok(for_assistant(&tools.outgoing, tools.options)),
     },
     Tool {
         name: "incident",
@@ -101,16 +102,17 @@ pub fn list() -> Vec<Value> {
 }
 
 pub struct Tools<'a> {
-    session: Session,
-    report: Report,
+    session: &'a Session,
+    report: &'a Report,
+    outgoing: Outgoing<'a>,
     options: &'a Options,
     /// The text that a link may carry, made at the first request for an object or a search.
     shareable: OnceCell<(Session, Report)>,
 }
 
 impl<'a> Tools<'a> {
-    pub fn new(session: Session, report: Report, options: &'a Options) -> Self {
-        Self { session, report, options, shareable: OnceCell::new() }
+    pub fn new(session: &'a Session, report: &'a Report, options: &'a Options) -> Self {
+        Self { session, report, outgoing: options.scope.outgoing(session, report), options, shareable: OnceCell::new() }
     }
 
     /// `None` if no tool has this name.
@@ -127,10 +129,10 @@ impl<'a> Tools<'a> {
     /// The text that objects and searches are answered from.
     fn served(&self) -> (&Session, &Report) {
         if self.serves_everything() {
-            return (&self.session, &self.report);
+            return (self.session, self.report);
         }
         let (session, report) = self.shareable.get_or_init(|| {
-            let mut session = shareable_session(&self.session, &self.report);
+            let mut session = shareable_session(self.session, self.report);
             let report = session.analyze();
             (session, report)
         });
@@ -139,9 +141,9 @@ impl<'a> Tools<'a> {
 
     fn incident(&self, arguments: &Value) -> Outcome {
         let index = arguments.get("number").and_then(Value::as_u64).and_then(|it| usize::try_from(it).ok()?.checked_sub(1));
-        let lines = |source, from, to| self.session.lines(source, from, to);
-        let source = Source { quote: &|span| line(&self.session, span), lines: self.serves_everything().then_some(&lines) };
-        let blocks = index.and_then(|at| incident_blocks(&self.report, at, self.options.lang, &source));
+        let lines = |source, from, to| self.outgoing.lines(source, from, to);
+        let source = Source { quote: &|span| line(&self.outgoing, span), lines: self.serves_everything().then_some(&lines) };
+        let blocks = index.and_then(|at| incident_blocks(self.outgoing.report(), at, self.options.lang, &source));
         let problem =
             || format!("`number` must be the number of an incident. The diagnosis has {}.", self.report.diagnosis.incidents.len());
         Ok(markdown(&blocks.ok_or_else(problem)?, self.options.lang))
@@ -161,8 +163,10 @@ impl<'a> Tools<'a> {
         match all.filter(fits).take(MAX_MATCHES).collect::<Vec<_>>().as_slice() {
             [] => Err("The input has no such object. Use `search` to find its name.".to_owned()),
             [id] => {
-                let source =
-                    Source { quote: &|span| line(session, span), lines: Some(&|source, from, to| session.lines(source, from, to)) };
+                let source = Source {
+                    quote: &|span| session.line_text(span).into(),
+                    lines: Some(&|source, from, to| session.lines(source, from, to)),
+                };
                 Ok(markdown(&object_blocks(report, id, self.options.lang, &source, self.serves_everything()), self.options.lang)
                     + self.omissions())
             }
@@ -198,7 +202,7 @@ impl<'a> Tools<'a> {
         blocks.extend(objects.iter().skip(skipped).take(MAX_MATCHES).map(|it| Block::Item { depth: 0, text: full_name(it) }));
         blocks.push(label("Lines", count));
         if !self.serves_everything() {
-            let withheld = lines_with_words(&self.session, &wanted).saturating_sub(lines_with_words(session, &wanted));
+            let withheld = lines_with_words(self.session, &wanted).saturating_sub(lines_with_words(session, &wanted));
             blocks.push(Block::Paragraph(format!("Further lines with these words that are withheld: {withheld}.")));
         }
         blocks.extend((!lines.is_empty()).then_some(Block::Quotes(lines)));
@@ -208,7 +212,10 @@ impl<'a> Tools<'a> {
     fn reach(&self, arguments: &Value) -> Outcome {
         let (lang, (session, report)) = (self.options.lang, self.served());
         let answer = reach(&report.cluster, required(arguments, "from")?, required(arguments, "to")?);
-        Ok(markdown(&reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, session, lang), lang))
+        Ok(markdown(
+            &reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, &Outgoing::whole(session, report), lang),
+            lang,
+        ))
     }
 
     /// Keeps the assistant from concluding that a line does not exist.

@@ -13,6 +13,7 @@ use crate::layout::health::pod_health;
 use crate::layout::scene::{Caption, Health, Setting, Symbol};
 use crate::model::part::PartId;
 use crate::model::pod::Container;
+use crate::model::probe::without_thresholds;
 use crate::model::spec::{ContainerPort, Node};
 use crate::model::statement::Carrier;
 use crate::{phrase, text};
@@ -177,7 +178,7 @@ fn settings(subject: &Subject<'_>, container: &Container, health: Health) -> Vec
     for (name, probe) in container.probes.iter() {
         let is_named = subject.said().to_ascii_lowercase().contains(&format!("{} probe", name.to_ascii_lowercase()));
         let fails = subject.is_quoted(probe.span) || is_named && health != Health::Ok;
-        let target = probe.value.split(if fails { " #success" } else { " delay=" }).next().unwrap_or_default();
+        let target = if fails { without_thresholds(&probe.value) } else { probe.value.split(" delay=").next().unwrap_or_default() };
         all.push(Setting::new(Phrase::untranslated(name), target).failing_if(fails));
     }
     all.extend(resource(subject, container, "cpu", phrase!("CPU", "CPU"), false));

@@ -5,10 +5,8 @@
 use std::collections::BTreeMap;
 
 use crate::model::spec::{Content, Node, Spec};
+use crate::model::variables::expand;
 use crate::redact;
-
-/// References can double a value at every step.
-const MAX_BYTES: usize = 1_000;
 
 /// The variables that have a reference, each under its name and masked after it was resolved.
 pub(super) fn variables(spec: &Spec) -> Vec<Node> {
@@ -23,7 +21,7 @@ pub(super) fn variables(spec: &Spec) -> Vec<Node> {
             let Some(name) = variable.text_at("name").filter(|name| !redact::is_secret_variable(name)) else { continue };
             let is_namespace = variable.text_at("valueFrom.fieldRef.fieldPath") == Some("metadata.namespace");
             let written = if is_namespace { spec.namespace() } else { variable.text_at("value") };
-            let Some(value) = written.and_then(|text| expand(text, &earlier)) else { continue };
+            let Some(value) = written.and_then(|text| expand(text, &|name| earlier.get(name).map(String::as_str))) else { continue };
             if let Some(field) = variable.get("value").filter(|_| written != Some(&value)) {
                 let masked = redact::value(&format!("env.{name}"), &value).into_owned();
                 resolved.push(Node::new(name, field.span, Content::Text(masked)));
@@ -32,20 +30,4 @@ pub(super) fn variables(spec: &Spec) -> Vec<Node> {
         }
     }
     resolved
-}
-
-/// An unknown name stays as it is written, and so does an escaped `$$(NAME)`.
-fn expand(text: &str, known: &BTreeMap<&str, String>) -> Option<String> {
-    let mut pieces = text.split("$(");
-    let mut result = pieces.next()?.to_owned();
-    for piece in pieces {
-        match piece.split_once(')').and_then(|(name, rest)| Some((known.get(name)?, rest))).filter(|_| !result.ends_with('$')) {
-            Some((value, rest)) => result.extend([value, rest]),
-            None => result.extend(["$(", piece]),
-        }
-        if result.len() > MAX_BYTES {
-            return None;
-        }
-    }
-    Some(result)
 }

@@ -12,6 +12,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::query::workload::replica_set;
 use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::store::members;
+use crate::whatif::timing::tolerates;
 
 /// The worker nodes. The control plane survives their loss, so their pods are evicted and replaced as usual.
 pub fn workers<'a>(input: &Input<'a>) -> Vec<&'a Node> {
@@ -26,9 +27,7 @@ pub fn workers<'a>(input: &Input<'a>) -> Vec<&'a Node> {
 
 /// Whether the pod tolerates an unreachable node for the default five minutes, as far as the text shows.
 fn has_default_toleration(pod: &Pod) -> bool {
-    let is_unreachable = |it: &str| it.contains("node.kubernetes.io/unreachable");
-    let all = (0..16).filter_map(|at| pod.fields.get(format!("tolerations.{at}").as_str()));
-    all.filter(|it| is_unreachable(&it.value)).all(|it| it.value.ends_with("for 300s"))
+    tolerates(pod, 300) == Some(300)
 }
 
 fn replaceable(pod: &Pod) -> bool {

@@ -3,6 +3,7 @@
 use wasm_bindgen::JsValue;
 
 use crate::base::i18n::{Lang, Phrase};
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;
@@ -184,6 +185,11 @@ impl Client {
     /// Packs the inputs for a link or a file.
     pub(crate) async fn handover(&self, request: SharingRequest) -> Result<Handover, Fault> {
         content!(Handover, self.call_masked(Request::Sharing(request)).await?)
+    }
+
+    /// Fetches a scene as it may be exported, with the diagnosis for its caption.
+    pub(crate) async fn shared_picture(&self, request: SharingRequest) -> Result<(Scene, Diagnosis), Fault> {
+        content!(Picture, self.call(Request::Sharing(request)).await?)
     }
 
     /// Fetches the text of a shared file, or the text for an assistant.

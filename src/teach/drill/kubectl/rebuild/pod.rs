@@ -2,9 +2,10 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::model::probe::ProbeTiming;
+use crate::model::query::tolerations::Toleration;
 use crate::model::spec::{Content, Node};
 use crate::parse::outline::{Field, find};
-use crate::teach::drill::kubectl::rebuild::fields::taint;
 use crate::teach::drill::kubectl::rebuild::nodes::{below, boolean, copied, entry, group, nonzero, number, put, series, string, time};
 
 /// The label of a list of containers, its key in `spec`, and its key in `status`.
@@ -12,15 +13,6 @@ const CONTAINERS: [(&str, &str, &str); 2] =
     [("Init Containers", "initContainers", "initContainerStatuses"), ("Containers", "containers", "containerStatuses")];
 
 const PROBES: [(&str, &str); 3] = [("Liveness", "livenessProbe"), ("Readiness", "readinessProbe"), ("Startup", "startupProbe")];
-
-/// The settings of a probe as printed, and their keys.
-const PROBE_SETTINGS: [(&str, &str); 5] = [
-    ("delay=", "initialDelaySeconds"),
-    ("timeout=", "timeoutSeconds"),
-    ("period=", "periodSeconds"),
-    ("#success=", "successThreshold"),
-    ("#failure=", "failureThreshold"),
-];
 
 /// Adds these fields to the tree of a pod or of an object with a pod template.
 pub(super) fn add(root: &mut Node, kind: &Kind, fields: &[Field]) {
@@ -48,20 +40,24 @@ pub(super) fn add(root: &mut Node, kind: &Kind, fields: &[Field]) {
     }
 }
 
-/// `dedicated=gpu:NoSchedule`, `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s` or `op=Exists`.
 fn toleration(printed: &str, span: Span) -> Option<Node> {
-    let (rest, seconds) = printed.split_once(" for ").unwrap_or((printed, ""));
-    let (rest, operator) = rest.strip_suffix("op=Exists").map_or((rest, ""), |it| (it.trim(), "Exists"));
-    let more = [string("operator", operator, span), number("tolerationSeconds", seconds.trim_end_matches('s'), span)];
-    group("", taint(rest, span).into_iter().chain(more))
+    let Toleration { key, operator, value, effect, seconds } = Toleration::parse(printed);
+    let texts = [("effect", effect), ("key", key), ("value", value), ("operator", operator)].map(|(name, text)| string(name, text, span));
+    group("", texts.into_iter().chain([number("tolerationSeconds", seconds, span)]))
 }
 
 /// `exec [pg_isready -q] delay=0s timeout=1s period=10s #success=1 #failure=3`. The model already has the other probe types.
 fn add_probe(container: &mut Node, key: &str, field: &Field) {
     let span = field.span;
-    for (label, setting) in PROBE_SETTINGS {
-        let value = field.value.rsplit(' ').find_map(|it| it.strip_prefix(label));
-        put(container, key, value.and_then(|it| nonzero(setting, it.trim_end_matches('s'), span)));
+    let ProbeTiming { delay, timeout, period, successes, failures } = ProbeTiming::parse(&field.value);
+    for (setting, value) in [
+        ("initialDelaySeconds", delay),
+        ("timeoutSeconds", timeout),
+        ("periodSeconds", period),
+        ("successThreshold", successes),
+        ("failureThreshold", failures),
+    ] {
+        put(container, key, value.and_then(|value| nonzero(setting, &value.to_string(), span)));
     }
     let command = field.value.strip_prefix("exec [").and_then(|it| it.rsplit_once("] delay="));
     if let Some((command, _)) = command {

@@ -1,0 +1,62 @@
+//! The one place that decides what may leave. Links, files, drills, lessons, pictures, Markdown, summaries and the answers to an
+//! assistant are all made from an [`Outgoing`]. `SECURITY.md` says what it removes.
+
+mod reduction;
+mod requests;
+
+use std::borrow::Cow;
+
+use crate::base::span::Span;
+use crate::link::outgoing::reduction::Reduction;
+use crate::report::Report;
+use crate::session::Session;
+
+/// A report and its text as they may be shared. Lines keep their numbers, and are reduced as they are read.
+pub struct Outgoing<'a> {
+    session: &'a Session,
+    report: Cow<'a, Report>,
+    reduction: Reduction,
+}
+
+impl<'a> Outgoing<'a> {
+    /// Titles and pictures shorten what they quote, so the diagnosis is made again from the reduced messages.
+    pub fn reduced(session: &'a Session, report: &'a Report) -> Self {
+        let reduction = Reduction::new(report, session.first);
+        let mut report = Cow::Borrowed(report);
+        if report.clusters().iter().any(|(cluster, _)| reduction.affects(cluster)) {
+            let own = report.to_mut();
+            for cluster in own.others.iter_mut().map(|(cluster, _)| cluster).chain([&mut own.cluster]) {
+                cluster.rewrite(&|line, text| reduction.message(reduction.place(line), text));
+            }
+            session.judge(own);
+        }
+        Self { session, report, reduction }
+    }
+
+    /// Whole lines, apart from recognised secrets: for the user's own screen, for JSON, and where the user chooses to share everything.
+    pub fn whole(session: &'a Session, report: &'a Report) -> Self {
+        Self { session, report: Cow::Borrowed(report), reduction: Reduction::default() }
+    }
+
+    pub fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// Like [`Session::line_text`].
+    pub fn line_text(&self, span: Span) -> (String, u32, String) {
+        let (source, _) = self.reduction.place(span);
+        self.session.quote(span, &|number, line| self.reduction.line((source, number), &line).into_owned())
+    }
+
+    /// Like [`Session::lines`].
+    pub fn lines(&self, source: u32, from: u32, to: u32) -> Vec<String> {
+        let index = source.saturating_sub(self.session.first);
+        let numbered = self.session.lines(source, from, to).into_iter().zip(from.max(1)..);
+        numbered.map(|(line, number)| self.reduction.line((index, number), &line).into_owned()).collect()
+    }
+
+    /// Like [`Session::walk`].
+    pub(crate) fn walk(&self, visit: &mut dyn FnMut(u32, u32, &str)) {
+        self.session.walk(&mut |source, number, line| visit(source, number, &self.reduction.line((source, number), line)));
+    }
+}

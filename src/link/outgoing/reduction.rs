@@ -1,0 +1,203 @@
+//! Which parts of a report's text are private, and what replaces them.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use crate::base::span::{Seen, Span};
+use crate::link::outgoing::requests::{Numbers, Requests};
+use crate::model::cluster::Cluster;
+use crate::model::log_fact::LogFact;
+use crate::model::rollout::Rollouts;
+use crate::redact::literals::Literals;
+use crate::redact::personal::{client_addresses, personal_fields, private_values};
+use crate::redact::{MASK, replace_ranges};
+use crate::report::Report;
+
+/// The index of a source in its report, and the number of a line.
+pub(super) type Place = (u32, u32);
+
+#[derive(Default)]
+pub(super) struct Reduction {
+    /// The number of the first source.
+    first: u32,
+    /// The first and the last line of each block that a program wrote freely.
+    free_blocks: BTreeMap<Place, u32>,
+    /// The lines that the catalogue explains. A request among them keeps its flags.
+    messages: BTreeSet<Place>,
+    /// The messages of Kubernetes' own programs. Their ids name containers, members and volumes, which commands need.
+    of_cluster: BTreeSet<Place>,
+    /// What looks private, but names an object or is a part of a known message.
+    public: BTreeSet<String>,
+    /// The private words in objects. They are replaced on every line, because an annotation or a log may repeat them.
+    words: Literals,
+    /// The changed arguments on each line. They can be ordinary words, so they are replaced only there.
+    changed: BTreeMap<Place, Literals>,
+    values: Numbers,
+    requests: Requests,
+}
+
+impl Reduction {
+    pub(super) fn new(report: &Report, first: u32) -> Self {
+        let mut reduction = Self { first, ..Self::default() };
+        for (source, index) in report.sources.iter().zip(0..) {
+            let free = source.blocks.iter().filter(|block| matches!(block.format.as_str(), "log" | "unknown"));
+            reduction.free_blocks.extend(free.map(|block| ((index, block.lines.0), block.lines.1)));
+        }
+        for (cluster, _) in report.clusters() {
+            reduction.learn_public(cluster);
+            reduction.learn_private(cluster);
+        }
+        reduction
+    }
+
+    pub(super) fn place(&self, line: Span) -> Place {
+        (line.source.0.saturating_sub(self.first), line.line)
+    }
+
+    /// Whether it may change the text that a cluster holds.
+    pub(super) fn affects(&self, cluster: &Cluster) -> bool {
+        let openings = cluster.provenance.series.iter().flat_map(|series| &series.opening).chain(&cluster.provenance.recovered);
+        let mut messages =
+            cluster.logs.iter().map(|fact| (fact.last_span, &fact.message)).chain(openings.map(|seen| (seen.span, &seen.value)));
+        !self.words.is_empty() || !self.changed.is_empty() || messages.any(|(line, text)| self.message(self.place(line), text) != *text)
+    }
+
+    /// A whole line of the input.
+    pub(super) fn line<'a>(&self, place: Place, text: &'a str) -> Cow<'a, str> {
+        if self.is_free(place)
+            && !self.messages.contains(&place)
+            && let Some((request, message)) = self.requests.reduced(text)
+        {
+            return if message.is_empty() { request } else { format!("{request} {}", self.message(place, &message)) }.into();
+        }
+        self.message(place, text)
+    }
+
+    /// A message or a value from a line.
+    pub(super) fn message<'a>(&self, place: Place, text: &'a str) -> Cow<'a, str> {
+        let text = match self.changed.get(&place) {
+            Some(changed) => changed.apply(text.into()),
+            None if self.is_free(place) => replace_ranges(text, self.edits(text)),
+            None => text.into(),
+        };
+        self.words.apply(text)
+    }
+
+    fn is_free(&self, place @ (source, line): Place) -> bool {
+        let block = self.free_blocks.range((source, 0)..=place).next_back();
+        block.is_some_and(|(_, last)| line <= *last) && !self.of_cluster.contains(&place)
+    }
+
+    fn edits(&self, text: &str) -> Vec<(Range<usize>, Cow<'static, str>)> {
+        let mut edits = self.requests.edits(text);
+        edits.extend(personal_fields(text).into_iter().chain(private_values(text)).map(|range| (range, MASK.into())));
+        for range in client_addresses(text) {
+            edits.push((range.clone(), self.requests.client(part(text, range)).into()));
+        }
+        edits.retain(|(range, _)| !self.public.contains(part(text, range.clone())));
+        edits
+    }
+
+    fn learn_public(&mut self, cluster: &Cluster) {
+        for name in cluster.names() {
+            self.public.extend(private_values(name).into_iter().map(|range| part(name, range).to_owned()));
+        }
+        if !self.free_blocks.is_empty() {
+            let addresses = cluster.pods.values().flat_map(|pod| &pod.ip).chain(cluster.nodes.values().flat_map(|node| &node.internal_ip));
+            let of_services = cluster.others.values().filter_map(|object| object.at("spec.clusterIP"));
+            self.public.extend(addresses.chain(of_services).map(|address| address.value.clone()));
+        }
+        for fact in &cluster.logs {
+            let places = [fact.span, fact.last_span].map(|line| self.place(line));
+            if is_of_kubernetes(cluster, fact) {
+                self.of_cluster.extend(places);
+            } else if !fact.signature.is_empty() {
+                self.messages.extend(places);
+                self.keep_decisive_words(fact);
+            }
+        }
+    }
+
+    /// The words without which the catalogue would not know a message are the catalogue's own.
+    fn keep_decisive_words(&mut self, fact: &LogFact) {
+        let entry_after = |edits| {
+            LogFact { message: replace_ranges(&fact.message, edits).into_owned(), ..fact.clone() }.meaning().map(|meaning| meaning.entry.id)
+        };
+        let edits = self.edits(&fact.message);
+        if edits.is_empty() {
+            return;
+        }
+        let entry = entry_after(Vec::new());
+        for (range, replacement) in edits {
+            if entry_after(vec![(range.clone(), replacement)]) != entry {
+                self.public.insert(part(&fact.message, range).to_owned());
+            }
+        }
+    }
+
+    fn learn_private(&mut self, cluster: &Cluster) {
+        let arguments = arguments(cluster);
+        let mut texts: BTreeSet<&str> = arguments.iter().map(|seen| seen.value.as_str()).chain(errors_in_objects(cluster)).collect();
+        let mut changed = BTreeSet::new();
+        for difference in Rollouts::new(cluster).recent.iter().flat_map(|rollout| &rollout.differences) {
+            if difference.is_free_text && !difference.is_checksum() {
+                texts.extend(difference.before.iter().chain(&difference.after).map(|seen| seen.value));
+            }
+            changed.extend(difference.private_values().filter(|value| !value.contains(MASK) && !value.starts_with('-')));
+        }
+        for text in texts.into_iter().chain(changed.iter().copied()) {
+            for word in private_values(text).into_iter().map(|range| part(text, range)).filter(|word| !self.public.contains(*word)) {
+                self.words.insert(word, &self.numbered_mask(word));
+            }
+        }
+        for argument in arguments {
+            let after_flag = argument.value.split_once('=').and_then(|(_, value)| changed.get(value));
+            if let Some(value) = after_flag.or_else(|| changed.get(argument.value.as_str())) {
+                let (place, mask) = (self.place(argument.span), self.numbered_mask(value));
+                self.changed.entry(place).or_default().insert(value, &mask);
+            }
+        }
+    }
+
+    /// Two revisions still differ with it, and commands treat it as any mask.
+    fn numbered_mask(&self, value: &str) -> String {
+        format!("{MASK}{}", self.values.of(value))
+    }
+}
+
+fn part(text: &str, range: Range<usize>) -> &str {
+    text.get(range).unwrap_or_default()
+}
+
+fn is_of_kubernetes(cluster: &Cluster, fact: &LogFact) -> bool {
+    let pod = fact.name.as_deref().and_then(|name| cluster.pod_named(fact.namespace.as_deref(), name));
+    fact.is_of_node_service() || pod.and_then(|pod| pod.component.as_ref()).is_some_and(|component| component.role.is_control_plane())
+}
+
+/// The commands and arguments of pods, templates and probes, except those of the control plane, which the lesson explains.
+fn arguments(cluster: &Cluster) -> Vec<&Seen<String>> {
+    let pods = cluster.pods.values().filter(|pod| pod.component.as_ref().is_none_or(|component| !component.role.is_control_plane()));
+    let mut all = Vec::new();
+    for pod in pods {
+        all.extend(pod.containers.iter().flat_map(|container| &container.command));
+        // Siblings have the same probes as the pod whose spec was kept.
+        if cluster.graph.spec(&pod.id).is_some() {
+            all.extend(pod.containers.iter().flat_map(|container| container.probes.values()));
+        }
+    }
+    let is_argument = |path: &str| path.rsplit('.').take(2).any(|key| matches!(key, "args" | "command" | "Args" | "Command"));
+    all.extend(cluster.others.values().flat_map(|object| object.fields.iter()).filter(|(path, _)| is_argument(path)).map(|(_, seen)| seen));
+    all
+}
+
+/// What applications have written into termination messages and the answers to probes.
+fn errors_in_objects(cluster: &Cluster) -> impl Iterator<Item = &str> {
+    let containers = cluster.pods.values().flat_map(|pod| &pod.containers);
+    let states =
+        containers.flat_map(|container| [(&container.reason, &container.message), (&container.last_reason, &container.last_message)]);
+    let own = states
+        .filter(|(reason, _)| reason.as_ref().is_some_and(|reason| matches!(reason.value.as_str(), "Error" | "Completed" | "OOMKilled")));
+    let of_probes = cluster.events.iter().filter(|event| event.reason == "Unhealthy").map(|event| event.message.as_str());
+    own.filter_map(|(_, message)| Some(message.as_ref()?.value.as_str())).chain(of_probes)
+}

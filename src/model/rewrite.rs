@@ -1,0 +1,54 @@
+//! Rewrites the free text of a finished cluster, for masks that depend on the whole input.
+
+use std::borrow::Cow;
+
+use crate::base::span::{Seen, Span};
+use crate::model::cluster::Cluster;
+use crate::model::pod::Pod;
+
+/// Gives the new text of a message or a value on a line; borrowed if it stays.
+type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
+
+impl Cluster {
+    /// The names of its objects, namespaces, kinds, containers and images. Masking one would break the references between objects.
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+        let ids = self.pods.keys().chain(self.others.keys()).chain(self.nodes.values().map(|node| &node.id));
+        let of_objects = ids.flat_map(|id| [id.name.as_str(), id.namespace.as_deref().unwrap_or_default(), id.kind.name()]);
+        let containers = self.graph.specs().iter().flat_map(|spec| spec.containers());
+        let of_containers = containers.flat_map(|container| [container.text_at("name"), container.text_at("image")]);
+        let of_logs = self.log_texts.iter().flat_map(|log| [log.name.as_deref(), log.program.as_deref()]);
+        of_objects.chain(of_containers.chain(of_logs).flatten())
+    }
+
+    /// The diagnosis must be made again afterwards.
+    pub(crate) fn rewrite(&mut self, rewrite: Rewrite<'_>) {
+        let mut texts: Vec<(Span, &mut String)> = Vec::new();
+        texts.extend(self.logs.iter_mut().map(|fact| (fact.last_span, &mut fact.message)));
+        texts.extend(self.events.iter_mut().map(|event| (event.span, &mut event.message)));
+        texts.extend(self.messages.iter_mut().map(|message| (message.span, &mut message.text)));
+        texts.extend(self.provenance.recovered.iter_mut().map(located));
+        for series in &mut self.provenance.series {
+            texts.extend(series.opening.iter_mut().map(located));
+            texts.extend(series.values.iter_mut().flatten().map(|(_, value)| (series.first, value)));
+        }
+        let fields = self.others.values_mut().flat_map(|object| object.fields.values_mut().map(located));
+        for (line, text) in texts.into_iter().chain(fields).chain(self.pods.values_mut().flat_map(texts_of_pod)) {
+            if let Cow::Owned(new) = rewrite(line, text) {
+                *text = new;
+            }
+        }
+    }
+}
+
+fn texts_of_pod(pod: &mut Pod) -> Vec<(Span, &mut String)> {
+    let mut texts: Vec<_> = pod.events.iter_mut().map(|event| (event.span, &mut event.message)).collect();
+    for container in &mut pod.containers {
+        texts.extend(container.command.iter_mut().chain(&mut container.message).chain(&mut container.last_message).map(located));
+        texts.extend(container.probes.with_key("exec").into_iter().flat_map(|probes| probes.values_mut()).map(located));
+    }
+    texts
+}
+
+fn located(seen: &mut Seen<String>) -> (Span, &mut String) {
+    (seen.span, &mut seen.value)
+}

@@ -1,0 +1,28 @@
+//! Everything that is shared is made from an `Outgoing`.
+
+use super::words;
+use crate::support::source::sources;
+
+/// The functions that write a shared form from a report.
+const WRITERS: [&str; 6] = ["assistant_text", "markdown_map", "parcel_of", "Poster::new", "incident_blocks", "compose"];
+
+#[test]
+fn a_shared_form_is_written_only_from_an_outgoing_report() {
+    let mut writers = 0;
+    for source in
+        sources("src").iter().filter(|source| !["src/export/", "src/compat/"].iter().any(|folder| source.path.starts_with(folder)))
+    {
+        let code = source.product_code();
+        let calls = |name: &&str| words(code, name).any(|at| code[at + name.len()..].starts_with('(') && !code[..at].ends_with("fn "));
+        if let Some(name) = WRITERS.into_iter().find(calls) {
+            writers += 1;
+            // The page gets its pictures from the worker.
+            assert!(
+                code.contains("outgoing.report()") || code.contains("shared_picture("),
+                "{} calls {name} without an Outgoing",
+                source.path
+            );
+        }
+    }
+    assert!(writers > 5, "only {writers} files write a shared form");
+}

@@ -1,0 +1,167 @@
+//! Secrets and personal details, planted in arguments, requests, errors and changed values, are in no shared form.
+
+use std::fs;
+
+use porthole::base::i18n::Lang;
+use porthole::redact::aliases::HideOptions;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::TestRunner;
+use serde_json::{Value, json};
+
+use crate::support::parallel;
+use crate::support::program::{fed, out, scratch};
+use crate::support::source::sources;
+
+/// `IN` is the input, and `OK` a healthy one.
+const SHARED_FORMS: [&str; 15] = [
+    "diagnose -o markdown IN",
+    "diagnose -o assistant IN",
+    "diff -o markdown OK IN",
+    "whatif -o markdown IN",
+    "reach -o markdown till till:80 IN",
+    "draw -o svg IN",
+    "draw -o mermaid IN",
+    "draw -o drawio IN",
+    "draw -o svg --view timeline IN",
+    "link --review IN",
+    "link --review --incident 1 IN",
+    "link --review --save unwritten.porthole IN",
+    "lesson --key IN",
+    "drill --review IN",
+    "mcp IN",
+];
+/// These print nothing of an input, or print it as `diagnose` does.
+const OTHER_COMMANDS: [&str; 5] = ["about", "collect", "explain", "open", "shell"];
+
+const PASSWORD: &str = "[A-Z][a-z]{4}[0-9][A-Z][a-z]{5}";
+const WORD: &str = "zq[a-z]{6}";
+
+#[derive(Clone, Copy, Debug)]
+enum Site {
+    Log,
+    LastWords,
+    Argument,
+    ChangedArgument,
+    /// In a log, and in a variable with a secret's name.
+    Recurring,
+}
+
+/// Where a value goes, the text around it, and its pattern.
+const PLANTS: [(Site, &str, &str); 17] = [
+    (Site::Log, r#"198.51.100.2 - § [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 500 5 "-" "curl""#, WORD),
+    (Site::Log, r#"§ - - [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 502 5"#, r"198\.51\.100\.[1-9]{2}"),
+    (Site::Log, r#"10.0.0.2 - - [04/May/2026:09:05:00 +0000] "GET /users/§?q=§ HTTP/1.1" 500 5 "https://a.example/u/§" "curl""#, WORD),
+    (Site::Log, r#"{"level":"error","msg":"handled","method":"GET","uri":"/§","status":500}"#, "[A-Z][0-9][a-z]{4}"),
+    (Site::Log, r#"[GIN] 2026/05/04 - 09:05:00 | 500 | 2ms | 10.0.0.2 | GET "/users/§""#, WORD),
+    (
+        Site::Log,
+        r#"[error] 7#7: *1 connect() failed (111: Connection refused) while connecting to upstream, request: "GET /u/§ HTTP/1.1""#,
+        WORD,
+    ),
+    (Site::Log, "ERROR charge failed for card §: gateway rejected", "4[0-9]{3}( [0-9]{4}){3}|5[0-9]{15}"),
+    (Site::Log, "ERROR cannot send a text to +§", "49 1[0-9]{2} [0-9]{7}"),
+    (Site::Log, "FATAL cannot redeem §", "([a-f][0-9]){16}"),
+    (Site::Log, r#"level=error msg="no basket for user=§ found""#, WORD),
+    (Site::Log, "panic: cannot bind with §", PASSWORD),
+    (Site::LastWords, "panic: cannot bind with §", PASSWORD),
+    (Site::Argument, "--bindpw=§", PASSWORD),
+    (Site::ChangedArgument, "--bindpw=§", PASSWORD),
+    (Site::ChangedArgument, "--community=§", WORD),
+    (Site::ChangedArgument, "login § && serve", PASSWORD),
+    (Site::Recurring, "/start.sh: line 4: §: command not found", WORD),
+];
+
+/// A Deployment whose new pod crashes.
+fn cluster(site: Site, around: &str, value: &str) -> String {
+    let planted = around.replace('§', value);
+    let spec = |is_new: bool| {
+        let argument = match site {
+            Site::ChangedArgument if !is_new => around.replace('§', "earlier"),
+            Site::Argument | Site::ChangedArgument => planted.clone(),
+            _ => "serve".to_owned(),
+        };
+        let password = if matches!(site, Site::Recurring) { value } else { "" };
+        json!({"containers": [{"name": "till", "image": "till:1", "args": [argument], "env": [{"name": "DB_PASSWORD", "value": password}]}]})
+    };
+    let object = |kind: &str, name: &str, revision: u8, (owner_kind, owner): (&str, &str)| {
+        let metadata = json!({
+            "name": name, "namespace": "quay", "uid": name, "creationTimestamp": format!("2026-05-04T0{revision}:00:00Z"),
+            "annotations": {"deployment.kubernetes.io/revision": revision.to_string()},
+            "ownerReferences": [{"kind": owner_kind, "name": owner, "controller": true}],
+        });
+        json!({"apiVersion": "apps/v1", "kind": kind, "metadata": metadata, "spec": {"template": {"spec": spec(revision == 9)}}})
+    };
+    let mut pod = object("Pod", "till-6d8f7b9c54-x2k9p", 9, ("ReplicaSet", "till-6d8f7b9c54"));
+    let message = if matches!(site, Site::LastWords) { planted.as_str() } else { "stopped" };
+    let exit = json!({"reason": "Error", "exitCode": 1, "finishedAt": "2026-05-04T09:05:30Z", "message": message});
+    let state = json!({"name": "till", "ready": false, "restartCount": 6, "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": exit}});
+    (pod["apiVersion"], pod["spec"], pod["status"]) = (json!("v1"), spec(true), json!({"phase": "Running", "containerStatuses": [state]}));
+    let set = |name, revision| object("ReplicaSet", name, revision, ("Deployment", "till"));
+    let list = json!({"apiVersion": "v1", "kind": "List", "items": [set("till-5c7d6b8f49", 1), set("till-6d8f7b9c54", 9), pod]});
+    let line = if matches!(site, Site::Log | Site::Recurring) { planted.as_str() } else { "starting" };
+    let log: String = (10..30).map(|second| format!("2026-05-04T09:05:{second}Z {line}\n")).collect();
+    let objects = serde_yaml_ng::to_string(&list).unwrap();
+    format!("$ kubectl get rs,pods -n quay -o yaml\n{objects}$ kubectl logs -n quay till-6d8f7b9c54-x2k9p --timestamps\n{log}")
+}
+
+fn tool_calls() -> String {
+    let call = |(name, arguments): (&str, Value)| {
+        format!("{}\n", json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": name, "arguments": arguments}}))
+    };
+    let tools = [
+        ("diagnosis", json!({})),
+        ("incident", json!({"number": 1})),
+        ("object", json!({"name": "till-6d8f7b9c54-x2k9p"})),
+        ("search", json!({"query": "09:05"})),
+    ];
+    tools.map(call).concat()
+}
+
+/// Each form with its name.
+fn shared_forms(text: &str, folder: &str) -> Vec<(&'static str, String)> {
+    let path = scratch(folder).join("paste.txt");
+    fs::write(&path, text).unwrap();
+    let print = |form: &'static str| {
+        let paths = [("IN", path.to_str().unwrap()), ("OK", "tests/corpus/seed/get-nodes-wide.txt")];
+        let arguments: Vec<&str> =
+            form.split(' ').map(|word| paths.iter().find(|(name, _)| *name == word).map_or(word, |(_, path)| path)).collect();
+        (form, out(&fed(&arguments, if form.starts_with("mcp") { tool_calls() } else { String::new() }.as_bytes())))
+    };
+    let mut page = WorkerState::default();
+    page.add("paste", Box::new(text.as_bytes().to_vec()));
+    page.analyze(AnalysisOptions::default());
+    let of_page = [
+        ("the page's Markdown", page.report(false, Lang::Zh)),
+        ("the page's summary", page.summary(0, Lang::En, HideOptions::default(), "")),
+    ];
+    SHARED_FORMS.map(print).into_iter().chain(of_page.map(|(form, text)| (form, text.unwrap()))).collect()
+}
+
+#[test]
+fn no_shared_form_has_a_planted_value() {
+    let mut runner = TestRunner::deterministic();
+    let plants = PLANTS.map(|(site, around, pattern)| (site, around, pattern.new_tree(&mut runner).unwrap().current()));
+    let leaks = parallel::map(plants.into_iter().enumerate(), |(number, (site, around, value))| {
+        let text = cluster(site, around, &value);
+        let everything = out(&fed(&["link", "--full", "--review", "-"], text.as_bytes()));
+        assert_eq!(everything.contains(&value), !matches!(site, Site::Recurring), "--full keeps whole lines: {around}");
+        let forms = shared_forms(&text, &format!("planted-{number}"));
+        let wrong = forms.iter().filter(|(_, shared)| shared.is_empty() || shared.contains(&value));
+        wrong
+            .map(|(form, shared)| {
+                format!("{site:?} {around}: {form}: {:.200}\n", shared.lines().find(|line| line.contains(&value)).unwrap_or("no output"))
+            })
+            .collect::<String>()
+    });
+    assert!(leaks.concat().is_empty(), "\n{}", leaks.concat());
+}
+
+#[test]
+fn every_command_is_searched_or_known_to_share_nothing() {
+    for source in sources("src/bin/porthole/commands") {
+        let name = source.path.rsplit('/').next().unwrap().trim_end_matches(".rs");
+        assert!(OTHER_COMMANDS.contains(&name) || SHARED_FORMS.iter().any(|form| form.starts_with(name)), "add {name} to SHARED_FORMS");
+    }
+}
