@@ -89,10 +89,15 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let candidates = merge::merge(&input, candidates, &mut trace);
     let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
     let causes = link::link(&input, &candidates);
+    // A manifest that was not applied explains nothing that runs, and comes after it.
+    let live = candidates.len();
+    let (if_applied, unwanted) = set_aside(collect::intentions::candidates(&input, &candidates), dismissals);
+    candidates.extend(if_applied);
+    dismissed.extend(unwanted);
     let replicas = Replicas::new(cluster);
     let cascades = causes.cascades(&candidates);
     rank::raise_outages(cluster, &mut candidates, &cascades);
-    let incidents = rank::rank(cluster, &replicas, &candidates, cascades);
+    let incidents = rank::rank(cluster, &replicas, &candidates, cascades, live);
     let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
     let judgement = judge::judge(&ranked);
     advise::advise(&input, &mut candidates, &causes, &judgement);

@@ -39,7 +39,7 @@ pub mod quantity;
 pub mod query;
 pub mod recognise;
 pub(crate) mod records;
-mod replaced;
+pub(crate) mod replaced;
 mod rewrite;
 pub(crate) mod rollout;
 pub mod scope;

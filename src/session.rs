@@ -86,7 +86,7 @@ impl Session {
         Self { gb18030: Some(make), ..Self::default() }
     }
 
-    /// Treats the inputs as successive pastes: an object that a newer list omits no longer exists.
+    /// Treats the inputs as successive pastes: the later one is newer, unless their content shows otherwise.
     pub fn follow(&mut self) {
         self.successive = true;
     }

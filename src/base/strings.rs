@@ -12,10 +12,21 @@ pub fn is_generated(part: &str, lengths: RangeInclusive<usize>) -> bool {
         && part.bytes().all(|it| matches!(it, b'b'..=b'z' | b'2' | b'4'..=b'9') && !matches!(it, b'e' | b'i' | b'o' | b'u' | b'y'))
 }
 
+/// Source: k8s.io/apiserver, `MaxGeneratedNameLength`.
+pub(crate) const MAX_PREFIX_LEN: usize = 58;
+
 /// An object's name without the parts that Kubernetes generated: the hash of a ReplicaSet, and for a pod its own five characters.
 pub fn without_generated(name: &str, of_pod: bool) -> &str {
     fn without(name: &str, least: usize, most: usize) -> &str {
         name.rsplit_once('-').filter(|(_, last)| is_generated(last, least..=most)).map_or(name, |(rest, _)| rest)
+    }
+    // The API server cuts a long prefix to make room for the five characters, so the dash and a part of the hash are lost.
+    if let Some((prefix, own)) = name.split_at_checked(MAX_PREFIX_LEN)
+        && of_pod
+        && !prefix.ends_with('-')
+        && is_generated(own, 5..=5)
+    {
+        return without(prefix, 1, 10);
     }
     let name = if of_pod { without(name, 5, 5) } else { name };
     // The hash of a ReplicaSet has 8 to 10 characters.

@@ -14,6 +14,7 @@ mod safety;
 mod steps;
 
 pub(super) use self::steps::ask_speaker;
+use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::Call;
@@ -44,6 +45,9 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
     for (_, root) in
         candidates.iter_mut().enumerate().filter(|(at, it)| (it.is_alarm() || it.fix_commands.is_some()) && !causes.of.contains_key(at))
     {
+        if root.subject.kind == Kind::Pod && root.evidence.iter().any(|line| input.provenance.guessed.contains(&line.span)) {
+            root.why = root.why.then(&say!(pod_inferred));
+        }
         change::add(input, root);
         chain::add(input, root);
         fix_commands::add(input, root);

@@ -8,7 +8,9 @@ en:
   why_line_cut: The pager cut this line at the edge of the terminal, before the reason.
   fix_line_cut: Print the log again with `--no-pager`, and paste the whole line.
   fix_previous_log: Use the pod's name with `kubectl logs --previous`.
+  pod_inferred: The log does not name its pod, so the pod is inferred.
 zh:
+  pod_inferred: 日志中没有 Pod 名称，此处的 Pod 是推断得出的。
   why_line_cut: 分页程序在终端边缘截断了这一行，原因在被截掉的部分。
   fix_line_cut: 加上 `--no-pager` 重新输出日志，并粘贴完整的一行。
   all_nodes: 全部 {n} 个节点

@@ -1,6 +1,7 @@
 //! The second stage: rules and messages → candidates. Candidates that are based only on resolved messages are dropped here.
 
 pub(super) mod from_messages;
+pub(super) mod intentions;
 mod last_error;
 mod self_reported;
 mod similar;

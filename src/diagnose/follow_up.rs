@@ -191,9 +191,7 @@ fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Op
     if next.iter().any(|it| it.is_ready() != Some(true)) {
         return None;
     }
-    let row = next.iter().flat_map(|it| &it.sightings).find(|span| new(span));
-    let list = || cluster.scope.listings.iter().filter(|it| it.kind == Kind::Pod).map(|it| &it.span).find(|span| new(span));
-    let span = row.or_else(list)?;
+    let span = next.iter().flat_map(|it| &it.sightings).find(|span| new(span))?;
     Some(Evidence { span: *span, note: phrase!("the old pods are gone from the newer list", "新列表中已经没有这些旧 Pod") })
 }
 

@@ -77,15 +77,44 @@ pub(super) fn raise_outages(cluster: &Cluster, candidates: &mut [Candidate], cas
 }
 
 /// The cascades with their ranks, the first incident first. Ties keep the order of the findings.
-pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascades: Vec<Cascade>) -> Vec<(Cascade, Rank)> {
+/// The candidates from `live` on are about manifests that were not applied.
+pub(super) fn rank(
+    cluster: &Cluster,
+    replicas: &Replicas<'_>,
+    candidates: &[Candidate],
+    cascades: Vec<Cascade>,
+    live: usize,
+) -> Vec<(Cascade, Rank)> {
     let mut usage = Usage::new(cluster);
     let ranked = cascades.into_iter().filter_map(|cascade| {
         let rank = rank_of(cluster, replicas, &mut usage, candidates, &cascade)?;
         Some((cascade, rank))
     });
     let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
-    ranked.order_by_key(|(_, rank)| Reverse(*rank));
+    ranked.order_by_key(|(cascade, rank)| (cascade.root >= live, Reverse(*rank)));
+    // A logged error whose pod is unknown says more than the bare status of the crashing pods that may have logged it.
+    let root = |(cascade, _): &(Cascade, Rank)| candidates.get(cascade.root);
+    let bare = ranked.iter().filter_map(root).take_while(|root| is_bare_crash(cluster, root)).count();
+    if let Some(leading) = ranked.get_mut(..=bare)
+        && leading.last().and_then(root).is_some_and(|error| is_ownerless_log(cluster, error))
+    {
+        leading.rotate_right(1);
+    }
     ranked
+}
+
+fn is_bare_crash(cluster: &Cluster, root: &Candidate) -> bool {
+    let restarts = cluster.pods.get(&root.subject).and_then(|pod| pod.restarts.as_ref());
+    root.depth == Depth::State && root.messages.is_empty() && restarts.is_some_and(|restarts| restarts.value.count > 0)
+}
+
+fn is_ownerless_log(cluster: &Cluster, root: &Candidate) -> bool {
+    // An error of kubectl is no log.
+    let is_chosen = root
+        .evidence
+        .iter()
+        .all(|line| !cluster.provenance.is_collected(line.span) && cluster.messages.iter().all(|answer| !answer.span.has_line(line.span)));
+    (root.subject.kind == Kind::Cluster || root.subject.is_stand_in()) && !root.messages.is_empty() && is_chosen
 }
 
 fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {

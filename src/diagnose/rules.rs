@@ -168,6 +168,7 @@ rules! {
     sandbox_again_and_again,
     pod_evicted,
     exit_137_oom,
+    fault_over,
     exit_137_node_oom,
     probe_misconfigured,
     liveness_failing,

@@ -1,8 +1,7 @@
 //! Records → [`Cluster`]. The same outputs in any order give the same cluster.
 //!
-//! The builder keeps every observation, assigns the parts of the text to clusters, and merges observations of the same object. The later
-//! one wins, by timestamps in the text, else by the greater age. Differences are kept as changes with both places. Repeated texts count
-//! once.
+//! The builder keeps every observation, assigns the parts of the text to clusters, and merges observations of the same object. The newer
+//! one wins, as `chronology.rs` orders them. Differences are kept as changes with both places. Repeated texts count once.
 
 mod absorb;
 mod admit;
@@ -10,6 +9,8 @@ mod append;
 pub(crate) mod budget;
 mod by_events;
 mod by_path;
+mod chronology;
+mod current;
 mod custom;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod detached;
@@ -19,7 +20,6 @@ mod events;
 mod finish;
 mod flatten;
 mod footprint;
-mod gone;
 mod hide;
 mod logs;
 mod loose_conditions;
@@ -43,6 +43,8 @@ mod roots;
 mod scope;
 mod sink;
 mod specs;
+mod subject;
+mod superseded;
 mod topology;
 mod uids;
 
@@ -91,7 +93,7 @@ pub struct Builder {
 }
 
 impl Builder {
-    /// If the texts are successive snapshots, pods that a newer list omits count as deleted.
+    /// If the texts are successive snapshots, their order counts where nothing else shows which is newer.
     pub fn new(successive: bool) -> Self {
         Self { successive, ..Self::default() }
     }
@@ -249,13 +251,13 @@ impl Builder {
                 pod_object::read(&mut pod, it, part);
                 part.node_of(&pod);
                 if self.specs.wants(&pod) {
-                    self.specs.add_object(&pod.id, it);
+                    self.specs.add_object(&pod.id, it, &part.context);
                 }
                 Observation::Pod(Box::new(pod))
             }
             Kind::Event => Observation::Event(Box::new(events::api_event(it, part))),
             _ => {
-                self.specs.add_object(&id, it);
+                self.specs.add_object(&id, it, &part.context);
                 Observation::Other(Box::new(other::object(id, it, part)))
             }
         };

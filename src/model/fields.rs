@@ -1,5 +1,6 @@
 //! Reads the fields of objects without a type of their own by API path, whichever form was pasted.
 
+mod outdated;
 mod printed;
 
 pub(crate) use self::printed::{is_name_of, printed_names};
@@ -28,7 +29,7 @@ const EVENTS_KEPT_SECS: i64 = 3_600;
 const LONG_SECS: i64 = 600;
 
 impl Other {
-    /// The value at an API path such as `spec.suspend`: from a table, else from a description, else from YAML or JSON.
+    /// The value at an API path such as `spec.suspend`: as kubectl prints it, else from YAML or JSON. Outdated values are gone.
     /// For a list or a map, that is its printed text or its first value.
     pub(crate) fn at(&self, path: &str) -> Option<&Seen<String>> {
         self.all_at(path).next()

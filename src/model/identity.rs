@@ -10,6 +10,7 @@ pub(crate) use self::backends::{Backends, backends, serves};
 pub(crate) use self::hosts::{is_same_host, node_of_host};
 pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
 use crate::base::kind::Kind;
+use crate::base::strings::MAX_PREFIX_LEN;
 use crate::base::strings::{without_generated, without_minute, without_ordinal};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -62,6 +63,14 @@ fn workload_of_pod(cluster: &Cluster, id: &ObjectRef) -> (ObjectRef, Basis) {
     let stem = without_generated(&id.name, true);
     if stem == id.name {
         return (id.clone(), Basis::Proved);
+    }
+    if stem.len() == MAX_PREFIX_LEN {
+        let mut cut = [Kind::Deployment, Kind::DaemonSet, Kind::Job]
+            .into_iter()
+            .flat_map(|kind| cluster.others_starting(&kind, id.namespace.as_deref(), stem));
+        if let (Some(only), None) = (cut.next(), cut.next()) {
+            return (whole_of(cluster, &only.id), Basis::Guessed);
+        }
     }
     // A template hash or a scheduled minute is written by the controller, so such a name is a reference.
     let parent = id.name.rsplit_once('-').map_or(stem, |(parent, _)| parent);

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::Clock;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 
@@ -17,6 +19,11 @@ pub struct Provenance {
     /// The last requests in each log, sorted by the pod's name.
     pub(crate) traffic: Vec<Traffic>,
     pub(crate) cautions: Cautions,
+    pub(crate) past_faults: Vec<PastFault>,
+    /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
+    pub(crate) intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
+    /// The first and last lines of the log facts whose pod is a guess.
+    pub(crate) guessed: BTreeSet<Span>,
     /// The systemd units whose state the text shows.
     pub(crate) units: Vec<Unit>,
     /// The events whose UID is that of an earlier object with the same name, sorted.
@@ -33,6 +40,18 @@ pub struct Provenance {
     pub(crate) is_kustomization: bool,
     /// Whether the cluster is the rest of an input that has such roots.
     pub(crate) is_beside_kustomizations: bool,
+}
+
+/// A bad state that a newer output no longer shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct PastFault {
+    pub object: ObjectRef,
+    /// The state in kubectl's word; empty if it was only not ready.
+    pub was: Seen<String>,
+    /// The healthy object in its place, which may be itself; `None` if it is gone.
+    pub successor: Option<ObjectRef>,
+    /// The line of the successor, or the list that lacks the object.
+    pub proof: Span,
 }
 
 /// Lines that show no fault, but make a change unsafe.

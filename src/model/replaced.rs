@@ -1,16 +1,22 @@
 //! Pods that failed and were replaced. Their objects remain until someone deletes them, but they are not a current fault.
 
 use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::strings::without_minute;
 use crate::base::time::HOUR_SECS;
+use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
+use crate::model::cluster::Other;
 use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 /// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
+/// Fields that the runs of one series share.
+const SERIES_FIELDS: [&str; 4] =
+    ["metadata.labels.tekton.dev/pipeline", "spec.pipelineRef.name", "spec.workflowTemplateRef.name", "metadata.ownerReferences.0.name"];
 
 impl Pod {
     /// Whether its containers have stopped and have never been restarted.
@@ -35,6 +41,25 @@ impl Cluster {
         let silent_secs =
             pod.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs).or(pod.age_secs.as_ref().map(|age| age.value));
         pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
+    }
+
+    /// The custom resources that ran once and failed, before a run of the same owner or pipeline succeeded.
+    pub(crate) fn superseded_runs(&self) -> BTreeSet<&ObjectRef> {
+        let mut series: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for run in self.others.values().filter(|object| object.id.kind.is_custom()) {
+            if let Some((has_succeeded, created)) = outcome_of_run(run).zip(Stamp::parse(run.text_at("metadata.creationTimestamp")))
+                && let Some(parent) = SERIES_FIELDS.iter().find_map(|path| run.at(path))
+            {
+                let task = run.text_at("metadata.labels.tekton.dev/pipelineTask");
+                series.entry((&run.id.kind, &run.id.namespace, &parent.value, task)).or_default().push((created, has_succeeded, &run.id));
+            }
+        }
+        let mut superseded = BTreeSet::new();
+        for runs in series.values() {
+            let last_success = runs.iter().filter(|(_, has_succeeded, _)| *has_succeeded).map(|(created, ..)| created).max();
+            superseded.extend(runs.iter().filter(|(created, ..)| Some(created) < last_success).map(|(.., id)| *id));
+        }
+        superseded
     }
 
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
@@ -68,7 +93,16 @@ impl Cluster {
 }
 
 /// The name of a pod's workload. The runs of a `CronJob` differ in the minute of their schedule.
-fn family_of(id: &ObjectRef) -> &str {
+pub(crate) fn family_of(id: &ObjectRef) -> &str {
     let (_, name) = id.workload();
     without_minute(name).filter(|_| name != id.name).unwrap_or(name)
+}
+
+/// Whether a resource that runs once has succeeded; `None` if it still runs, or is of another sort.
+fn outcome_of_run(run: &Other) -> Option<bool> {
+    match run.condition("Succeeded").map_or_else(|| run.text_at("status.phase"), |condition| condition.status) {
+        "True" | "Succeeded" | "Completed" => Some(true),
+        "False" | "Failed" | "Error" => Some(false),
+        _ => None,
+    }
 }

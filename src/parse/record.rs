@@ -49,6 +49,8 @@ pub enum Record<'a> {
     LogMigration(LogOf<'a>, Span),
     /// The command on this line selects another cluster for the commands after it.
     ContextSwitch(Span),
+    /// The part is a section of a generated report, such as `minikube logs`.
+    ReportSection,
 }
 
 /// A list as a whole.

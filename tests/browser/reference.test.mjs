@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { addressBecomes, openPage, settled } from './browser.mjs';
+import { address, addressBecomes, openPage } from './browser.mjs';
 import { details, language, openLesson } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -19,11 +19,8 @@ async function violations(page) {
 
 // Opens the page at a hand-written URL fragment.
 async function openAt(t, hash, options = {}) {
-  const opened = await openPage(t, options);
-  await opened.page.goto(`${opened.url}#${hash}`);
-  await opened.page.reload();
-  await settled(opened.page);
-  return opened;
+  const url = await address(options.scheme ?? 'http');
+  return { ...(await openPage(t, { ...options, url: `${url}#${hash}` })), url };
 }
 
 test('the reference opens without a paste, its links work, and Back returns', async (t) => {
@@ -52,7 +49,8 @@ test('the reference opens without a paste, its links work, and Back returns', as
   await page.locator('#app textarea').waitFor();
 });
 
-for (const [hash, lang, name, text] of /** @type {[string, string, string | null, RegExp][]} */ ([
+/** @type {[string, string, string | null, RegExp][]} */
+const HAND_WRITTEN = [
   ['ref=oomkilled', 'en-US', 'OOMKilled', /OOM killer terminated/],
   ['ref=oomkilled', 'zh-CN', 'OOMKilled', /Exit Code: +137/],
   ['ref=502', 'en-US', '502 Bad Gateway', /targetPort/],
@@ -61,12 +59,18 @@ for (const [hash, lang, name, text] of /** @type {[string, string, string | null
   ['ref=污点', 'zh-CN', '污点', /容忍/],
   ['ref=audit-log-path', 'en-US', '--audit-log-path', /kube-apiserver --audit-log-path/],
   ['ref=etcd-quorum-lost', 'en-US', null, /kubectl get pods/],
-])) {
-  test(`a hand-written URL: #${hash}`, async (t) => {
-    const { page } = await openAt(t, hash, { lang });
-    await page.locator('.reference article').waitFor();
-    if (name) await title(page, name).waitFor();
-    assert.match(await page.locator('.reference article').innerText(), text);
+];
+
+for (const lang of new Set(HAND_WRITTEN.map(([, own]) => own))) {
+  test(`hand-written URLs, in ${lang}`, async (t) => {
+    // A language in the address would stay for the next ones, so those come last.
+    const cases = HAND_WRITTEN.filter(([, own]) => own === lang).sort(([a], [b]) => Number(/\bl=/.test(a)) - Number(/\bl=/.test(b)));
+    const { page, url } = await openAt(t, cases[0][0], { lang });
+    for (const [hash, , name, text] of cases) {
+      await page.goto(`${url}#${hash}`);
+      if (name) await title(page, name).waitFor();
+      await page.locator('.reference article').filter({ hasText: text }).waitFor();
+    }
   });
 }
 

@@ -155,6 +155,8 @@ fn samples_find_their_own_entry() {
 
 /// A message that a pattern describes.
 fn filled_in(pattern: &str) -> String {
+    let pattern = pattern.replace("{api_address}", "10.1.0.1");
+    let pattern = pattern.as_str();
     let escaped =
         pattern.trim_start_matches('^').replace("{{{", "\u{1}{").replace("}}}", "}\u{2}").replace("{{", "\u{1}").replace("}}", "\u{2}");
     let mut text = escaped.replace('…', "q7");

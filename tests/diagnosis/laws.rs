@@ -7,6 +7,8 @@ mod damage;
 mod independence;
 mod more_evidence;
 mod more_objects;
+mod newest_wins;
+mod one_more_pod;
 mod outages;
 mod safe_advice;
 mod sharing;

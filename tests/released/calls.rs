@@ -1,5 +1,6 @@
 //! The terminal program as scripts call it: commands, options, exit codes, and the fields of its JSON with their types.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -56,6 +57,8 @@ fn every_call_of_the_terminal_program_is_answered_as_before() {
     for file in kept("calls.json") {
         let shared: Value = serde_json::from_slice(&std::fs::read(file.with_file_name("shared.json")).expect("links")).expect("JSON");
         let link = shared[0]["link"].as_str().expect("a link").to_owned();
+        // A corrected result can leave a list empty. An earlier call then shows the type of its items.
+        let earlier = RefCell::new(json!({}));
         compare(
             &file,
             |case| answer(case, &link),
@@ -63,7 +66,13 @@ fn every_call_of_the_terminal_program_is_answered_as_before() {
                 let same = ["exit", "prints"].into_iter().filter(|it| before[it] != now[it]);
                 let mut gone: Vec<String> = same.map(|it| format!("{it} {}, was {}", now[it], before[it])).collect();
                 for (path, kind) in before["fields"].as_object().expect("fields") {
-                    let is = &now["fields"][path];
+                    let is_empty_list =
+                        now["fields"][path].is_null() && path.strip_suffix("[]").is_some_and(|list| now["fields"][list] == "list");
+                    let mut earlier = earlier.borrow_mut();
+                    if !is_empty_list {
+                        earlier[path] = now["fields"][path].clone();
+                    }
+                    let is = &earlier[path];
                     if is.is_null() || is != kind && is != "null" && kind != "null" {
                         gone.push(format!("the field {path} is {is}, was {kind}"));
                     }

@@ -9,11 +9,14 @@ use crate::diagnose::families::wiring::{can_be_described, describe, described, m
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::errors::continuing;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::recency::ended_ago;
+use crate::diagnose::read::standing::is_old;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::judge_all_clear as texts;
 use crate::model::health::Health;
 use crate::model::identity::{runs_pods, whole_of};
+use crate::model::pod::Container;
 use crate::model::query::pods::{list_names, pod_status};
 use crate::model::statement::Carrier;
 use crate::model::status::{Sign, State};
@@ -54,6 +57,7 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
             .or_else(|| unsettled_object(ranked))
             .or_else(|| unsettled_resource(ranked, unconfirmed))
     };
+    let doubt = || doubt().or_else(|| vanished(ranked)).or_else(|| just_restarted(cluster));
     if let Some(doubt) = (!ranked.has_incidents).then(doubt).flatten() {
         return (Some(Limit::Unsettled), Some(doubt));
     }
@@ -65,6 +69,25 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
     (None, (n > 0).then(|| Doubt::Own(say!(no_fault_but, n))))
 }
 
+/// The note about a failing workload or node that is gone, and not repaired.
+fn vanished(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let gone = ranked.input.provenance.past_faults.iter().filter(|fault| fault.successor.is_none());
+    let objects: BTreeSet<&ObjectRef> = gone.map(|fault| &fault.object).filter(|id| runs_pods(&id.kind) || id.kind == Kind::Node).collect();
+    ranked.candidates.iter().position(|note| objects.contains(&note.subject)).map(Doubt::Note)
+}
+
+/// A ready pod that has crashed repeatedly within the last hour, and has not clearly outlived its last run.
+fn just_restarted(cluster: &Cluster) -> Option<Doubt> {
+    cluster.noteworthy_pods().filter(|pod| !pod.has_finished()).find_map(|pod| {
+        let count = i64::try_from(pod.restarts.as_ref()?.value.count).ok().filter(|count| *count > 1)?;
+        let ago = ended_ago(cluster, pod).filter(|ago| !is_old(*ago))?;
+        // A table shows only how long the runs lasted on average.
+        let average = || Some((pod.age_secs.as_ref()?.value - ago) / count);
+        let last_run = pod.containers.iter().filter_map(Container::last_run_secs).min().or_else(average).filter(|secs| !is_old(*secs))?;
+        (ago < 2 * last_run).then(|| Doubt::Object(pod.id.clone(), say!(just_restarted, object = described(&pod.id), count)))
+    })
+}
+
 /// The note about the charts or overlays that were skipped.
 fn unrendered(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let markers: BTreeSet<_> = ranked.input.provenance.unrendered.iter().map(|folder| folder.span).collect();
@@ -73,7 +96,8 @@ fn unrendered(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
 
 /// The custom resources whose status is not plainly good or idle, and the built-in objects whose conditions name a failure.
 pub(super) fn unconfirmed(cluster: &Cluster) -> impl Iterator<Item = &Other> {
-    cluster.others.values().filter(|object| {
+    let history = cluster.superseded_runs();
+    cluster.others.values().filter(move |object| !history.contains(&object.id)).filter(|object| {
         if !object.id.kind.is_custom() {
             return has_failed_condition(object);
         }

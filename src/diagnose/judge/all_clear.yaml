@@ -11,7 +11,9 @@ en:
   resource_state: '{object} is not known to be healthy: {field} is {value}'
   resource_unknown: The status of {object} does not show whether it is healthy
   no_fault_but: No fault found, but {n} custom ‹resource is|resources are› not known to be healthy
+  just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
 zh:
+  just_restarted: '{object} 已重启 {count} 次，本次运行时间还不足以认定已恢复'
   too_large_checked: '{object} 过大，无法完整检查'
   why: '{n} 个无法确认状态正常的对象：{kinds}。'
   warning_may_temporary: 有一条可能是暂时的警告：{said}

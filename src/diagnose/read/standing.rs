@@ -33,6 +33,7 @@ use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{replica_set, workload_name};
+use crate::model::replaced::family_of;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 use crate::model::status::conditions::is_summary;
 
@@ -89,6 +90,8 @@ pub(crate) const fn is_old(ago_secs: i64) -> bool {
 pub(super) struct Timeline<'a> {
     cluster: &'a Cluster,
     events: BTreeMap<Option<&'a ObjectRef>, Vec<&'a Event>>,
+    /// The messages of the events in each output that the user chose.
+    printed: BTreeSet<(Span, &'a str)>,
     /// The age of the newest event.
     newest_secs: Option<i64>,
     shows_state: bool,
@@ -96,6 +99,7 @@ pub(super) struct Timeline<'a> {
     log_ranges: Vec<(SourceId, u32, u32)>,
     drains: drains::Drains<'a>,
     rollouts: rollouts::Rollouts<'a>,
+    superseded_runs: BTreeSet<&'a ObjectRef>,
     repaired_evictions: BTreeSet<&'a ObjectRef>,
 }
 
@@ -108,11 +112,19 @@ impl<'a> Timeline<'a> {
         Self {
             cluster,
             events,
+            printed: cluster
+                .events
+                .iter()
+                .filter_map(|event| {
+                    Some((cluster.provenance.origin(event.span).filter(|origin| !origin.collected)?.start, event.message.as_str()))
+                })
+                .collect(),
             newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min(),
             shows_state: cluster.shows_state(),
             log_ranges: log_ranges(cluster),
             drains: drains::Drains::new(cluster),
             rollouts: rollouts::Rollouts::new(cluster),
+            superseded_runs: cluster.superseded_runs(),
             repaired_evictions: evictions::repaired(cluster),
         }
     }
@@ -130,6 +142,7 @@ impl<'a> Timeline<'a> {
                 Standing::Resolved(Resolution::Rollout)
             }
             (_, Some(id)) if self.repaired_evictions.contains(id) => Standing::Resolved(Resolution::Healthy),
+            (_, Some(id)) if self.superseded_runs.contains(id) => Standing::Resolved(Resolution::Superseded),
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
             (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, self.shows_state),
@@ -270,7 +283,10 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
     let old = Pod::new(gone.clone());
     let is_successor = |pod: &Pod| {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
-        pod.id.kind == gone.kind && pod.id.namespace.as_deref() == namespace && workload_name(pod) == workload && is_same_revision
+        pod.id.kind == gone.kind
+            && pod.id.namespace.as_deref() == namespace
+            && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone))
+            && is_same_revision
     };
     let is_earlier_stage = |pod: &Pod| {
         matches!(pod_reason(pod), "Pending" | "ContainerCreating") && cluster.events_about(gone).any(|it| it.reason == "Started")

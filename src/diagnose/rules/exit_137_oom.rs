@@ -1,5 +1,6 @@
 //! A container was killed because it ran out of memory.
 
+use crate::base::span::Span;
 use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
@@ -14,7 +15,7 @@ pub(super) const RULE: Rule =
 
 /// Whether it was killed recently enough to matter: a pod that has worked for a while since is left out.
 fn affected(cluster: &Cluster, pod: &Pod) -> bool {
-    let killed = pod_reason(pod) == "OOMKilled" || pod.containers.iter().any(out_of_memory);
+    let killed = pod_reason(pod) == "OOMKilled" || pod.containers.iter().any(out_of_memory) || earlier_kill(cluster, pod).is_some();
     let ended = matches!(pod_reason(pod), "Completed" | "Succeeded" | "Terminating");
     killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| !is_old(ago)))
 }
@@ -45,6 +46,9 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
             limit = limit.or(Some((container.name.as_str(), set.value.as_str())));
         }
     }
+    if let Some(row) = earlier_kill(cluster, pod) {
+        evidence = evidence.and(row, say!(note_container_oomkilled));
+    }
     if let Some(oom_line) = oom_line {
         evidence = evidence.led_by(oom_line);
     }
@@ -71,4 +75,13 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
         .run(command!("kubectl top pod{of} {name} --containers", of, name).suggest(say!(shows_current_memory)))
         .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_limits_last)))
         .proof(evidence)
+}
+
+/// The row that shows the kill before the pod's current back-off.
+fn earlier_kill(cluster: &Cluster, pod: &Pod) -> Option<Span> {
+    if !pod.containers.is_empty() || pod_reason(pod) != "CrashLoopBackOff" {
+        return None;
+    }
+    let last = cluster.changes.iter().rfind(|change| change.object == pod.id && change.field == "STATUS")?;
+    (last.from.value == "OOMKilled").then_some(last.from.span)
 }

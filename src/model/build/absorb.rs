@@ -67,7 +67,7 @@ impl Pod {
             restarts.value.last_ago_secs = restarts.value.last_ago_secs.or(ago);
         }
         // An object's age is computed from the latest time beside it, so the real one may be greater.
-        let is_lower_bound = |new: &i64| self.age_secs.as_ref().is_some_and(|old| old.value > *new);
+        let is_lower_bound = |new: &i64| self.printed_age_secs().is_some_and(|old| old > *new);
         let known = new.created.is_some() && new.age_secs.as_ref().is_some_and(|new| is_lower_bound(&new.value));
         take(&mut self.age_secs, new.age_secs.filter(|_| !known));
         take(&mut self.created, new.created);
@@ -107,6 +107,17 @@ impl Node {
     /// Merges a newer observation and records what it changes.
     pub(super) fn absorb(&mut self, new: Self, changes: &mut Vec<Change>) {
         changes.extend(node_changes(self, &new));
+        // A row shows neither the conditions nor the taints that have changed with the status.
+        if self.status.as_ref().zip(new.status.as_ref()).is_some_and(|(old, new)| old.value != new.value) {
+            self.taints.iter_mut().for_each(|taints| taints.retain(|taint| !taint.value.starts_with("node.kubernetes.io/")));
+        }
+        if self.is_ready().zip(new.is_ready()).is_some_and(|(old, new)| old != new) {
+            self.conditions.clear();
+        }
+        if new.created.is_some() && !new.labels.is_empty() {
+            self.labels.clear();
+            self.fields.remove("spec.unschedulable");
+        }
         take(&mut self.status, new.status);
         take(&mut self.age_secs, new.age_secs);
         take(&mut self.created, new.created);
@@ -137,6 +148,7 @@ impl Other {
     /// Merges a newer observation and records what it changes.
     pub(super) fn absorb(&mut self, new: Self, changes: &mut Vec<Change>) {
         changes.extend(object_changes(self, &new));
+        self.drop_outdated(&new);
         take_map(&mut self.fields, new.fields);
         self.sightings.extend(new.sightings);
     }

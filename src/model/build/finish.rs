@@ -6,24 +6,28 @@ use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
 use crate::base::span::{Seen, Span};
+use crate::base::strings::has_random_end;
 use crate::base::time::Stamp;
 use crate::model::application;
 use crate::model::build::Builder;
+use crate::model::build::chronology::Chronology;
 use crate::model::build::hide::hide;
 use crate::model::build::namespace::{Namespaces, fill_namespace};
-use crate::model::build::observed::{Observation, Observed, merge};
+use crate::model::build::observed::{Observation, Observed, sorted};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::partition::partition;
+use crate::model::build::specs::Specs;
+use crate::model::build::superseded::Superseded;
 use crate::model::build::uids::events_of_predecessors;
-use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
+use crate::model::build::{by_events, by_path, current, nameless, nameless_node, platform, scope, subject, topology};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::provenance::{Provenance, Series};
+use crate::model::provenance::Provenance;
 use crate::model::recognise::recognise_pod;
-use crate::model::unit::{Unit, units};
+use crate::model::unit::units;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
@@ -31,7 +35,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
-    let texts = std::mem::take(&mut logs.texts);
+    let mut texts = std::mem::take(&mut logs.texts);
     let calls = std::mem::take(&mut logs.calls);
     let mut traffic = std::mem::take(&mut logs.traffic);
     traffic.order_by(|(_, a), (_, b)| a.pod.name.cmp(&b.pod.name));
@@ -56,33 +60,35 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             of.push(it);
         }
     }
-    let named = names.into_iter().zip(of_clusters).enumerate();
-    let mut clusters: Vec<Cluster> = named
-        .map(|(at, (name, mut seen))| {
-            gone::forget(&mut seen, &parts, builder.successive);
-            let is_own = |part: u32| parts.get(part).is_some_and(|it| it.cluster == at && !duplicates.contains(&it.first.source.0));
-            let reports = builder.units.iter().filter(|(part, _)| is_own(*part)).map(|(_, report)| report.clone());
-            gather(name, seen, &parts, at, &series, units(reports.collect()))
-        })
-        .collect();
-    for (part, text) in texts {
-        if let Some(cluster) = parts.get(part).and_then(|part| clusters.get_mut(part.cluster)) {
-            cluster.log_texts.push(text);
-        }
-    }
-    for (part, own) in traffic {
-        let part = parts.get(part).filter(|part| !duplicates.contains(&part.first.source.0));
-        if let Some(cluster) = part.and_then(|part| clusters.get_mut(part.cluster)) {
-            cluster.provenance.traffic.push(own);
-        }
-    }
     let mut specs = builder.specs;
-    for (at, cluster) in clusters.iter_mut().enumerate() {
-        cluster.provenance.cautions = builder.cautions.clone();
-        platform::platform(cluster);
-        let own = specs.take(cluster);
-        let calls = calls.iter().filter(|(part, _)| parts.get(*part).is_some_and(|it| it.cluster == at)).map(|(_, call)| call);
-        cluster.graph = Graph::new(cluster, own, specs.notes.clone(), &calls.collect::<Vec<_>>());
+    let mut clusters = Vec::new();
+    for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
+        let mut seen = sorted(seen, &parts);
+        let chronology = Chronology::new(&seen, &parts, builder.successive);
+        let superseded = Superseded::find(&seen, &chronology, &specs, builder.cautions.last_switch);
+        seen.retain(|observed| !superseded.has(observed, &chronology));
+        let is_own = |part: &u32| {
+            !superseded.parts.contains(part)
+                && parts.get(*part).is_some_and(|it| it.cluster == at && !duplicates.contains(&it.first.source.0))
+        };
+        let provenance = Provenance {
+            origins: origins(&parts, at),
+            series: series.clone(),
+            units: units(builder.units.iter().filter(|(part, _)| is_own(part)).map(|(_, report)| report.clone()).collect()),
+            traffic: traffic.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
+            cautions: builder.cautions.clone(),
+            past_faults: superseded.faults,
+            ..Provenance::default()
+        };
+        let log_texts = texts.extract_if(.., |(part, _)| is_own(part)).map(|(_, text)| text).collect();
+        let mut cluster = Cluster { name, provenance, log_texts, ..Cluster::default() };
+        let current = current::merge(seen, &chronology, &mut specs, &mut cluster);
+        gather(&mut cluster, current, &parts, at);
+        platform::platform(&mut cluster);
+        let calls: Vec<_> = calls.iter().filter(|(part, _)| is_own(part)).map(|(_, call)| call).collect();
+        cluster.graph = Graph::new(&cluster, specs.take(&cluster), specs.notes.clone(), &calls);
+        cluster.provenance.intended = intended(&cluster, &mut specs).map(Box::new);
+        clusters.push(cluster);
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
@@ -138,11 +144,23 @@ fn infer_namespaces(seen: &mut [Observed]) -> bool {
     !of_parts.is_empty()
 }
 
-/// Builds one cluster from its observations.
-fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, series: &[Series], units: Vec<Unit>) -> Cluster {
-    let mut cluster = Cluster { name, ..Cluster::default() };
-    let mut changes = Vec::new();
-    for what in merge(seen, parts, &mut changes) {
+/// The cluster after `kubectl apply` of the overruled manifests. Its endpoints and messages are not known yet.
+fn intended(live: &Cluster, specs: &mut Specs) -> Option<(Cluster, BTreeSet<ObjectRef>)> {
+    let mut declared = Some(std::mem::take(&mut specs.intended)).filter(|manifests| !manifests.is_empty())?;
+    let changed: BTreeSet<ObjectRef> = declared.iter().map(|spec| spec.id.clone()).collect();
+    let stays = |id: &ObjectRef| !changed.contains(id) && !matches!(id.kind, Kind::Endpoints | Kind::EndpointSlice);
+    declared.extend(live.graph.specs().iter().filter(|spec| stays(&spec.id)).cloned());
+    let others = live.others.values().filter(|other| stays(&other.id)).cloned().chain(specs.intended_objects.drain(..));
+    let others = others.map(|other| (other.id.clone(), other)).collect();
+    let mut cluster = Cluster { others, events: Vec::new(), logs: Vec::new(), messages: Vec::new(), ..live.clone() };
+    cluster.index();
+    cluster.graph = Graph::new(&cluster, declared, specs.notes.clone(), &[]);
+    Some((cluster, changed))
+}
+
+/// Fills a cluster with its merged observations.
+fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: usize) {
+    for what in current {
         match what {
             Observation::Pod(it) => cluster.pods.push(it),
             Observation::Node(it) => drop(cluster.nodes.insert(it.id.name.clone(), *it)),
@@ -158,9 +176,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
             Observation::Log(it) => cluster.logs.push(*it),
         }
     }
-    cluster.changes = changes;
     cluster.access = access(parts, at);
-    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, ..Provenance::default() };
     let uids: Vec<_> = parts.all.iter().filter(|part| part.cluster == at).map(|part| &part.uids).collect();
     cluster.provenance.events_of_predecessors = events_of_predecessors(&uids);
     cluster.scope.dumps = dumps(parts, at);
@@ -169,10 +185,15 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     }
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());
     let mut newest: Vec<_> = newest.collect();
+    // In a quiet namespace, the newest time is that of the last change. An age shows how long ago that was, unless the name of
+    // its pod can have been used twice.
+    let by_age = |pod: &Pod| Some(Seen::new(Stamp(pod.created.as_ref()?.value.0 + pod.printed_age_secs()?), pod.age_secs.as_ref()?.span));
+    newest.extend(cluster.pods.values().filter(|pod| has_random_end(&pod.id.name)).filter_map(by_age).min_by_key(|time| time.value));
     newest.order();
     cluster.now = newest.into_iter().max_by_key(|it| it.value);
-    complete(&mut cluster);
-    cluster
+    nameless::name(cluster);
+    subject::of_logs(cluster, parts);
+    complete(cluster);
 }
 
 /// The connection flags of kubectl. If commands differ, prefer flags that name the cluster, then the shortest: impersonation in one command
@@ -206,7 +227,6 @@ fn count_from(pod: &mut Pod, now: Stamp) {
 
 /// Fills in what can be derived from the observations.
 fn complete(cluster: &mut Cluster) {
-    nameless::name(cluster);
     // A table without NODE does not show where a pod runs, but the description of its node does.
     for (name, node) in &cluster.nodes {
         for it in &node.pods {

@@ -3,15 +3,11 @@
 
 use crate::base::kind::Kind;
 use crate::model::build::events::{failed_creator, scheduled_pod};
-use crate::model::cluster::{Cluster, Other};
+use crate::model::cluster::Cluster;
 use crate::model::event::Event;
-use crate::model::graph::Address;
-use crate::model::log_fact::LogFact;
 use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::services::selector;
 use crate::model::query::workload::group_name;
 use crate::model::recognise::base_name;
 use crate::parse::cell::is_name;
@@ -107,22 +103,6 @@ pub(super) fn name(cluster: &mut Cluster) {
         }
         from += count;
     }
-    // The same for a log without a command.
-    let owners: Vec<_> = cluster
-        .logs
-        .iter()
-        .map(|log| {
-            let owner = log.name.is_none().then(|| fitting(cluster, Stage::Running, log.program.as_deref())).flatten();
-            owner.filter(|id| {
-                !cluster.pods.get(id).is_some_and(|pod| is_called(cluster, pod, &log.message) || !can_have_logged(cluster, pod, log))
-            })
-        })
-        .collect();
-    for (log, owner) in cluster.logs.iter_mut().zip(owners) {
-        if let Some(id) = owner.filter(|id| id.name != POD) {
-            (log.name, log.namespace) = (Some(id.name), id.namespace);
-        }
-    }
     // A fragment of a description belongs to the events beside it, or to the pods that it fits.
     let Some(stand_in) = cluster.pods.keys().find(|id| id.name == POD).cloned() else { return };
     let stage = cluster.pods.get(&stand_in).and_then(|pod| Some(stage(&pod.status.as_ref()?.value)));
@@ -132,28 +112,6 @@ pub(super) fn name(cluster: &mut Cluster) {
     {
         pod.absorb(part, &mut Vec::new());
     }
-}
-
-/// The line after a command is that command's answer, and a container that was never created has no log.
-fn can_have_logged(cluster: &Cluster, pod: &Pod, log: &LogFact) -> bool {
-    let origin = cluster.provenance.origin(log.span).filter(|origin| !origin.command.is_empty() && !origin.command.contains("log"));
-    let is_answer = origin.is_some_and(|origin| origin.command_line + 1 == log.span.line && !origin.command.contains(&pod.id.name));
-    // The kubelet's reason for that state is pasted without a time.
-    let is_never_created = pod_reason(pod).starts_with("CreateContainer") && log.last.is_some();
-    !is_answer && !is_never_created
-}
-
-/// Whether a message is about a call to a pod, or to a Service in front of it. Then another program wrote it.
-fn is_called(cluster: &Cluster, pod: &Pod, message: &str) -> bool {
-    let is_in_front = |service: &&Other| match selector(service).filter(|_| !pod.labels.is_empty()) {
-        Some((pairs, _)) => !pairs.is_empty() && pairs.iter().all(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value)),
-        None => pod.id.name.starts_with(&service.id.name),
-    };
-    Address::all_in_message(message).filter(|it| it.port.is_some()).any(|address| {
-        let has_address = |it: &&Other| it.text_at("spec.clusterIP") == address.host || address.host.split('.').next() == Some(&it.id.name);
-        let mut services = cluster.others.values().filter(|it| it.id.kind == Kind::Service && it.id.namespace == pod.id.namespace);
-        pod.ip.as_ref().is_some_and(|ip| ip.value == address.host) || services.any(|it| has_address(&it) && is_in_front(&it))
-    })
 }
 
 /// How many consecutive events at the start have no object.
@@ -195,7 +153,7 @@ fn named(cluster: &Cluster, event: &Event) -> Option<ObjectRef> {
 
 /// The stage at which a pod is stuck, to compare its STATUS with its events.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Stage {
+pub(super) enum Stage {
     Node,
     Setup,
     Image,
@@ -224,7 +182,7 @@ fn stage_of_events(events: &[Event]) -> Option<Stage> {
 
 /// The first pod of the only workload with that problem, and of that program if it is known; the placeholder if the text shows
 /// no pod at all.
-fn fitting(cluster: &Cluster, wanted: Stage, program: Option<&str>) -> Option<ObjectRef> {
+pub(super) fn fitting(cluster: &Cluster, wanted: Stage, program: Option<&str>) -> Option<ObjectRef> {
     let mut shown = cluster.pods.values().filter(|pod| pod.id.name != POD && pod.status.is_some()).peekable();
     if shown.peek().is_none() {
         return Some(ObjectRef::pod(None, POD));

@@ -1,7 +1,5 @@
 //! What is known about a part of a text: its position, the command, and when it was printed.
 
-use std::cmp::Ordering;
-
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
@@ -27,6 +25,8 @@ pub(super) struct Part<C = Context> {
     pub lists_nodes: bool,
     /// Whether it has a log that names its namespace and container, as the start markers of a dump do.
     pub has_labelled_log: bool,
+    /// Whether it is a section of a generated report.
+    pub is_section: bool,
     /// The cluster that it belongs to.
     pub cluster: usize,
     /// The pod of events without an object, once one of them has named it.
@@ -43,8 +43,8 @@ const MAX_NODE_NAMES: usize = 5_000;
 impl<C> Part<C> {
     /// The same part with its context in another form.
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
-        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids, last_spec } = self;
-        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about, uids, last_spec }
+        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, last_spec } = self;
+        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, last_spec }
     }
 }
 
@@ -57,6 +57,7 @@ impl Part {
             nodes: Vec::new(),
             lists_nodes: false,
             has_labelled_log: false,
+            is_section: false,
             cluster: 0,
             about: None,
             uids: Uids::default(),
@@ -67,6 +68,16 @@ impl Part {
     /// Whether it belongs to a dump of the cluster.
     pub fn is_of_dump(&self) -> bool {
         self.context.asked.dump || is_of_dump(&self.context.path)
+    }
+
+    pub fn has_command_of(&self, other: &Self) -> bool {
+        self.context.command_seen && other.context.command_seen && self.context.asked == other.context.asked
+    }
+
+    /// What follows `kubectl logs` in its command.
+    pub fn logged_pod(&self) -> Option<&str> {
+        let command = &self.context.asked;
+        command.names.first().filter(|_| self.context.command_seen && command.verb == "logs").map(String::as_str)
     }
 
     /// Updates the latest time of the part.
@@ -118,13 +129,6 @@ impl Parts {
     pub fn printed(&self, part: u32) -> Option<Stamp> {
         let part = self.get(part)?;
         part.context.told.as_ref().and_then(|correction| correction.at).or(part.newest.as_ref().map(|it| it.value))
-    }
-
-    /// Which part comes first, if the same command printed both.
-    pub fn repeated(&self, one: u32, other: u32) -> Option<Ordering> {
-        let (one, other) = (self.get(one)?, self.get(other)?);
-        let same = one.context.command_seen && other.context.command_seen && one.context.asked == other.context.asked;
-        same.then(|| (one.first.source, one.first.line).cmp(&(other.first.source, other.first.line)))
     }
 
     /// The hash of its source.

@@ -90,6 +90,7 @@ impl Sink for Builder {
             Record::ContextSwitch(line) => self.cautions.last_switch = Some(line),
             _ if self.ignored() => {}
             Record::LogMigration(of, line) => drop(self.cautions.migrations.insert(of.name.unwrap_or_default().to_owned(), line)),
+            Record::ReportSection => self.parts.last_mut().into_iter().for_each(|part| part.is_section = true),
             Record::Row(row) => self.row(row),
             Record::Usage(row) => self.usage(row),
             Record::Described(it) => self.described(it),

@@ -1,5 +1,6 @@
-//! Collects what objects declare while the text is read, and gives each object of a cluster its most informative [`Spec`].
+//! Collects what objects declare while the text is read, and gives each object of a cluster its current [`Spec`].
 
+mod agreement;
 mod described;
 mod expanded;
 mod mask;
@@ -11,12 +12,14 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) use self::object::status;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::{footprint, roots};
 use crate::model::cluster::Cluster;
+use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::provenance::Origin;
 use crate::model::spec::{Form, ManifestNotes, Spec};
+use crate::parse::format::Context;
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
 use crate::redact::is_named_secret;
@@ -29,6 +32,9 @@ pub(super) struct Specs {
     /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
     first_pods: BTreeMap<ObjectRef, String>,
     pub notes: ManifestNotes,
+    /// The manifests of objects whose live declaration differs or is known, and their fields.
+    pub intended: Vec<Spec>,
+    pub intended_objects: Vec<Other>,
     /// The values of the variables with a secret's name. They never enter a cluster.
     pub secret_values: BTreeSet<String>,
     /// The namespace that a Kustomization gives to all objects.
@@ -71,8 +77,12 @@ impl Specs {
         self.notes.template = self.notes.template.or(template);
     }
 
-    pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>) {
+    pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>, context: &Context) {
         let mut spec = object::spec(id, object);
+        // What `kubectl get` printed is live, even if its status and its timestamps were removed. Below a table, a manifest is not its output.
+        if context.asked.verb == "get" && ["yaml", "json"].iter().any(|format| context.typed.text.contains(format)) {
+            spec.form = Form::Live;
+        }
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));
         if let Some(namespace) = &self.namespace {
             roots::move_to_namespace(&mut spec, namespace);
@@ -115,26 +125,54 @@ impl Specs {
     /// The specs of a cluster's objects. Objects other than pods that only a table shows get one from their row.
     pub(super) fn take(&mut self, cluster: &Cluster) -> Vec<Spec> {
         let has_pods = self.by_sighting.values().any(|it| it.id.kind == Kind::Pod);
-        let pods: Vec<Spec> =
-            cluster.pods.values().filter(|_| has_pods).filter_map(|pod| self.best(cluster, &pod.id, &pod.sightings)).collect();
+        let pods: Vec<Spec> = cluster.pods.values().filter(|_| has_pods).filter_map(|pod| self.current(&pod.id, &pod.sightings)).collect();
         let others = cluster.others.values().filter(|it| it.id.kind != Kind::Cluster);
-        let others: Vec<Spec> = others.map(|it| self.best(cluster, &it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
+        let others: Vec<Spec> = others.map(|it| self.current(&it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
         pods.into_iter().chain(others).collect()
     }
 
-    /// The latest of the most informative specs of an object.
-    fn best(&mut self, cluster: &Cluster, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
-        let mut all: Vec<Spec> = sightings.iter().filter_map(|it| self.by_sighting.remove(it)).collect();
-        // What `kubectl get` printed is live, even if its status and its timestamps were removed. Below a table, a manifest is not its output.
-        let prints_objects = |it: &Origin| it.verb == "get" && ["yaml", "json"].iter().any(|format| it.command.contains(format));
-        for spec in all.iter_mut().filter(|it| cluster.provenance.origin(it.span).is_some_and(prints_objects)) {
-            spec.form = spec.form.min(Form::Live);
+    fn current(&mut self, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
+        let spec = sightings.iter().filter_map(|line| self.by_sighting.remove(line)).max_by_key(|spec| spec.form)?;
+        Some(self.named(id, spec))
+    }
+
+    fn named(&self, id: &ObjectRef, spec: Spec) -> Spec {
+        let needs_rendering = spec.form == Form::Manifest && (self.notes.kustomization.is_some() || self.notes.template.is_some());
+        Spec { id: id.clone(), is_partial: spec.is_partial || needs_rendering, ..spec }
+    }
+
+    pub(super) fn form_of(&self, sighting: &Observation) -> Form {
+        sighting.line().and_then(|line| self.by_sighting.get(&line)).map_or(Form::Row, |spec| spec.form)
+    }
+
+    /// Keeps one spec of an object: the newest, or an earlier one with more detail that it does not contradict. The manifests come first
+    /// among the sightings. Returns their lines if what runs has overruled them.
+    pub(super) fn settle(&mut self, sightings: &[Observed]) -> Vec<Span> {
+        let (mut kept, mut manifests): (Option<Spec>, _) = (None, Vec::new());
+        for Observed { what, .. } in sightings {
+            let own = what.line().and_then(|line| self.by_sighting.remove(&line));
+            let of_row = || if let Observation::Other(other) = what { Some(row::spec(other)) } else { None };
+            let Some(mut newer) = own.or_else(of_row) else { continue };
+            if newer.form == Form::Manifest {
+                // A second manifest of the same object may be a patch for the first.
+                newer.is_partial |= !manifests.is_empty();
+                manifests.push(newer.span);
+            }
+            if kept.as_ref().is_some_and(|older| agreement::still_holds(older, &newer)) {
+                continue;
+            }
+            let is_live = newer.form != Form::Manifest;
+            if let Some((older, id)) = kept.replace(newer).zip(what.id())
+                && is_live
+                && older.form == Form::Manifest
+            {
+                self.intended.push(self.named(id, older));
+            }
         }
-        let is_repeated = all.iter().filter(|it| it.form == Form::Manifest).count() > 1;
-        let best = all.into_iter().max_by_key(|it| it.form)?;
-        // A second manifest of the same object may be a patch for the first.
-        let may_be_patch = best.form == Form::Manifest && (is_repeated || self.notes.kustomization.is_some());
-        let is_template = best.form == Form::Manifest && self.notes.template.is_some();
-        Some(Spec { id: id.clone(), is_partial: best.is_partial || may_be_patch || is_template, ..best })
+        if kept.as_ref().is_some_and(|spec| spec.form == Form::Manifest) {
+            manifests.clear();
+        }
+        self.by_sighting.extend(kept.filter(|spec| spec.form != Form::Row).map(|spec| (spec.span, spec)));
+        manifests
     }
 }

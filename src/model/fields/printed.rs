@@ -116,3 +116,8 @@ pub(crate) fn is_name_of(key: &str, path: &str) -> bool {
     let (columns, labels) = printed_names(path);
     key == path || columns.contains(&key) || labels.contains(&key)
 }
+
+/// The API paths that a column or a label can stand for.
+pub(super) fn paths_of(name: &str) -> impl Iterator<Item = &'static str> {
+    PRINTED.iter().filter(move |(_, columns, labels)| columns.contains(&name) || labels.contains(&name)).map(|(path, ..)| *path)
+}

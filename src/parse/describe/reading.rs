@@ -127,6 +127,14 @@ impl DescribeReading {
             .any(|text| self.clearly_belongs(text))
     }
 
+    /// Adds several lines as one field. It is quoted by its last line, where a program says why it exits.
+    fn push_joined(&mut self, look: Lookahead<'_>, count: usize) -> usize {
+        let filled = (0..count).filter(|at| !look.text(*at).trim().is_empty());
+        self.spans.push(look.span(filled.clone().next_back().unwrap_or_default()));
+        self.lines.push(filled.map(|at| look.text(at)).collect::<Vec<_>>().join("\n"));
+        count
+    }
+
     fn clearly_belongs(&self, text: &str) -> bool {
         indent(text) > self.base && !text.trim().is_empty()
             || split_key(text.trim_start()).is_some_and(|(name, _)| TOP.contains(&name) || CONTAINER.contains(&name))
@@ -215,6 +223,9 @@ impl Reading for DescribeReading {
                 || begins_object(look.from(next), self.base)
                 || self.clearly_belongs(look.text(next));
             return if sure && next < 4 { self.push(look) } else { 0 };
+        }
+        if let Some(count) = termination_message_lines(look) {
+            return self.push_joined(look, count);
         }
         if begins_object(look, self.base) && !self.lines.is_empty() {
             self.finish_object(sink);
@@ -323,4 +334,16 @@ pub fn indent(text: &str) -> usize {
 /// The label for the description of one named object.
 pub(crate) fn description_of(name: &str) -> Phrase {
     phrase!("describe output for {name}", "{name} 的详细信息", name = name)
+}
+
+/// The number of lines of the termination message that begins here, if it has several. kubectl does not indent them, and prints the exit
+/// code next.
+fn termination_message_lines(look: Lookahead<'_>) -> Option<usize> {
+    let first = Some(look.text(0)).filter(|text| indent(text) > 0 && text.trim_start().starts_with("Message:"))?;
+    let is_field = |text: &str| {
+        indent(text) > 0 && split_key(text.trim_start()).is_some_and(|(key, _)| key == "Exit Code" || CONTAINER.contains(&key))
+    };
+    let end = (1..look.len()).find(|at| is_field(look.text(*at)) || prompted(look.text(*at)).is_some())?;
+    let has_more = (1..end).any(|at| !look.text(at).trim().is_empty());
+    (has_more && indent(look.text(end)) == indent(first) && look.text(end).contains("Exit Code:")).then_some(end)
 }

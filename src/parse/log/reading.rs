@@ -22,6 +22,7 @@ use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
+use crate::parse::log::words::is_sentence;
 use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::{UnitReader, has_failed};
@@ -291,6 +292,10 @@ impl Reading for LogReading {
         }
         let first = self.last == Last::None;
         if first && (self.how == LogEvidence::Block || self.how == LogEvidence::Named && heading(text).is_some()) {
+            // `tail` prints the names of files in the same way.
+            if heading(text).is_some_and(|name| !name.contains(['.', '/'])) {
+                sink.record(Record::ReportSection);
+            }
             self.last = Last::Skipped;
             return 1;
         }
@@ -391,10 +396,4 @@ impl Reading for LogReading {
 fn shape_follows(look: Lookahead<'_>) -> bool {
     let mut ahead = (1..LOOKAHEAD.min(look.len())).map(|at| look.text(at)).take_while(|text| !text.trim_start().is_empty());
     ahead.any(|text| line(text).is_some_and(|it| it.weight > 0))
-}
-
-/// Whether a line starts in lower case and has only single spaces. No list of kubectl looks like this.
-fn is_sentence(text: &str) -> bool {
-    let object = ["apiVersion:", "kind:"].iter().any(|begin| text.starts_with(begin));
-    text.starts_with(|c: char| c.is_ascii_lowercase()) && text.contains(' ') && !text.contains("  ") && !object
 }

@@ -26,6 +26,12 @@ pub fn describe_log(namespace: Option<&str>, name: Option<&str>, program: Option
     Phrase { en: whose.en + &count.en, zh: whose.zh + &count.zh }
 }
 
+/// Whether a line starts in lower case and has only single spaces. No list of kubectl looks like this.
+pub(super) fn is_sentence(text: &str) -> bool {
+    let object = ["apiVersion:", "kind:"].iter().any(|begin| text.starts_with(begin));
+    text.starts_with(|c: char| c.is_ascii_lowercase()) && text.contains(' ') && !text.contains("  ") && !object
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -45,7 +45,7 @@ impl Timeline<'_> {
         let state = event.object.as_ref().map_or(State::Unknown, |id| state_of(self.cluster, id));
         let siblings = self.events.get(&event.object.as_ref()).map_or(&[][..], Vec::as_slice);
         let skipped = siblings.len().saturating_sub(MAX_COMPARISONS / siblings.len().max(1));
-        let later: Vec<&Event> = siblings.iter().skip(skipped).copied().filter(|other| is_later(other, event)).collect();
+        let later: Vec<&Event> = siblings.iter().skip(skipped).copied().filter(|other| self.is_later(other, event)).collect();
         if let Some(resolution) = self.by_later_events(event, &later, state) {
             return Standing::Resolved(resolution);
         }
@@ -92,6 +92,18 @@ impl Timeline<'_> {
             State::Harmed | State::Unknown if is_passing_probe(event) => Standing::Resolved(Resolution::Isolated),
             State::Harmed => Standing::Current,
             State::Unknown => Standing::Unknown,
+        }
+    }
+
+    /// Printed ages count from their own output. Of two outputs in a terminal, the second is later if it no longer has the event.
+    fn is_later(&self, other: &Event, event: &Event) -> bool {
+        let command = |event: &Event| self.cluster.provenance.origin(event.span).filter(|origin| !origin.collected && event.last.is_none());
+        match command(other).zip(command(event)) {
+            Some((its, own)) if its.start != own.start && its.command == own.command && other.span.source == event.span.source => {
+                let is_printed_again = self.printed.contains(&(its.start, event.message.as_str()));
+                its.start > own.start && !is_printed_again || is_printed_again && is_later(other, event)
+            }
+            _ => is_later(other, event),
         }
     }
 

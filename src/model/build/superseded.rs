@@ -1,0 +1,189 @@
+//! Drops what a newer output has replaced: the objects that a complete list lacks, with their messages, and an earlier run of a command.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::model::build::chronology::Chronology;
+use crate::model::build::observed::{Observation, Observed, same};
+use crate::model::build::part::Part;
+use crate::model::build::specs::Specs;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::provenance::PastFault;
+use crate::model::query::workload::replica_set;
+use crate::model::scope::{Listing, Reach};
+use crate::model::spec::Form;
+
+#[derive(Default)]
+pub(super) struct Superseded {
+    objects: BTreeSet<ObjectRef>,
+    /// The objects other than pods that were repaired, each with the part that shows it.
+    repaired: BTreeMap<ObjectRef, u32>,
+    /// The outputs whose log lines and errors no longer count.
+    pub parts: BTreeSet<u32>,
+    pub faults: Vec<PastFault>,
+}
+
+/// The newest complete list of each kind and namespace, with its part.
+type Lists<'a> = BTreeMap<&'a Kind, BTreeMap<&'a Reach, (u32, &'a Listing)>>;
+/// The pods that a part shows of a workload.
+type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
+
+impl Superseded {
+    /// `seen` is sorted. `switch` is the last command that selected another cluster.
+    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs, switch: Option<Span>) -> Self {
+        let mut found = Self::default();
+        let lists = newest_lists(seen, chronology);
+        let replicas = LazyCell::new(|| replicas_by_part(seen));
+        let overlapping = LazyCell::new(|| {
+            seen.chunk_by(same).filter(|sightings| sightings.len() > 1).flatten().map(|sighting| sighting.part).collect::<BTreeSet<_>>()
+        });
+        let mut ready = BTreeSet::new();
+        let logged: BTreeSet<&str> = chronology.parts.all.iter().filter_map(|part| part.logged_pod()).collect();
+        for sightings in seen.chunk_by(same) {
+            let newest = sightings.iter().reduce(|newest, next| if chronology.is_newer(newest.part, next.part) { newest } else { next });
+            let Some((last, id)) = newest.and_then(|last| Some((last, last.what.id()?))) else { continue };
+            if id.kind == Kind::Pod && logged.contains(id.name.as_str()) && last.what.is_healthy() == Some(true) {
+                ready.insert(id.name.as_str());
+            }
+            if id.kind != Kind::Pod
+                && sightings.len() > 1
+                && last.what.is_healthy() == Some(true)
+                && sightings.iter().any(|old| old.what.fault().is_some())
+            {
+                found.repaired.insert(id.clone(), last.part);
+            }
+            let Some((part, list)) = omitting_list(id, sightings, &lists, chronology) else { continue };
+            let is_elsewhere = switch.is_some_and(|switch| last.what.line() < Some(switch) && switch < list.span);
+            if is_elsewhere || sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) {
+                continue;
+            }
+            let pods_in = |part: u32| replicas.get(&(part, id.workload())).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);
+            let successors = pods_in(part);
+            // Outputs that have nothing in common may be of two namespaces or clusters.
+            let outputs = chronology.parts.get(part).zip(chronology.parts.get(last.part)).filter(|_| list.reach != Reach::Unknown);
+            let is_same_place = outputs.is_some_and(|(new, old)| new.first.source == old.first.source || new.has_command_of(old));
+            if !is_same_place && successors.is_empty() && !(overlapping.contains(&part) && overlapping.contains(&last.part)) {
+                continue;
+            }
+            let is_replaced = !successors.is_empty() && successors.iter().all(|pod| pod.is_well() == Some(true));
+            let shows_reason = logged.contains(id.name.as_str())
+                || sightings.iter().any(|sighting| matches!(&sighting.what, Observation::Pod(pod) if !pod.containers.is_empty()));
+            if shows_reason && successors.iter().any(|pod| lacks_reason_of(pod, &last.what)) {
+                continue;
+            }
+            // Without its command, the list may be filtered. A sibling that was ready before replaces nothing.
+            let new_pod = successors.iter().find(|pod| pods_in(last.part).binary_search_by(|old| old.id.cmp(&pod.id)).is_err());
+            if !list.command_seen && !(is_replaced && new_pod.is_some()) {
+                continue;
+            }
+            found.objects.insert(id.clone());
+            if let Some(was) = last.what.fault().filter(|_| is_replaced || successors.is_empty()) {
+                let successor = new_pod.or(successors.first());
+                let proof = successor.and_then(|pod| pod.sightings.first().copied()).unwrap_or(list.span);
+                found.faults.push(PastFault { object: id.clone(), was, proof, successor: successor.map(|pod| pod.id.clone()) });
+            }
+        }
+        found.find_outputs(chronology, &ready);
+        found
+    }
+
+    /// The logs of deleted pods, and the earlier runs of a log or a health check.
+    /// A failing pod's earlier log may hold the only reason, so it stays.
+    fn find_outputs(&mut self, chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
+        let mut newest_runs = BTreeMap::new();
+        let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.context.command_seen);
+        for (number, Part { context, .. }) in outputs() {
+            let newest = newest_runs.entry((&context.typed.text, &context.typed.host, &context.asked)).or_insert((number, context));
+            if chronology.is_newer(number, newest.0) {
+                *newest = (number, context);
+            }
+        }
+        for (number, part @ Part { context, .. }) in outputs() {
+            let was_run_again =
+                newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).is_some_and(|(newest, run)| {
+                    chronology.is_newer(*newest, number) && (run.typed.line != context.typed.line || run.path != context.path)
+                });
+            let is_superseded = match part.logged_pod() {
+                Some(pod) => was_run_again && ready.contains(pod) || self.objects.contains(&ObjectRef::pod(context.namespace(), pod)),
+                None => was_run_again && context.typed.text.contains("--raw"),
+            };
+            if is_superseded {
+                self.parts.insert(number);
+            }
+        }
+    }
+
+    pub(super) fn has(&self, observed: &Observed, chronology: &Chronology<'_>) -> bool {
+        match &observed.what {
+            Observation::Log(log)
+                if log.name.as_deref().is_some_and(|name| self.objects.contains(&ObjectRef::pod(log.namespace.as_deref(), name))) =>
+            {
+                true
+            }
+            Observation::Log(_) | Observation::Message(_) | Observation::Check(_) => self.parts.contains(&observed.part),
+            Observation::Event(event) if let Some(healthy) = event.object.as_ref().and_then(|id| self.repaired.get(id)) => {
+                chronology.is_newer(*healthy, observed.part)
+            }
+            what => what.object().is_some_and(|id| self.objects.contains(id)),
+        }
+    }
+}
+
+fn newest_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Lists<'a> {
+    let mut lists = Lists::new();
+    for observed in seen {
+        if let Observation::Listing(list) = &observed.what
+            && list.complete
+        {
+            let newest = lists.entry(&list.kind).or_default().entry(&list.reach).or_insert((observed.part, list));
+            if chronology.is_newer(observed.part, newest.0) {
+                *newest = (observed.part, list);
+            }
+        }
+    }
+    lists
+}
+
+/// A list that would show an object, and that is newer than all its sightings.
+fn omitting_list<'a>(id: &ObjectRef, sightings: &[Observed], lists: &Lists<'a>, chronology: &Chronology<'_>) -> Option<(u32, &'a Listing)> {
+    let part_of = |number: u32| chronology.parts.get(number);
+    // The tables below one command may be pieces of its output, or outputs whose own commands were not copied.
+    let run_of =
+        |number: u32| part_of(number).filter(|part| part.context.command_seen).map(|part| (part.first.source, part.context.typed.line));
+    let is_after = |list: u32, sighting: &Observed| {
+        list != sighting.part
+            && chronology.is_newer(list, sighting.part)
+            && (run_of(list).is_none() || run_of(list) != run_of(sighting.part))
+    };
+    let own = id.namespace.clone().map_or(Reach::Unknown, Reach::Namespace);
+    let has_place = id.namespace.is_some() || id.kind.namespaced() == Some(false);
+    let candidates =
+        [has_place.then_some(&Reach::All), Some(&own)].into_iter().flatten().filter_map(|reach| lists.get(&id.kind)?.get(reach).copied());
+    candidates.into_iter().find(|(part, list)| {
+        // An output without its command may be of any namespace.
+        let is_same_place = |sighting: &Observed| has_place || !list.command_seen || run_of(sighting.part).is_some();
+        !id.is_stand_in() && sightings.iter().all(|sighting| is_after(*part, sighting) && is_same_place(sighting))
+    })
+}
+
+fn replicas_by_part(seen: &[Observed]) -> Replicas<'_> {
+    let mut replicas = Replicas::new();
+    for observed in seen {
+        if let Observation::Pod(pod) = &observed.what {
+            replicas.entry((observed.part, pod.id.workload())).or_default().push(pod);
+        }
+    }
+    replicas
+}
+
+/// Whether a pod is only a row, and fails like an earlier pod of its revision, whose output then still explains it.
+fn lacks_reason_of(pod: &Pod, earlier: &Observation) -> bool {
+    let Observation::Pod(earlier) = earlier else { return false };
+    pod.containers.is_empty()
+        && pod.is_well() == Some(false)
+        && earlier.is_well() == Some(false)
+        && replica_set(pod) == replica_set(earlier)
+}
