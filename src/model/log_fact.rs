@@ -120,7 +120,7 @@ impl LogFact {
         Some(Meaning { entry: crate::catalogue::entries::entry(&self.signature)?, slots })
     }
 
-    pub(super) fn circumstances(&self) -> Circumstances<'_> {
+    pub(crate) fn circumstances(&self) -> Circumstances<'_> {
         Circumstances { program: self.program.as_deref(), reason: None, level: self.level }
     }
 }

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::base::span::{Seen, Span};
+use crate::catalogue::Circumstances;
+use crate::catalogue::chain::{self, Context};
 use crate::link::outgoing::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
@@ -114,24 +116,29 @@ impl Reduction {
                 self.of_cluster.extend(places);
             } else if !fact.signature.is_empty() {
                 self.messages.extend(places);
-                self.keep_decisive_words(fact);
+                self.keep_decisive_words(&fact.message, fact.circumstances());
+            }
+        }
+        for error in errors_in_objects(cluster).collect::<BTreeSet<_>>() {
+            if !private_values(error).is_empty() {
+                self.keep_decisive_words(error, Circumstances::default());
             }
         }
     }
 
     /// The words without which the catalogue would not know a message are the catalogue's own.
-    fn keep_decisive_words(&mut self, fact: &LogFact) {
-        let entry_after = |edits| {
-            LogFact { message: replace_ranges(&fact.message, edits).into_owned(), ..fact.clone() }.meaning().map(|meaning| meaning.entry.id)
-        };
-        let edits = self.edits(&fact.message);
+    fn keep_decisive_words(&mut self, message: &str, circumstances: Circumstances<'_>) {
+        let context = Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
+        let entries_after =
+            |edits| chain::read(&replace_ranges(message, edits), context).map(|chain| [chain.outer.entry.id, chain.cause().entry.id]);
+        let edits = self.edits(message);
         if edits.is_empty() {
             return;
         }
-        let entry = entry_after(Vec::new());
+        let Some(entries) = entries_after(Vec::new()) else { return };
         for (range, replacement) in edits {
-            if entry_after(vec![(range.clone(), replacement)]) != entry {
-                self.public.insert(part(&fact.message, range).to_owned());
+            if entries_after(vec![(range.clone(), replacement)]) != Some(entries) {
+                self.public.insert(part(message, range).to_owned());
             }
         }
     }
