@@ -53,6 +53,8 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
     let is_last_error = || fact.level >= Level::Error && series.lines_after < MIN_LINES_AFTER || fact.level == Level::Fatal;
     let writer = || Some(ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref()?));
     let writer_is_healthy = || writer().is_some_and(|id| state_of(cluster, &id) == State::Healthy);
+    // A report that lists only nodes shows a failing pod nowhere but in the kubelet's log.
+    let is_only_sign = || cluster.pods.is_empty() && pod_in(&fact.message).is_some();
     match object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id)) {
         State::Gone => Standing::Resolved(Resolution::Gone),
         State::Harmed if object.as_ref().is_some_and(|id| was_replaced(cluster, id)) => Standing::Resolved(Resolution::Superseded),
@@ -64,7 +66,7 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
             Standing::Resolved(Resolution::Old)
         }
         State::Harmed => Standing::Current,
-        State::Unknown if is_collected && shows_state => Standing::Resolved(Resolution::Unchosen),
+        State::Unknown if is_collected && shows_state && !is_only_sign() => Standing::Resolved(Resolution::Unchosen),
         State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !keeps_failing(fact, &series) && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
