@@ -21,7 +21,9 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
 	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \
 	a_count_of_all_pods_does_not_keep each_incident_reads_the_same_in_its_link swapped_texts_give_the_mirrored \
-	the_link_for_an_incident_says output_is_read_beside_any_file words_from_the_input_are_quoted_in_commands
+	the_link_for_an_incident_says output_is_read_beside_any_file words_from_the_input_are_quoted_in_commands \
+	real_clusters_and_the_gallery_fit an_applied_diff the_first_input_of_every_rule_fits nothing_that_a_simulation_stops \
+	the_rules_hold_for_the_gallery first_answers::catalogue_samples
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
 # The integration tests finish sooner with a little optimisation. The unit tests are a second copy of the library, and do not.
 OPTIMISED := --config profile.dev.package.porthole.opt-level=1 --config profile.dev.package.porthole.codegen-units=4
