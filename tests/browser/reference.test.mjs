@@ -53,8 +53,8 @@ test('the reference opens without a paste, its links work, and Back returns', as
 const HAND_WRITTEN = [
   ['ref=oomkilled', 'en-US', 'OOMKilled', /OOM killer terminated/],
   ['ref=oomkilled', 'zh-CN', 'OOMKilled', /Exit Code: +137/],
-  ['ref=502', 'en-US', '502 Bad Gateway', /targetPort/],
   ['ref=exit-137', 'en-US', 'exit code 137', /SIGKILL/],
+  ['ref=502', 'en-US', '502 Bad Gateway', /targetPort/],
   ['ref=Exit%20Code%20137', 'en-US', 'exit code 137', /SIGKILL/],
   ['ref=污点', 'zh-CN', '污点', /容忍/],
   ['ref=audit-log-path', 'en-US', '--audit-log-path', /kube-apiserver --audit-log-path/],
@@ -63,12 +63,12 @@ const HAND_WRITTEN = [
 
 for (const lang of new Set(HAND_WRITTEN.map(([, own]) => own))) {
   test(`hand-written URLs, in ${lang}`, async (t) => {
-    // A language in the address would stay for the next ones, so those come last.
-    const cases = HAND_WRITTEN.filter(([, own]) => own === lang).sort(([a], [b]) => Number(/\bl=/.test(a)) - Number(/\bl=/.test(b)));
+    const cases = HAND_WRITTEN.filter(([, own]) => own === lang);
     const { page, url } = await openAt(t, cases[0][0], { lang });
     for (const [hash, , name, text] of cases) {
       await page.goto(`${url}#${hash}`);
       if (name) await title(page, name).waitFor();
+      else await title(page, cases.at(-2)[2]).waitFor({ state: 'detached' });
       await page.locator('.reference article').filter({ hasText: text }).waitFor();
     }
   });

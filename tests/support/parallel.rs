@@ -27,7 +27,7 @@ pub fn for_each<T: Send>(items: impl IntoIterator<Item = T>, work: impl Fn(T) + 
 
 #[test]
 fn results_keep_their_order() {
-    assert_eq!(map(0..1_000, |number| number + 1), Vec::from_iter(1..=1_000));
+    assert_eq!(map(0..1_000, |number| number + 1), (1..=1_000).collect::<Vec<_>>());
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) fn merge(seen: Vec<Observed>, chronology: &Chronology<'_>, specs: &mu
         for Observed { what, .. } in sightings {
             match what {
                 Observation::Other(manifest) if manifest.sightings.iter().any(|line| overruled.contains(line)) => {
-                    specs.intended_objects.push(*manifest)
+                    specs.intended_objects.push(*manifest);
                 }
                 what if what.line().is_some_and(|line| overruled.contains(&line)) => {}
                 what => current.push(what),

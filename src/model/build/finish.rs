@@ -81,7 +81,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             ..Provenance::default()
         };
         let log_texts = texts.extract_if(.., |(part, _)| is_own(part)).map(|(_, text)| text).collect();
-        let mut cluster = Cluster { name, provenance, log_texts, ..Cluster::default() };
+        let mut cluster = Cluster { name, log_texts, provenance, ..Cluster::default() };
         let current = current::merge(seen, &chronology, &mut specs, &mut cluster);
         gather(&mut cluster, current, &parts, at);
         platform::platform(&mut cluster);

@@ -13,7 +13,7 @@ use crate::ingest::link_format::wrapped::file_of_link;
 use crate::layout::diagram::level::Level;
 use crate::layout::diagram::{DiagramRequest, diagram_request};
 use crate::layout::request::LayoutRequest;
-use crate::layout::scene::{Caption, Scene};
+use crate::layout::scene::Caption;
 use crate::link::COMFORTABLE;
 use crate::link::scope::Scope;
 use crate::redact::aliases::HideOptions;

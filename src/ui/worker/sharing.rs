@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Lang;
 use crate::export::compose::assistant::{Source, assistant_text};
-use crate::export::line::Line;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::layout;
 use crate::layout::request::LayoutRequest;
