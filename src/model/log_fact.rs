@@ -2,7 +2,7 @@
 
 use crate::base::span::Span;
 use crate::base::time::Stamp;
-use crate::catalogue::{Circumstances, Meaning};
+use crate::catalogue::{Circumstances, Meaning, chain};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 pub use crate::parse::record::Level;
@@ -120,7 +120,14 @@ impl LogFact {
         Some(Meaning { entry: crate::catalogue::entries::entry(&self.signature)?, slots })
     }
 
-    pub(crate) fn circumstances(&self) -> Circumstances<'_> {
+    pub(super) fn circumstances(&self) -> Circumstances<'_> {
         Circumstances { program: self.program.as_deref(), reason: None, level: self.level }
     }
+}
+
+/// The ids of the catalogue's entries for a message and for its cause. `logged` gives the program and the level.
+pub(crate) fn entries_of(message: &str, logged: Option<&LogFact>) -> Option<[&'static str; 2]> {
+    let circumstances = logged.map(LogFact::circumstances).unwrap_or_default();
+    let context = chain::Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
+    chain::read(message, context).map(|chain| [chain.outer.entry.id, chain.cause().entry.id])
 }

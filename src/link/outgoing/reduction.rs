@@ -5,11 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::base::span::{Seen, Span};
-use crate::catalogue::Circumstances;
-use crate::catalogue::chain::{self, Context};
 use crate::link::outgoing::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
-use crate::model::log_fact::LogFact;
+use crate::model::log_fact::{LogFact, entries_of};
 use crate::model::rollout::Rollouts;
 use crate::redact::literals::Literals;
 use crate::redact::personal::{client_addresses, personal_fields, private_values};
@@ -116,21 +114,19 @@ impl Reduction {
                 self.of_cluster.extend(places);
             } else if !fact.signature.is_empty() {
                 self.messages.extend(places);
-                self.keep_decisive_words(&fact.message, fact.circumstances());
+                self.keep_decisive_words(&fact.message, Some(fact));
             }
         }
         for error in errors_in_objects(cluster).collect::<BTreeSet<_>>() {
             if !private_values(error).is_empty() {
-                self.keep_decisive_words(error, Circumstances::default());
+                self.keep_decisive_words(error, None);
             }
         }
     }
 
     /// The words without which the catalogue would not know a message are the catalogue's own.
-    fn keep_decisive_words(&mut self, message: &str, circumstances: Circumstances<'_>) {
-        let context = Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
-        let entries_after =
-            |edits| chain::read(&replace_ranges(message, edits), context).map(|chain| [chain.outer.entry.id, chain.cause().entry.id]);
+    fn keep_decisive_words(&mut self, message: &str, logged: Option<&LogFact>) {
+        let entries_after = |edits| entries_of(&replace_ranges(message, edits), logged);
         let edits = self.edits(message);
         if edits.is_empty() {
             return;
