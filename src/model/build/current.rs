@@ -55,7 +55,10 @@ fn comes_after(one: &Observed, other: &Observed, chronology: &Chronology<'_>) ->
 fn repair(sightings: &[Observed], chronology: &Chronology<'_>) -> Option<PastFault> {
     let (failing, was) = sightings.iter().rev().find_map(|sighting| Some((sighting, sighting.what.fault()?)))?;
     let newest = sightings.iter().rfind(|sighting| sighting.what.is_healthy().is_some())?;
-    let is_repaired = newest.what.is_healthy()? && (newest.part == failing.part || chronology.is_newer(newest.part, failing.part));
+    let is_stopped =
+        matches!(&newest.what, Observation::Other(workload) if workload.replicas().is_some_and(|replicas| replicas.wanted == 0));
+    let is_repaired =
+        !is_stopped && newest.what.is_healthy()? && (newest.part == failing.part || chronology.is_newer(newest.part, failing.part));
     is_repaired.then_some(PastFault {
         object: newest.what.id()?.clone(),
         was,

@@ -4,7 +4,6 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::model::build::chronology::Chronology;
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
@@ -32,8 +31,8 @@ type Lists<'a> = BTreeMap<&'a Kind, BTreeMap<&'a Reach, (u32, &'a Listing)>>;
 type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
 
 impl Superseded {
-    /// `seen` is sorted. `switch` is the last command that selected another cluster.
-    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs, switch: Option<Span>) -> Self {
+    /// `seen` is sorted.
+    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs) -> Self {
         let mut found = Self::default();
         let lists = newest_lists(seen, chronology);
         let replicas = LazyCell::new(|| replicas_by_part(seen));
@@ -56,8 +55,7 @@ impl Superseded {
                 found.repaired.insert(id.clone(), last.part);
             }
             let Some((part, list)) = omitting_list(id, sightings, &lists, chronology) else { continue };
-            let is_elsewhere = switch.is_some_and(|switch| last.what.line() < Some(switch) && switch < list.span);
-            if is_elsewhere || sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) {
+            if sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) {
                 continue;
             }
             let pods_in = |part: u32| replicas.get(&(part, id.workload())).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);

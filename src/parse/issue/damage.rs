@@ -69,3 +69,7 @@ pub(crate) fn damaged_row() -> Phrase {
         "这一行像是上方表格中已损坏的一行。请重新以文本形式复制该输出。",
     )
 }
+
+pub(crate) fn without_rows() -> Phrase {
+    phrase!("The table has a header but no rows. Copy the whole output.", "只有表头，没有数据行。请复制完整的输出。",)
+}

@@ -83,7 +83,7 @@ fn is_kustomization(root: Value<'_>) -> bool {
 }
 
 /// Whether a line marks that something was left out: `...`, `# rest omitted`, `spec: {...}`, `<snip>`.
-pub(super) fn is_omission(line: &str) -> bool {
+pub(crate) fn is_omission(line: &str) -> bool {
     let inner = line.trim().trim_start_matches("- ");
     let value = split_yaml_key(inner).map(|(_, value)| value);
     let bare = value.unwrap_or(inner).trim_matches(|c: char| c.is_whitespace() || "#[](){}<>-/*".contains(c));

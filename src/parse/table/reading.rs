@@ -8,7 +8,9 @@ use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::issue::Issue;
+use crate::parse::issue::damage::without_rows;
 use crate::parse::kubectl_command::plural;
+use crate::parse::objects::yaml_manifest::is_omission;
 use crate::parse::record::{Cell, Listed, Record, Row};
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
@@ -296,6 +298,7 @@ impl TableReading {
 
     /// Handles a line that is not a row: 1 if the table continues after it, 0 if it has ended.
     fn misfit(&mut self, look: Lookahead<'_>) -> usize {
+        self.whole &= !is_omission(look.text(0));
         let continues = (1..=MISFITS_AHEAD.min(look.len().saturating_sub(1))).any(|at| self.row(look.from(at)).is_some());
         if !(continues || resembles_row(look.text(0), &self.cutter.sorts)) || crate::parse::formats::any_matches(look, &self.context) {
             return 0;
@@ -349,7 +352,7 @@ impl Reading for TableReading {
         let doubt = self.resource.doubt.take().filter(|_| from_rows.is_none());
         let resource = from_rows.unwrap_or_else(|| self.resource.name.clone());
         if self.rows == 0 && self.issues.is_empty() {
-            self.issues.push(Issue { span: self.span, message: headless() });
+            self.issues.push(Issue { span: self.span, message: without_rows() });
         }
         if self.header.is_none() && !self.context.asked.no_headers {
             self.issues.push(Issue { span: self.span, message: NO_HEADER.phrase() });
@@ -392,8 +395,4 @@ impl Reading for TableReading {
             issues: self.issues,
         }
     }
-}
-
-fn headless() -> Phrase {
-    phrase!("The table has a header but no rows. Copy the whole output.", "只有表头，没有数据行。请复制完整的输出。",)
 }
