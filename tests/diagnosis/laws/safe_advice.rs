@@ -105,7 +105,7 @@ fn a_message_without_a_known_source_or_state_gets_no_destructive_advice() {
 fn a_reset_needs_the_component_the_distribution_and_the_outage() {
     let text = |ready: &str, distribution: &str, pod: &str| {
         format!(
-            "{distribution}$ kubectl get pods -n kube-system\nNAME        READY   STATUS             RESTARTS     AGE\n{pod:<12}{ready}   9 (1m ago)   9d\n\
+            "{distribution}$ kubectl get pod -n kube-system {pod}\nNAME        READY   STATUS             RESTARTS     AGE\n{pod:<12}{ready}   9 (1m ago)   9d\n\
              $ kubectl logs -n kube-system {pod}\nFATAL walpb: crc mismatch\n"
         )
     };
