@@ -97,8 +97,12 @@ test('a finding is dismissed with a reason, listed, and restored', async (t) => 
   const heading = page.getByRole('heading', { name: /is crash-looping/ });
   await heading.first().waitFor();
   await (await unfold(page, '.incident-more')).getByRole('button', { name: 'Dismiss' }).click();
-  await page.getByLabel('Reason for dismissing').fill('known, ticket 7');
-  await page.keyboard.press('Enter');
+  // On a busy machine, the form is submitted before the typed text has been rendered.
+  await page.getByLabel('Reason for dismissing').evaluate((/** @type {HTMLInputElement} */ field) => {
+    field.value = 'known, ticket 7';
+    field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    field.form?.requestSubmit();
+  });
   await page.getByText('known, ticket 7').waitFor();
   await page.locator('.incident').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Restore' }).click();

@@ -22,14 +22,13 @@ pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
             </button>
         };
     };
-    let dismiss = app.on(Msg::Dismiss(Dismissal {
-        rule: finding.rule.clone(),
-        subject: Some(finding.subject.clone()),
-        reason: reason.trim().to_owned(),
-    }));
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
+    let field = NodeRef::default();
+    let (rule, subject, typed) = (finding.rule.clone(), finding.subject.clone(), field.clone());
+    let onsubmit = app.on_with(move |event: SubmitEvent| {
         event.prevent_default();
-        dismiss.emit(());
+        // Enter can arrive before the last letters have been rendered, so `reason` may be out of date.
+        let reason = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        Msg::Dismiss(Dismissal { rule: rule.clone(), subject: Some(subject.clone()), reason: reason.trim().to_owned() })
     });
     // The text is kept in the state, because a new result renders the form again and may move the finding.
     let oninput = app.on_with(move |event: InputEvent| {
@@ -38,7 +37,7 @@ pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
     });
     html! {
         <form class="dismiss" {onsubmit}>
-            <label>{ app.t(dismissal_strings::WHY) }<input name="reason" maxlength="200" autocomplete="off" placeholder={app.t(dismissal_strings::EXAMPLE)} value={reason.clone()} {oninput} /></label>
+            <label>{ app.t(dismissal_strings::WHY) }<input ref={field} name="reason" maxlength="200" autocomplete="off" placeholder={app.t(dismissal_strings::EXAMPLE)} value={reason.clone()} {oninput} /></label>
             <p class="soft">{ app.t(dismissal_strings::MEANS) }</p>
             <button type="submit" class="button">{ app.t(dismissal_strings::DISMISS) }</button>
             <button type="button" class="button is-quiet" onclick={app.on(Msg::Dismissing(None))}>{ app.t(dismissal_strings::CANCEL) }</button>
