@@ -85,7 +85,7 @@ impl Diagnosis {
         let quote = |severity, title, why| Headline { verdict, severity: Some(severity), title, why };
         let state = |title: Text, why| Headline { verdict, severity: None, title: title.into(), why: Some(why) };
         if let Some(incident) = self.incidents.first() {
-            return quote(incident.severity, incident.headline.clone(), None);
+            return quote(incident.severity, self.with_skipped(&incident.headline), None);
         }
         if let Some(doubt) = self.doubt.clone().filter(|_| self.limit == Some(Limit::ErrorsContinue)) {
             return quote(Severity::Warning, doubt, Some(ERRORS_CONTINUE_WHY));
@@ -114,6 +114,14 @@ impl Diagnosis {
             _ if self.troubled => state(NOT_SHOWN, NOT_SHOWN_WHY),
             (_, _, Some(Limit::OnlyManifests)) => state(ONLY_MANIFESTS, ONLY_MANIFESTS_WHY),
             _ => state(NO_STATE, NO_STATE_WHY),
+        }
+    }
+
+    /// Beside an incident, the only doubt is about manifests that were skipped.
+    fn with_skipped(&self, fault: &Phrase) -> Phrase {
+        match self.doubt.as_ref().filter(|_| self.limit == Some(Limit::Unsettled)) {
+            Some(skipped) => Phrase { en: format!("{}; {}", fault.en, skipped.en), zh: format!("{}；{}", fault.zh, skipped.zh) },
+            None => fault.clone(),
         }
     }
 }

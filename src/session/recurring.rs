@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
+use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::redact::hit::{Found, Secret};
 use crate::redact::literals::Literals;
@@ -12,7 +13,7 @@ use crate::redact::{MASK, is_named_secret, is_secret_variable};
 use crate::report::SourceReport;
 use crate::session::Session;
 
-/// A larger input is not scanned before its diagnosis. There, only the values of variables are followed.
+/// The smallest files are scanned before the diagnosis, up to this total. Of the others, the variables and options of containers count.
 const MAX_SCANNED_BYTES: u64 = 2_000_000;
 /// How far before its value a key may begin.
 const MAX_KEY_LEN: usize = 100;
@@ -21,9 +22,13 @@ const SWITCHES: [&str; 8] = ["true", "false", "enabled", "disabled", "required",
 impl Session {
     pub(super) fn recurring_secrets(&self, of_variables: Vec<String>, clusters: &[Cluster]) -> Literals {
         let mut values = BTreeSet::from_iter(of_variables);
-        if self.sources.iter().map(|source| source.bytes).sum::<u64>() <= MAX_SCANNED_BYTES {
-            for source in &self.sources {
-                values.extend(self.secrets(source).iter().filter_map(|found| named_value(source.text.as_deref()?, found)));
+        let mut sources: Vec<_> = self.sources.iter().collect();
+        sources.order_by_key(|source| source.bytes);
+        let mut scanned = 0;
+        for source in sources {
+            scanned += source.bytes;
+            if let Some(text) = source.text.as_deref().filter(|_| scanned <= MAX_SCANNED_BYTES) {
+                values.extend(self.secrets(source).iter().filter_map(|found| named_value(text, found)));
             }
         }
         // Masking the word "password" in every error would give away that it is the password.
