@@ -12,6 +12,7 @@ pub(crate) mod f09e732;
 pub mod fields;
 mod machine;
 pub(crate) mod order;
+pub(crate) mod owner_sets;
 #[cfg(feature = "web")]
 pub mod paint;
 pub(crate) mod paths;

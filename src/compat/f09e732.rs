@@ -83,6 +83,7 @@ pub mod layout_workloads_gather {
 }
 
 pub mod layout_workloads_owner {
+    #[allow(deprecated)]
     pub use crate::layout::workloads::owner::{find_workload as place, owner_set as set};
 }
 

@@ -8,7 +8,6 @@ mod admit;
 mod append;
 pub(crate) mod budget;
 mod by_events;
-mod by_path;
 mod chronology;
 mod current;
 mod custom;
@@ -23,8 +22,6 @@ mod footprint;
 mod hide;
 mod logs;
 mod loose_conditions;
-mod nameless;
-mod nameless_node;
 mod namespace;
 mod node_described;
 mod node_object;
@@ -179,7 +176,7 @@ impl Builder {
         }
         let Some(part) = self.parts.last_mut() else { return };
         let named = is_name(&it.name);
-        let whole = nameless::without_name(it);
+        let whole = subject::without_name(it);
         let it = whole.as_ref().unwrap_or(it);
         let events = find(&it.fields, "Events");
         let assigned = |events: &Field| events.table().rows().find_map(|row| events::scheduled_pod(row.cell("Message")?));
@@ -190,7 +187,7 @@ impl Builder {
         let about = Some(&id).filter(|_| named || whole.is_none() && !it.name.is_empty()).cloned();
         let what = match id.kind {
             // A node's conditions are useful even without its name: see `nameless_node`.
-            Kind::Node | Kind::Pod if !is_name(&id.name) && !stand_in && !nameless_node::describes_nameless_node(it) => None,
+            Kind::Node | Kind::Pod if !is_name(&id.name) && !stand_in && !subject::describes_nameless_node(it) => None,
             Kind::Node => {
                 if !it.name.is_empty() {
                     part.node(&it.name);

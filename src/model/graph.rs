@@ -31,8 +31,9 @@ pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, w
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
+use crate::base::strings::MAX_PREFIX_LEN;
 use crate::model::cluster::Cluster;
-use crate::model::identity::controller;
+use crate::model::identity::{controller, whole_of};
 use crate::model::lookups::Lookups;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -136,13 +137,7 @@ impl Graph {
             return None;
         }
         let of = |id: &ObjectRef| self.specs.get(*self.templates.get(id)?);
-        let by_name = || {
-            // A table does not show the owner, but the name of a pod begins with that of its controller.
-            let ordinal = id.name.rsplit_once('-').filter(|(_, last)| last.parse::<u32>().is_ok()).map(|(set, _)| (Kind::StatefulSet, set));
-            let generated = [Kind::Deployment, Kind::DaemonSet, Kind::Job].map(|kind| (kind, id.workload().1));
-            let mut owners = ordinal.into_iter().chain(generated).filter(|(_, name)| *name != id.name);
-            owners.find_map(|(kind, name)| of(&ObjectRef { kind, namespace: id.namespace.clone(), name: name.to_owned() }))
-        };
+        let by_name = || of(&whole_of(cluster, id));
         let of_pod = || cluster.pods.get(id).and_then(controller).map_or_else(by_name, |owner| of(&owner));
         of(id).or_else(|| (id.kind == Kind::Pod || cluster.pods.contains_key(id)).then(of_pod).flatten())
     }
@@ -150,7 +145,7 @@ impl Graph {
     /// The pods in the text that belong to a workload.
     pub(crate) fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
         let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
-        let pods = cluster.pods_starting(workload.id.namespace.as_deref(), &stem);
+        let pods = cluster.pods_starting(workload.id.namespace.as_deref(), stem.get(..MAX_PREFIX_LEN).unwrap_or(&stem));
         pods.filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
     }
 

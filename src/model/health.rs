@@ -1,6 +1,7 @@
 //! Whether an object is healthy now, from its own state and in whatever form it was pasted.
 
 use crate::base::kind::Kind;
+use crate::base::time::Stamp;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -66,7 +67,11 @@ pub(super) fn is_healthy_by_itself(it: &Other) -> Option<bool> {
         Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
         Kind::PersistentVolumeClaim => it.at("status.phase").map(|phase| phase.value == "Bound"),
         Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
-        Kind::Service if it.load_balancer_sign().is_some() => has_address("status.loadBalancer.ingress"),
+        Kind::Service if it.load_balancer_sign().is_some() => {
+            // Only a table says `<pending>`. The other forms leave the address out.
+            let is_live = it.at("summary.endpoints").is_some() || Stamp::parse(it.text_at("metadata.creationTimestamp")).is_some();
+            has_address("status.loadBalancer.ingress").or(is_live.then_some(false))
+        }
         Kind::Service => has_address("summary.endpoints"),
         Kind::Ingress => has_address("status.loadBalancer.ingress"),
         Kind::HorizontalPodAutoscaler => {

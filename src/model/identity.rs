@@ -4,14 +4,16 @@
 
 mod backends;
 mod hosts;
+mod parent;
 mod providers;
 
 pub(crate) use self::backends::{Backends, backends, serves};
 pub(crate) use self::hosts::{is_same_host, node_of_host};
+use self::parent::parent_by_name;
+pub(crate) use self::parent::{KnownBy, Parent, are_siblings, parent_of};
 pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
 use crate::base::kind::Kind;
-use crate::base::strings::MAX_PREFIX_LEN;
-use crate::base::strings::{without_generated, without_minute, without_ordinal};
+use crate::base::strings::{without_generated, without_minute};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -55,33 +57,13 @@ fn workload_of_pod(cluster: &Cluster, id: &ObjectRef) -> (ObjectRef, Basis) {
             _ => (id.clone(), Basis::Proved),
         };
     }
-    if let Some(set) = without_ordinal(&id.name).map(|name| beside(id, Kind::StatefulSet, name))
-        && is_mentioned(cluster, &set)
-    {
-        return (set, Basis::Guessed);
-    }
-    let stem = without_generated(&id.name, true);
-    if stem == id.name {
-        return (id.clone(), Basis::Proved);
-    }
-    if stem.len() == MAX_PREFIX_LEN {
-        let mut cut = [Kind::Deployment, Kind::DaemonSet, Kind::Job]
-            .into_iter()
-            .flat_map(|kind| cluster.others_starting(&kind, id.namespace.as_deref(), stem));
-        if let (Some(only), None) = (cut.next(), cut.next()) {
-            return (whole_of(cluster, &only.id), Basis::Guessed);
+    match parent_by_name(cluster, id) {
+        // `worker-1` alone may be a bare pod.
+        None | Some(Parent { kind: Some(_), known_by: KnownBy::Shape, .. }) => (id.clone(), Basis::Proved),
+        Some(Parent { kind: None, name, .. }) => (beside(id, Kind::Pod, name), Basis::Guessed),
+        Some(Parent { kind: Some(kind), name, known_by }) => {
+            (whole_of(cluster, &beside(id, kind, name)), if known_by == KnownBy::Suffix { Basis::Proved } else { Basis::Guessed })
         }
-    }
-    // A template hash or a scheduled minute is written by the controller, so such a name is a reference.
-    let parent = id.name.rsplit_once('-').map_or(stem, |(parent, _)| parent);
-    if let Some(cron_job) = without_minute(parent).filter(|_| !is_mentioned(cluster, &beside(id, Kind::Deployment, stem))) {
-        return (beside(id, Kind::CronJob, cron_job), Basis::Proved);
-    }
-    let mentioned = DIRECT_CONTROLLERS.into_iter().map(|kind| beside(id, kind, parent)).find(|owner| is_mentioned(cluster, owner));
-    match mentioned {
-        Some(owner) if parent == stem || owner.kind != Kind::ReplicaSet => (whole_of(cluster, &owner), Basis::Guessed),
-        _ if parent != stem => (beside(id, Kind::Deployment, stem), Basis::Proved),
-        _ => (beside(id, Kind::Pod, stem), Basis::Guessed),
     }
 }
 
@@ -102,10 +84,6 @@ pub(super) fn controller(pod: &Pod) -> Option<ObjectRef> {
 /// Whether objects of this kind are pods or create them.
 pub(crate) fn runs_pods(kind: &Kind) -> bool {
     matches!(kind, Kind::Pod | Kind::StatefulSet | Kind::CronJob) || DIRECT_CONTROLLERS.contains(kind)
-}
-
-fn is_mentioned(cluster: &Cluster, id: &ObjectRef) -> bool {
-    cluster.others.contains_key(id) || cluster.events_about(id).next().is_some() || cluster.logs_about(id).next().is_some()
 }
 
 /// An object in the same namespace.

@@ -54,6 +54,9 @@ pub(crate) struct PastFault {
     pub proof: Span,
 }
 
+/// The state of a [`PastFault`] that only a log showed.
+pub(crate) const LOGGED_ERRORS: &str = "logged errors";
+
 /// Lines that show no fault, but make a change unsafe.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Cautions {

@@ -41,6 +41,8 @@ pub struct Typed {
     pub(crate) line: u32,
     /// The host in the prompt.
     pub(crate) host: Option<String>,
+    /// If the prompt has no host, the one that the user last logged in to.
+    pub(crate) remote: Option<String>,
 }
 
 impl Typed {

@@ -21,6 +21,8 @@ pub struct KubeContext {
     namespace: Option<String>,
     /// Whether a command has selected another cluster since the reader last reset this.
     pub(super) has_switched: bool,
+    /// The destination of the `ssh` session that is open.
+    pub(super) remote: Option<String>,
 }
 
 impl KubeContext {
@@ -66,7 +68,8 @@ impl KubeContext {
             _ if words.contains(&"get-credentials") || words.contains(&"update-kubeconfig") => self.switch_to(None),
             // The other machine has its own kubeconfig.
             ("ssh", _) if !kubectl.verb.is_empty() => {}
-            ("ssh", [_]) | ("exit" | "logout", []) => *self = Self::default(),
+            ("ssh", [destination]) => *self = Self { remote: Some((*destination).to_owned()), ..Self::default() },
+            ("exit" | "logout", []) => *self = Self::default(),
             ("kubens", [name]) | ("oc", ["project" | "new-project", name, ..]) => self.namespace = Some((*name).to_owned()),
             (_, ["config", "set-context", ..]) => self.namespace = kubectl.namespace.take().or_else(|| self.namespace.take()),
             _ if kubectl.foreign.is_none() && kubectl.context.is_none() && !kubectl.verb.is_empty() => {

@@ -294,7 +294,8 @@ impl Reader<'_> {
         self.whole = command.as_ref().and_then(|command| self.kube_context.add_selection(&mut parsed, command)).map(Rc::from);
         self.context.command_seen = command.is_some() && parsed.foreign.is_none();
         self.context.asked = Rc::new(parsed);
-        let typed = command.as_ref().map(|it| Typed { text: it.text.clone(), line: it.span.line, host: self.host.take() });
+        let remote = self.kube_context.remote.clone().filter(|_| self.host.is_none());
+        let typed = command.as_ref().map(|it| Typed { text: it.text.clone(), line: it.span.line, host: self.host.take(), remote });
         self.context.typed = Rc::new(typed.unwrap_or_default());
         self.command = command.map(|it| it.text.into());
     }

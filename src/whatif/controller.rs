@@ -1,13 +1,12 @@
 //! Determines which controller replaces a pod.
 
 use crate::base::kind::Kind;
-use crate::base::strings::{is_generated, without_minute};
-use crate::diagnose::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
+use crate::model::identity::{KnownBy, parent_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::{pods_of_workload, replica_set, workload_name};
+use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::whatif::listed::is_listed;
 
 /// What replaces a lost pod.
@@ -29,54 +28,33 @@ pub enum Controller {
 
 /// The controller of a pod, by its owner, else by what the text lists, else by its name.
 pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
-    if let Some(owner) = &pod.owner {
-        return match &owner.value.kind {
-            Kind::ReplicaSet | Kind::ReplicationController | Kind::Deployment => Controller::Replicas,
-            Kind::StatefulSet => Controller::StatefulSet,
-            Kind::DaemonSet | Kind::Node => Controller::Node,
-            Kind::Job => Controller::Job,
-            _ => Controller::NotShown,
-        };
+    if pod.owner.is_none() {
+        let is_bound = pod.component.as_ref().is_some_and(|component| component.placement != Placement::Replicas);
+        if is_bound || pod.annotations.contains_key("kubernetes.io/config.mirror") {
+            return Controller::Node;
+        }
+        // A description or an API object would name the owner.
+        if !pod.containers.is_empty() {
+            return Controller::Nobody;
+        }
     }
-    let bound = pod.component.as_ref().is_some_and(|it| it.placement != Placement::Replicas);
-    if bound || pod.annotations.contains_key("kubernetes.io/config.mirror") {
-        return Controller::Node;
-    }
-    // A description or an API object would name the owner.
-    if !pod.containers.is_empty() {
-        return Controller::Nobody;
-    }
-    if replica_set(pod).is_some() {
-        return Controller::Replicas;
-    }
+    let Some(parent) = parent_of(cluster, pod) else { return Controller::Nobody };
     let namespace = pod.id.namespace.as_deref();
-    let listed = |kind: Kind, name: &str| {
-        cluster.others.contains_key(&ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() })
-    };
-    let Some((base, last)) = pod.id.name.rsplit_once('-') else { return Controller::Nobody };
-    if of_stateful_set(pod) {
-        let none = cluster.scope.covering(&Kind::StatefulSet, namespace).is_some() && !listed(Kind::StatefulSet, base);
-        return if none { Controller::Nobody } else { Controller::StatefulSet };
+    match parent.kind {
+        Some(kind) if parent.known_by == KnownBy::Shape && cluster.scope.covering(&kind, namespace).is_some() => Controller::Nobody,
+        Some(Kind::ReplicaSet | Kind::ReplicationController | Kind::Deployment) => Controller::Replicas,
+        Some(Kind::StatefulSet) => Controller::StatefulSet,
+        Some(Kind::DaemonSet | Kind::Node) => Controller::Node,
+        Some(Kind::Job) => Controller::Job,
+        None if !is_listed(cluster, &Kind::DaemonSet, namespace) && is_one_per_node(cluster, pod) => Controller::Node,
+        _ => Controller::NotShown,
     }
-    if !is_generated(last, 5..=5) {
-        return Controller::Nobody;
-    }
-    if without_minute(base).is_some() || listed(Kind::Job, base) {
-        return Controller::Job;
-    }
-    if listed(Kind::ReplicaSet, base) || listed(Kind::ReplicationController, base) {
-        return Controller::Replicas;
-    }
-    if listed(Kind::DaemonSet, base) || !is_listed(cluster, &Kind::DaemonSet, namespace) && is_one_per_node(cluster, pod) {
-        return Controller::Node;
-    }
-    Controller::NotShown
 }
 
 /// Whether a pod's Job replaces it only after it has fully terminated; `None` unless the Job was pasted as YAML or JSON.
 /// Source: `JobSpec.podReplacementPolicy`, which is always `Failed` with a `podFailurePolicy`.
 pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
-    let name = pod.owner.as_ref().map(|it| it.value.name.as_str()).or_else(|| pod.id.name.rsplit_once('-').map(|(job, _)| job))?;
+    let name = parent_of(cluster, pod)?.name;
     let job = cluster.others.get(&ObjectRef { kind: Kind::Job, namespace: pod.id.namespace.clone(), name: name.to_owned() })?;
     job.at("metadata.name")?;
     Some(job.text_at("spec.podReplacementPolicy") == "Failed" || job.at("spec.podFailurePolicy").is_some())

@@ -79,6 +79,9 @@
   requires_program: true
   matches_info: true
   patterns: is up and running
+- signal: installer-done
+  matches_info: true
+  patterns: 'Done! kubectl is now configured to use'
 # A pod on the host network gets a sandbox without a network plugin. Such pods are usually in the namespaces of the system.
 - signal: pod-network-up
   matches_info: true

@@ -36,6 +36,9 @@ pub(crate) enum Doubt {
 /// The limit, with what is in doubt if the limit is about one object or event.
 pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<Limit>, Option<Doubt>) {
     let cluster = ranked.input.cluster;
+    if let Some(doubt) = unrendered(ranked) {
+        return (Some(Limit::Unsettled), Some(doubt));
+    }
     if cluster.messages.iter().any(|it| it.is_collection_gap()) {
         return (Some(Limit::NotCollected), None);
     }
@@ -51,14 +54,9 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
         return (Some(Limit::ErrorsContinue), Some(Doubt::Own(doubt)));
     }
     // Beside an incident, a doubt adds nothing.
-    let doubt = || {
-        unrendered(ranked)
-            .or_else(|| open_warning(ranked))
-            .or_else(|| unsettled_object(ranked))
-            .or_else(|| unsettled_resource(ranked, unconfirmed))
-    };
-    let doubt = || doubt().or_else(|| vanished(ranked)).or_else(|| just_restarted(cluster));
-    if let Some(doubt) = (!ranked.has_incidents).then(doubt).flatten() {
+    if !ranked.has_incidents
+        && let Some(doubt) = unsettled(ranked, unconfirmed)
+    {
         return (Some(Limit::Unsettled), Some(doubt));
     }
     let is_checked = manifests(cluster).any(|it| !it.is_partial);
@@ -66,7 +64,23 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
         return (Some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None);
     }
     let n = unconfirmed.len();
-    (None, (n > 0).then(|| Doubt::Own(say!(no_fault_but, n))))
+    (None, if n > 0 { Some(Doubt::Own(say!(no_fault_but, n))) } else { repair(ranked) })
+}
+
+fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
+    open_warning(ranked)
+        .or_else(|| unsettled_object(ranked))
+        .or_else(|| unsettled_resource(ranked, unconfirmed))
+        .or_else(|| vanished(ranked))
+        .or_else(|| just_restarted(ranked.input))
+}
+
+/// The all-clear after a repair, which says what was wrong.
+fn repair(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let repaired = ranked.input.provenance.past_faults.iter().filter(|fault| fault.successor.is_some() && !ranked.has_incidents);
+    let lines: BTreeSet<_> = repaired.map(|fault| fault.was.span).collect();
+    let note = ranked.candidates.iter().find(|note| note.evidence.iter().any(|line| lines.contains(&line.span)))?;
+    Some(Doubt::Own(say!(repaired, what = note.title.clone())))
 }
 
 /// The note about a failing workload or node that is gone, and not repaired.

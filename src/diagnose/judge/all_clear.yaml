@@ -12,7 +12,9 @@ en:
   resource_unknown: The status of {object} does not show whether it is healthy
   no_fault_but: No fault found, but {n} custom ‹resource is|resources are› not known to be healthy
   just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
+  repaired: 'No fault found any more: {what}'
 zh:
+  repaired: '现在没有发现故障：{what}'
   just_restarted: '{object} 已重启 {count} 次，本次运行时间还不足以认定已恢复'
   too_large_checked: '{object} 过大，无法完整检查'
   why: '{n} 个无法确认状态正常的对象：{kinds}。'

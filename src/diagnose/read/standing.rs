@@ -90,8 +90,8 @@ pub(crate) const fn is_old(ago_secs: i64) -> bool {
 pub(super) struct Timeline<'a> {
     cluster: &'a Cluster,
     events: BTreeMap<Option<&'a ObjectRef>, Vec<&'a Event>>,
-    /// The messages of the events in each output that the user chose.
-    printed: BTreeSet<(Span, &'a str)>,
+    /// The events in the outputs that the user chose, by output, object and message.
+    printed: BTreeMap<(Span, Option<&'a ObjectRef>, &'a str), &'a Event>,
     /// The age of the newest event.
     newest_secs: Option<i64>,
     shows_state: bool,
@@ -116,7 +116,8 @@ impl<'a> Timeline<'a> {
                 .events
                 .iter()
                 .filter_map(|event| {
-                    Some((cluster.provenance.origin(event.span).filter(|origin| !origin.collected)?.start, event.message.as_str()))
+                    let output = cluster.provenance.origin(event.span).filter(|origin| !origin.collected)?;
+                    Some(((output.start, event.object.as_ref(), event.message.as_str()), event))
                 })
                 .collect(),
             newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min(),
@@ -162,6 +163,7 @@ impl<'a> Timeline<'a> {
             }
             (Record::Other, Some(_)) => Standing::Current,
             (Record::Other, None) if self.asks_for_deleted_pod(statement) => Standing::Resolved(Resolution::Gone),
+            (Record::Other, None) if logs::is_installed_after(self.cluster, statement.span) => Standing::Resolved(Resolution::Succeeded),
             // A collector tries many commands, and some fail on every cluster.
             (Record::Other, None) if self.is_beside_state(statement.span) && chain.is_none_or(is_minor) => {
                 Standing::Resolved(Resolution::Isolated)

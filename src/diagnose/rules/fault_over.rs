@@ -6,7 +6,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_fault_over as texts;
 use crate::model::health::Health;
 use crate::model::identity::whole_of;
-use crate::model::provenance::PastFault;
+use crate::model::provenance::{LOGGED_ERRORS, PastFault};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "the same command twice", depth: Depth::State, check, ..Rule::DEFAULT };
@@ -22,7 +22,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let faults = input.provenance.past_faults.iter().filter(|fault| {
         !input.provenance.is_collected(fault.proof) && !matches!(fault.object.kind, Kind::ReplicaSet | Kind::EndpointSlice)
     });
-    let (of_pods, others): (Vec<_>, Vec<_>) = faults.partition(|fault| fault.object.kind == Kind::Pod);
+    let (of_pods, others): (Vec<_>, Vec<_>) = faults.partition(|fault| fault.object.kind == Kind::Pod && fault.was.value != LOGGED_ERRORS);
     of_pods.into_iter().chain(others).filter(|fault| covered.insert(whole_of(input, &fault.object))).map(note).collect()
 }
 
@@ -32,6 +32,7 @@ fn note(fault: &PastFault) -> Candidate {
     let state = if fault.was.value.is_empty() { say!(not_ready) } else { Wording::value(&fault.was.value) };
     let draft = match &fault.successor {
         None => Candidate::info(say!(title_gone, what, state)).why(say!(why_gone)).fix(say!(fix_gone)),
+        Some(_) if fault.was.value == LOGGED_ERRORS => Candidate::info(say!(title_quiet, what)).why(say!(why)).fix(say!(fix)),
         Some(successor) if *successor == fault.object => Candidate::info(say!(title_healthy, what, state)).why(say!(why)).fix(say!(fix)),
         Some(_) => Candidate::info(say!(title_replaced, what, state)).why(say!(why)).fix(say!(fix)),
     };

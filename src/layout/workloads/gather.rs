@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
-use crate::base::order::SharedSort;
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
-use crate::layout::workloads::owner::{Place, Set, find_workload, of_object, owner_set};
+use crate::layout::workloads::owner::{Place, of_object, place_of};
 use crate::model::cluster::Other;
+use crate::model::identity::are_siblings;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
@@ -59,19 +59,15 @@ pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'
     let cluster = &report.cluster;
     let by_namespace = |id: &ObjectRef| id.namespace.as_deref().unwrap_or_default().cmp(namespace);
     let mut drafts = Drafts::new();
-    let pods: Vec<(Option<&str>, Set<'_>, &Pod)> =
-        cluster.pods.part(&by_namespace).map(|(id, pod)| (id.namespace.as_deref(), owner_set(pod), pod)).collect();
-    // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
-    let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
-    runs.order_by_key(|run| run.first().map(|it| (it.0, it.1)));
-    for same in runs {
-        let Some((namespace, set, _)) = same.first() else { continue };
-        let place = find_workload(report, *namespace, *set);
+    let pods: Vec<&Pod> = cluster.pods.part(&by_namespace).map(|(_, pod)| pod).collect();
+    for same in pods.chunk_by(|one, other| are_siblings(one, other)) {
+        let Some(first) = same.first() else { continue };
+        let (namespace, place) = (first.id.namespace.as_deref(), place_of(report, first));
         let between = place.between.clone();
-        let draft = slot(report, &mut drafts, *namespace, place);
-        let of_set = same.iter().map(|(_, _, pod)| *pod);
+        let draft = slot(report, &mut drafts, namespace, place);
+        let of_set = same.iter().copied();
         match between {
-            Some(key) => between_slot(report, draft, *namespace, key).pods.extend(of_set),
+            Some(key) => between_slot(report, draft, namespace, key).pods.extend(of_set),
             None => draft.direct.extend(of_set),
         }
     }

@@ -120,7 +120,8 @@ fn may_be_apart(one: &Part, other: &Part) -> bool {
     if !one.context.command_seen || !other.context.command_seen {
         return false;
     }
-    let hosts_differ = one.context.typed.target_host().zip(other.context.typed.target_host()).is_some_and(|(own, its)| own != its);
+    let hosts_differ = one.context.typed.target_host().zip(other.context.typed.target_host()).is_some_and(|(own, its)| own != its)
+        || one.context.typed.remote != other.context.typed.remote;
     let is_same_question =
         own.verb == "get" && (&own.verb, &own.resources, own.all_namespaces) == (&its.verb, &its.resources, its.all_namespaces);
     let namespaces_differ = one.context.namespace().unwrap_or("default") != other.context.namespace().unwrap_or("default");

@@ -12,7 +12,6 @@ use crate::model::application;
 use crate::model::build::Builder;
 use crate::model::build::chronology::Chronology;
 use crate::model::build::hide::hide;
-use crate::model::build::namespace::{Namespaces, fill_namespace};
 use crate::model::build::observed::{Observation, Observed, sorted};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
@@ -20,7 +19,7 @@ use crate::model::build::partition::partition;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
 use crate::model::build::uids::events_of_predecessors;
-use crate::model::build::{by_events, by_path, current, nameless, nameless_node, platform, scope, subject, topology};
+use crate::model::build::{by_events, current, platform, scope, subject, topology};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::object_ref::ObjectRef;
@@ -46,12 +45,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }));
     forget(&mut seen, &mut parts, &duplicates);
     scope::discount_failed_lists(&mut seen, &parts);
-    nameless_node::name(&mut seen);
-    by_path::name(&mut seen, &parts);
-    // A table that gets its namespace from a description can pass it on to another table of the same pods.
-    if infer_namespaces(&mut seen) {
-        infer_namespaces(&mut seen);
-    }
+    subject::from_names(&mut seen, &parts);
     let names = partition(&mut parts);
     let mut of_clusters: Vec<Vec<Observed>> = names.iter().map(|_| Vec::new()).collect();
     for it in seen {
@@ -120,30 +114,6 @@ fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &BTreeSet<u32>) 
     }
 }
 
-/// Fills in the namespaces of objects from tables that do not print them. Returns whether it found any.
-fn infer_namespaces(seen: &mut [Observed]) -> bool {
-    let mut known = Namespaces::default();
-    for (part, id) in seen.iter().filter_map(|it| Some((it.part, it.what.id()?))) {
-        known.add_object(part, id);
-    }
-    for id in seen.iter().filter_map(|it| it.what.object()) {
-        known.add_namespaced(id);
-    }
-    // `kubectl logs web-1 -n shop` reveals the namespace of a table that was pasted without its command.
-    for it in seen.iter() {
-        if let Observation::Log(log) = &it.what
-            && let (Some(namespace), Some(name)) = (&log.namespace, &log.name)
-        {
-            known.add_namespaced(&ObjectRef::pod(Some(namespace), name.as_str()));
-        }
-    }
-    let of_parts = known.resolve();
-    for it in seen {
-        fill_namespace(it, &of_parts);
-    }
-    !of_parts.is_empty()
-}
-
 /// The cluster after `kubectl apply` of the overruled manifests. Its endpoints and messages are not known yet.
 fn intended(live: &Cluster, specs: &mut Specs) -> Option<(Cluster, BTreeSet<ObjectRef>)> {
     let mut declared = Some(std::mem::take(&mut specs.intended)).filter(|manifests| !manifests.is_empty())?;
@@ -191,8 +161,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: u
     newest.extend(cluster.pods.values().filter(|pod| has_random_end(&pod.id.name)).filter_map(by_age).min_by_key(|time| time.value));
     newest.order();
     cluster.now = newest.into_iter().max_by_key(|it| it.value);
-    nameless::name(cluster);
-    subject::of_logs(cluster, parts);
+    subject::from_states(cluster, parts);
     complete(cluster);
 }
 

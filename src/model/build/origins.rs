@@ -1,5 +1,6 @@
 //! Parts of the text → their origins.
 
+use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::SharedSort;
@@ -41,10 +42,14 @@ pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
 fn bundles(parts: &Parts) -> BTreeSet<&str> {
     let paths: BTreeSet<&str> = parts.all.iter().map(|part| &*part.context.path).collect();
     let mut nested: BTreeMap<&str, usize> = BTreeMap::new();
-    for root in paths.into_iter().filter(|path| is_nested(path)).filter_map(root) {
+    for root in paths.iter().copied().filter(|path| is_nested(path)).filter_map(root) {
         *nested.entry(root).or_default() += 1;
     }
-    nested.into_iter().filter(|(_, files)| *files >= MIN_NESTED_FILES).map(|(root, _)| root).collect()
+    let large = nested.into_iter().filter(|(_, files)| *files >= MIN_NESTED_FILES).map(|(root, _)| root);
+    // A collector that visits the nodes makes a folder for each, however few files it gets.
+    let nodes: BTreeSet<&str> = parts.all.iter().flat_map(|part| part.nodes.first()).map(String::as_str).collect();
+    let is_of_node = |path: &&str| path.split('/').skip(1).any(|name| nodes.contains(name) || name.parse::<IpAddr>().is_ok());
+    large.chain(paths.into_iter().filter(is_of_node).filter_map(root)).collect()
 }
 
 /// The innermost archive around a file, else the folder that the user gave; `None` for a file that was given alone.

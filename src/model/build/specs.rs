@@ -9,6 +9,7 @@ mod row;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub(super) use self::described::selector as printed_selector;
 pub(super) use self::object::status;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
@@ -109,12 +110,13 @@ impl Specs {
 
     fn add(&mut self, mut spec: Spec) {
         spec.expanded = expanded::variables(&spec);
-        for variable in spec.containers().into_iter().flat_map(|container| container.select("env.*")) {
-            if let Some((name, value)) = variable.text_at("name").zip(variable.text_at("value"))
-                && is_named_secret(name, value)
-            {
-                self.secret_values.insert(value.to_owned());
-            }
+        for container in spec.containers() {
+            let variables =
+                container.select("env.*").into_iter().filter_map(|variable| variable.text_at("name").zip(variable.text_at("value")));
+            let words = ["command.*", "args.*"].into_iter().flat_map(|path| container.select(path));
+            let options = words.filter_map(|word| word.text()?.strip_prefix("--")?.split_once('='));
+            let secrets = variables.chain(options).filter(|(name, value)| is_named_secret(name, value));
+            self.secret_values.extend(secrets.map(|(_, value)| value.to_owned()));
         }
         mask::mask(&mut spec);
         self.uncharged_bytes += footprint::of_spec(&spec);

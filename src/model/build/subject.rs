@@ -1,101 +1,54 @@
-//! The pod of a log that names none: by the workload or the selector in its command, else a guess. A bundle gets no guess.
+//! What each output is about, if it does not say so itself.
+//!
+//! Names and paths come first, because sightings are merged by their object. A selector or a guess needs the merged states.
 
-use std::collections::BTreeMap;
+mod by_path;
+mod nameless;
+mod nameless_node;
+mod of_logs;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::model::build::nameless::{Stage, fitting};
-use crate::model::build::part::{Part, Parts};
-use crate::model::cluster::{Cluster, Other};
-use crate::model::graph::Address;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::POD;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::services::selector;
-use crate::model::query::workload::group_name;
+pub(super) use self::nameless::without_name;
+pub(super) use self::nameless_node::describes_nameless_node;
+use crate::model::build::namespace::{Namespaces, fill_namespace};
+use crate::model::build::observed::{Observation, Observed};
+use crate::model::build::part::Parts;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
 
-pub(super) fn of_logs(cluster: &mut Cluster, parts: &Parts) {
-    let is_open = |name: Option<&str>| name.is_none_or(|name| name.contains(['/', '$']));
-    let index_of =
-        |line: Span| parts.all.partition_point(|part| (part.first.source, part.first.line) <= (line.source, line.line)).saturating_sub(1);
-    let mut by_command = BTreeMap::new();
-    let mut owners = Vec::new();
-    for (at, log) in cluster.logs.iter().enumerate().filter(|(_, log)| is_open(log.name.as_deref())) {
-        let index = index_of(log.span);
-        let Some((part, earlier)) = parts.all.get(..=index).and_then(<[Part]>::split_last) else { continue };
-        if let Some(pod) = *by_command.entry(index).or_insert_with(|| selected_pod(cluster, part)) {
-            owners.push((at, pod.id.clone(), false));
-        } else if !cluster.provenance.is_collected(log.span) && log.name.as_deref().is_none_or(|name| name.contains('$')) {
-            owners.extend(guess(cluster, log, earlier).map(|pod| (at, pod.id.clone(), true)));
-        }
-    }
-    for (at, id, is_guess) in owners {
-        let Some(log) = cluster.logs.get_mut(at) else { continue };
-        if is_guess {
-            cluster.provenance.guessed.extend([log.span, log.last_span]);
-        }
-        (log.name, log.namespace) = (Some(id.name), id.namespace);
+pub(super) fn from_names(seen: &mut Vec<Observed>, parts: &Parts) {
+    nameless_node::name(seen);
+    by_path::name(seen, parts);
+    // A table that gets its namespace from a description can pass it on to another table of the same pods.
+    if infer_namespaces(seen) {
+        infer_namespaces(seen);
     }
 }
 
-/// The pod of `logs deploy/NAME` or `logs -l KEY=VALUE`. kubectl prefers a ready pod, so replicas in different states leave it open.
-fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
-    let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
-    let workload = part.logged_pod().and_then(|target| target.split_once('/')).map(|(_, name)| name);
-    let mut words = context
-        .typed
-        .text
-        .split([' ', '=', '\'', '"'])
-        .filter(|word| !word.is_empty())
-        .skip_while(|word| !matches!(*word, "-l" | "--selector"));
-    let label = words.nth(1).zip(words.next());
-    let name = workload.or(label.map(|(_, value)| value))?;
-    let is_selected = |pod: &&Pod| match label.filter(|_| !pod.labels.is_empty()) {
-        Some((key, value)) => pod.labels.get(key).is_some_and(|own| own == value),
-        None => group_name(pod) == name,
-    };
-    let is_near = |pod: &&Pod| context.namespace().zip(pod.id.namespace.as_deref()).is_none_or(|(wanted, own)| wanted == own);
-    let mut pods = cluster.pods.values().filter(is_near).filter(is_selected);
-    let first = pods.next()?;
-    pods.all(|pod| pod.id.namespace == first.id.namespace && group_name(pod) == group_name(first) && pod.is_well() == first.is_well())
-        .then_some(first)
+pub(super) fn from_states(cluster: &mut Cluster, parts: &Parts) {
+    nameless::name(cluster);
+    of_logs::name(cluster, parts);
 }
 
-/// The only failing workload that fits, else the failing pod that the command before the log has examined.
-fn guess<'a>(cluster: &'a Cluster, log: &LogFact, earlier: &[Part]) -> Option<&'a Pod> {
-    let examined = || {
-        let context = &earlier.last().filter(|part| part.first.source == log.span.source && log.program.is_none())?.context;
-        let [name] = context.asked.names.as_slice() else { return None };
-        cluster.pods.values().find(|pod| {
-            pod.id.name == *name && pod.is_well() == Some(false) && pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)
-        })
-    };
-    let pod = match fitting(cluster, Stage::Running, log.program.as_deref()) {
-        Some(id) => cluster.pods.get(&id).filter(|_| id.name != POD)?,
-        None => examined()?,
-    };
-    (!is_called(cluster, pod, &log.message) && can_have_logged(cluster, pod, log)).then_some(pod)
-}
-
-/// The line after a command is that command's answer, and a container that was never created has no log.
-fn can_have_logged(cluster: &Cluster, pod: &Pod, log: &LogFact) -> bool {
-    let origin = cluster.provenance.origin(log.span).filter(|origin| !origin.command.is_empty() && !origin.command.contains("log"));
-    let is_answer = origin.is_some_and(|origin| origin.command_line + 1 == log.span.line && !origin.command.contains(&pod.id.name));
-    // The kubelet's reason for that state is pasted without a time.
-    let is_never_created = pod_reason(pod).starts_with("CreateContainer") && log.last.is_some();
-    !is_answer && !is_never_created
-}
-
-/// Whether a message is about a call to a pod, or to a Service in front of it. Then another program wrote it.
-fn is_called(cluster: &Cluster, pod: &Pod, message: &str) -> bool {
-    let is_in_front = |service: &&Other| match selector(service).filter(|_| !pod.labels.is_empty()) {
-        Some((pairs, _)) => !pairs.is_empty() && pairs.iter().all(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value)),
-        None => pod.id.name.starts_with(&service.id.name),
-    };
-    Address::all_in_message(message).filter(|it| it.port.is_some()).any(|address| {
-        let has_address = |it: &&Other| it.text_at("spec.clusterIP") == address.host || address.host.split('.').next() == Some(&it.id.name);
-        let mut services = cluster.others.values().filter(|it| it.id.kind == Kind::Service && it.id.namespace == pod.id.namespace);
-        pod.ip.as_ref().is_some_and(|ip| ip.value == address.host) || services.any(|it| has_address(&it) && is_in_front(&it))
-    })
+/// Fills in the namespaces of objects from tables that do not print them. Returns whether it found any.
+fn infer_namespaces(seen: &mut [Observed]) -> bool {
+    let mut known = Namespaces::default();
+    for (part, id) in seen.iter().filter_map(|it| Some((it.part, it.what.id()?))) {
+        known.add_object(part, id);
+    }
+    for id in seen.iter().filter_map(|it| it.what.object()) {
+        known.add_namespaced(id);
+    }
+    // `kubectl logs web-1 -n shop` reveals the namespace of a table that was pasted without its command.
+    for it in seen.iter() {
+        if let Observation::Log(log) = &it.what
+            && let (Some(namespace), Some(name)) = (&log.namespace, &log.name)
+        {
+            known.add_namespaced(&ObjectRef::pod(Some(namespace), name.as_str()));
+        }
+    }
+    let of_parts = known.resolve();
+    for it in seen {
+        fill_namespace(it, &of_parts);
+    }
+    !of_parts.is_empty()
 }

@@ -4,16 +4,20 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::span::{Seen, Span};
 use crate::model::build::chronology::Chronology;
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::provenance::PastFault;
+use crate::model::provenance::{LOGGED_ERRORS, PastFault};
 use crate::model::query::workload::replica_set;
 use crate::model::scope::{Listing, Reach};
 use crate::model::spec::Form;
+
+/// A fault and its repair are pasted within this time.
+const MAX_REPAIR_SECS: i64 = 86_400;
 
 #[derive(Default)]
 pub(super) struct Superseded {
@@ -77,6 +81,12 @@ impl Superseded {
             if !list.command_seen && !(is_replaced && new_pod.is_some()) {
                 continue;
             }
+            // The same command would have shown so old a pod before, had it asked the same cluster.
+            let is_rerun =
+                chronology.parts.get(part).zip(chronology.parts.get(last.part)).is_some_and(|(new, old)| new.has_command_of(old));
+            if is_rerun && !overlapping.contains(&part) && new_pod.is_some_and(|pod| pod.printed_age_secs() > Some(MAX_REPAIR_SECS)) {
+                continue;
+            }
             found.objects.insert(id.clone());
             if let Some(was) = last.what.fault().filter(|_| is_replaced || successors.is_empty()) {
                 let successor = new_pod.or(successors.first());
@@ -84,13 +94,13 @@ impl Superseded {
                 found.faults.push(PastFault { object: id.clone(), was, proof, successor: successor.map(|pod| pod.id.clone()) });
             }
         }
-        found.find_outputs(chronology, &ready);
+        found.find_outputs(seen, chronology, &ready);
         found
     }
 
     /// The logs of deleted pods, and the earlier runs of a log or a health check.
     /// A failing pod's earlier log may hold the only reason, so it stays.
-    fn find_outputs(&mut self, chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
+    fn find_outputs(&mut self, seen: &[Observed], chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
         let mut newest_runs = BTreeMap::new();
         let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.context.command_seen);
         for (number, Part { context, .. }) in outputs() {
@@ -99,11 +109,18 @@ impl Superseded {
                 *newest = (number, context);
             }
         }
+        let errors = LazyCell::new(|| error_by_part(seen));
         for (number, part @ Part { context, .. }) in outputs() {
-            let was_run_again =
-                newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).is_some_and(|(newest, run)| {
-                    chronology.is_newer(*newest, number) && (run.typed.line != context.typed.line || run.path != context.path)
-                });
+            let rerun = newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).filter(|(newest, run)| {
+                chronology.is_newer(*newest, number) && (run.typed.line != context.typed.line || run.path != context.path)
+            });
+            let was_run_again = rerun.is_some();
+            if let Some((pod, (newest, _))) = part.logged_pod().filter(|pod| ready.contains(pod)).zip(rerun)
+                && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(newest), chronology.parts.get(*newest))
+            {
+                let (object, was) = (ObjectRef::pod(context.namespace(), pod), Seen::new(LOGGED_ERRORS.to_owned(), *error));
+                self.faults.push(PastFault { successor: Some(object.clone()), object, was, proof: newer.first });
+            }
             let is_superseded = match part.logged_pod() {
                 Some(pod) => was_run_again && ready.contains(pod) || self.objects.contains(&ObjectRef::pod(context.namespace(), pod)),
                 None => was_run_again && context.typed.text.contains("--raw"),
@@ -128,6 +145,14 @@ impl Superseded {
             what => what.object().is_some_and(|id| self.objects.contains(id)),
         }
     }
+}
+
+fn error_by_part(seen: &[Observed]) -> BTreeMap<u32, Span> {
+    let error = |observed: &Observed| match &observed.what {
+        Observation::Log(log) if log.is_error() => Some((observed.part, log.last_span)),
+        _ => None,
+    };
+    seen.iter().filter_map(error).collect()
 }
 
 fn newest_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Lists<'a> {

@@ -34,6 +34,22 @@ fn the_newer_output_decides_in_every_pair_of_forms() {
 }
 
 #[test]
+fn recovery_of_any_kind_is_stated_with_its_proof() {
+    let Cases { preamble, cases } = Cases::read("tests/diagnosis/laws/newest_wins.txt");
+    let mut unstated = Vec::new();
+    for case in cases {
+        for (bad, good) in outputs(&case, true).into_iter().zip(outputs(&case, false)) {
+            let diagnosis = diagnose(&[&format!("{preamble}{bad}{good}")]);
+            let has_proof = diagnosis.findings.iter().any(|note| note.rule == "fault-over" && note.evidence.iter().count() == 2);
+            if !has_proof || !diagnosis.headline().title.en.starts_with("No fault found any more") {
+                unstated.push(format!("{}: {}", good.lines().next().unwrap(), diagnosis.headline().title.en));
+            }
+        }
+    }
+    assert!(unstated.is_empty(), "\n{}", unstated.join("\n"));
+}
+
+#[test]
 fn a_fault_stands_where_the_order_is_unknown() {
     for case in Cases::read("tests/diagnosis/laws/newest_wins.txt").cases {
         let [good, bad] = [false, true].map(|is_broken| outputs(&case, is_broken).remove(0));

@@ -3,9 +3,10 @@
 //! State refutes only the claim that it contradicts: endpoints refute "no endpoints", and never a failing call.
 
 use crate::base::kind::Kind;
+use crate::base::strings::contains_word;
 use crate::catalogue::chain::Chain;
 use crate::diagnose::read::Record;
-use crate::diagnose::read::standing::Resolution;
+use crate::diagnose::read::standing::{Resolution, object_of_log};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
@@ -24,6 +25,7 @@ pub(super) fn refutation(cluster: &Cluster, record: Record<'_>, chain: Option<&C
             Some(Resolution::Gone)
         }
         Record::Event(event) if is_refuted(cluster, event) == Some(true) => Some(Resolution::Healthy),
+        Record::Log(fact) if got_sandbox_since(cluster, fact) == Some(true) => Some(Resolution::Succeeded),
         Record::Log(fact) if is_stray(cluster, fact, chain) => Some(Resolution::Unchosen),
         _ => None,
     }
@@ -55,4 +57,11 @@ fn is_refuted(cluster: &Cluster, event: &Event) -> Option<bool> {
 fn is_stray(cluster: &Cluster, fact: &LogFact, chain: Option<&Chain>) -> bool {
     let is_unsigned = fact.name.is_none() && fact.program.is_none() && chain.is_some_and(Chain::is_vague);
     is_unsigned && cluster.scope.listings.len() >= MIN_COLLECTED_LISTS
+}
+
+/// Whether a container has started since its pod failed to get a sandbox.
+fn got_sandbox_since(cluster: &Cluster, fact: &LogFact) -> Option<bool> {
+    let failed = fact.last.filter(|_| contains_word(&fact.message, "sandbox"))?;
+    let pod = cluster.pods.get(&object_of_log(cluster, fact)?)?;
+    Some(pod.containers.iter().filter_map(|container| container.started.as_ref()).any(|started| started.value > failed))
 }

@@ -95,15 +95,16 @@ impl Timeline<'_> {
         }
     }
 
-    /// Printed ages count from their own output. Of two outputs in a terminal, the second is later if it no longer has the event.
+    /// Printed ages count from their own output, so an event is compared with its copy in the other output.
+    /// Without a copy, only the second output can show a later event: a younger one, or any if it repeats the command.
     fn is_later(&self, other: &Event, event: &Event) -> bool {
         let command = |event: &Event| self.cluster.provenance.origin(event.span).filter(|origin| !origin.collected && event.last.is_none());
-        match command(other).zip(command(event)) {
-            Some((its, own)) if its.start != own.start && its.command == own.command && other.span.source == event.span.source => {
-                let is_printed_again = self.printed.contains(&(its.start, event.message.as_str()));
-                its.start > own.start && !is_printed_again || is_printed_again && is_later(other, event)
-            }
-            _ => is_later(other, event),
+        let outputs =
+            command(other).zip(command(event)).filter(|(its, own)| its.start != own.start && other.span.source == event.span.source);
+        let Some((its, own)) = outputs else { return is_later(other, event) };
+        match self.printed.get(&(its.start, event.object.as_ref(), event.message.as_str())) {
+            Some(copy) => is_later(other, copy) && (its.start > own.start || event.age_secs >= copy.age_secs),
+            None => its.start > own.start && (its.command == own.command || is_later(other, event)),
         }
     }
 

@@ -182,7 +182,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
     let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
     let is_logged_later = |signal: &str| cluster.logs_meaning(signal).any(|it| follows(it) && is_same_host(it));
-    if SUCCESS_SIGNALS.iter().any(|signal| is_logged_later(signal)) {
+    if SUCCESS_SIGNALS.iter().any(|signal| is_logged_later(signal)) || is_installed_after(cluster, fact.last_span) {
         return Some(Resolution::Succeeded);
     }
     // A pod on the host network starts without a network plugin, so a node that is not ready outweighs such a line.
@@ -221,6 +221,12 @@ fn follows_stop_signal(cluster: &Cluster, fact: &LogFact) -> bool {
 pub(crate) fn starts_after(cluster: &Cluster, host: Option<&str>, line: Span) -> bool {
     let is_later = |it: &LogFact| it.last_span.source == line.source && it.last_span.start > line.start && it.name.as_deref() == host;
     cluster.logs_meaning("node-service-up").any(is_later)
+}
+
+/// Whether an installer reports its success further down in the same output.
+pub(super) fn is_installed_after(cluster: &Cluster, line: Span) -> bool {
+    let command = |line: Span| cluster.provenance.origin(line).map(|origin| (line.source, origin.command_line));
+    cluster.logs_meaning("installer-done").any(|done| done.last_span > line && command(done.last_span) == command(line))
 }
 
 fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {

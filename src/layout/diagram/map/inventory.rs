@@ -315,7 +315,7 @@ impl Inventory {
 fn workload_of(report: &Ranked<'_>, id: &ObjectRef) -> Option<ObjectRef> {
     let namespace = id.namespace.as_deref();
     let place = match id.kind {
-        Kind::Pod => owner::find_workload(report, namespace, owner::owner_set(report.cluster.pods.get(id)?)),
+        Kind::Pod => owner::place_of(report, report.cluster.pods.get(id)?),
         Kind::ReplicaSet | Kind::Job => owner::of_object(report, namespace, &id.kind, &id.name, Drawn::Seen),
         Kind::Service | Kind::Deployment | Kind::StatefulSet => return report.cluster.server_of(id).cloned(),
         _ => return None,

@@ -13,7 +13,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
-pub(super) use self::labels::{pairs, selector};
+pub(in crate::model::build) use self::labels::{pairs, selector};
 use self::nodes::{copied, group, known, list, map, text};
 use crate::base::kind::Kind;
 use crate::model::spec::Node;

@@ -9,7 +9,7 @@ use crate::parse::outline::find;
 use crate::parse::record::Described;
 
 /// Whether a fragment of a description is about a node without naming it.
-pub(super) fn describes_nameless_node(it: &Described) -> bool {
+pub(in crate::model::build) fn describes_nameless_node(it: &Described) -> bool {
     it.resource == "nodes" && it.name.is_empty() && find(&it.fields, "Conditions").is_some()
 }
 

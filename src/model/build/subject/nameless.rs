@@ -16,7 +16,7 @@ use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
 
 /// Completes a fragment of a pod's description and gives it the placeholder's name; `None` if nothing has to be done.
-pub(super) fn without_name(it: &Described) -> Option<Described> {
+pub(in crate::model::build) fn without_name(it: &Described) -> Option<Described> {
     let named = is_name(&it.name);
     let sections = |containers: &Field| containers.children.iter().any(|it| it.child("State").or(it.child("Last State")).is_some());
     let failed = ["Status", "Reason"].iter().all(|key| find(&it.fields, key).is_some());

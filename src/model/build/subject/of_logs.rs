@@ -1,0 +1,107 @@
+//! The pod of a log that names none: by the workload or the selector in its command, else a guess. A bundle gets no guess.
+
+use std::collections::BTreeMap;
+
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::model::build::part::{Part, Parts};
+use crate::model::build::specs::printed_selector;
+use crate::model::build::subject::nameless::{Stage, fitting};
+use crate::model::cluster::{Cluster, Other};
+use crate::model::graph::Address;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::POD;
+use crate::model::pod::Pod;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::services::selector;
+use crate::model::query::workload::group_name;
+use crate::model::spec::Selector;
+
+pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
+    let is_open = |name: Option<&str>| name.is_none_or(|name| name.contains(['/', '$']));
+    let index_of =
+        |line: Span| parts.all.partition_point(|part| (part.first.source, part.first.line) <= (line.source, line.line)).saturating_sub(1);
+    let mut by_command = BTreeMap::new();
+    let mut owners = Vec::new();
+    for (at, log) in cluster.logs.iter().enumerate().filter(|(_, log)| is_open(log.name.as_deref())) {
+        let index = index_of(log.span);
+        let Some((part, earlier)) = parts.all.get(..=index).and_then(<[Part]>::split_last) else { continue };
+        if let Some(pod) = *by_command.entry(index).or_insert_with(|| selected_pod(cluster, part)) {
+            owners.push((at, pod.id.clone(), false));
+        } else if !cluster.provenance.is_collected(log.span) && log.name.as_deref().is_none_or(|name| name.contains('$')) {
+            owners.extend(guess(cluster, log, earlier).map(|pod| (at, pod.id.clone(), true)));
+        }
+    }
+    for (at, id, is_guess) in owners {
+        let Some(log) = cluster.logs.get_mut(at) else { continue };
+        if is_guess {
+            cluster.provenance.guessed.extend([log.span, log.last_span]);
+        }
+        (log.name, log.namespace) = (Some(id.name), id.namespace);
+    }
+}
+
+/// The pod of `logs deploy/NAME` or `logs -l KEY=VALUE`. kubectl prefers a ready pod, so replicas in different states leave it open.
+fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
+    let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
+    let workload = part.logged_pod().and_then(|target| target.split_once('/')).map(|(_, name)| name);
+    let labels = selector_in(&context.typed.text).and_then(|typed| printed_selector("selector", typed, part.first));
+    let is_selected = |pod: &&Pod| match &labels {
+        None => workload == Some(group_name(pod)),
+        // A table shows no labels, but one of them is usually the workload's name.
+        Some(labels) if pod.labels.is_empty() => labels.select("matchLabels.*").iter().any(|label| label.text() == Some(group_name(pod))),
+        Some(labels) => Selector::new(labels).matches(&|key| pod.labels.get(key).map(String::as_str)),
+    };
+    let is_near = |pod: &&Pod| context.namespace().zip(pod.id.namespace.as_deref()).is_none_or(|(wanted, own)| wanted == own);
+    let mut pods = cluster.pods.values().filter(is_near).filter(is_selected);
+    let first = pods.next()?;
+    pods.all(|pod| pod.id.namespace == first.id.namespace && group_name(pod) == group_name(first) && pod.is_well() == first.is_well())
+        .then_some(first)
+}
+
+fn selector_in(command: &str) -> Option<&str> {
+    let (_, rest) = command.split_once(" --selector").or_else(|| command.split_once(" -l"))?;
+    let value = rest.trim_start_matches([' ', '=']);
+    match value.strip_prefix(['"', '\'']) {
+        Some(quoted) => quoted.split(['"', '\'']).next(),
+        None => value.split(' ').next(),
+    }
+}
+
+/// The only failing workload that fits, else the failing pod that the command before the log has examined.
+fn guess<'a>(cluster: &'a Cluster, log: &LogFact, earlier: &[Part]) -> Option<&'a Pod> {
+    let examined = || {
+        let context = &earlier.last().filter(|part| part.first.source == log.span.source && log.program.is_none())?.context;
+        let [name] = context.asked.names.as_slice() else { return None };
+        cluster.pods.values().find(|pod| {
+            pod.id.name == *name && pod.is_well() == Some(false) && pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)
+        })
+    };
+    let pod = match fitting(cluster, Stage::Running, log.program.as_deref()) {
+        Some(id) => cluster.pods.get(&id).filter(|_| id.name != POD)?,
+        None => examined()?,
+    };
+    (!is_called(cluster, pod, &log.message) && can_have_logged(cluster, pod, log)).then_some(pod)
+}
+
+/// The line after a command is that command's answer, and a container that was never created has no log.
+fn can_have_logged(cluster: &Cluster, pod: &Pod, log: &LogFact) -> bool {
+    let origin = cluster.provenance.origin(log.span).filter(|origin| !origin.command.is_empty() && !origin.command.contains("log"));
+    let is_answer = origin.is_some_and(|origin| origin.command_line + 1 == log.span.line && !origin.command.contains(&pod.id.name));
+    // The kubelet's reason for that state is pasted without a time.
+    let is_never_created = pod_reason(pod).starts_with("CreateContainer") && log.last.is_some();
+    !is_answer && !is_never_created
+}
+
+/// Whether a message is about a call to a pod, or to a Service in front of it. Then another program wrote it.
+fn is_called(cluster: &Cluster, pod: &Pod, message: &str) -> bool {
+    let is_in_front = |service: &&Other| match selector(service).filter(|_| !pod.labels.is_empty()) {
+        Some((pairs, _)) => !pairs.is_empty() && pairs.iter().all(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value)),
+        None => pod.id.name.starts_with(&service.id.name),
+    };
+    Address::all_in_message(message).filter(|it| it.port.is_some()).any(|address| {
+        let has_address = |it: &&Other| it.text_at("spec.clusterIP") == address.host || address.host.split('.').next() == Some(&it.id.name);
+        let mut services = cluster.others.values().filter(|it| it.id.kind == Kind::Service && it.id.namespace == pod.id.namespace);
+        pod.ip.as_ref().is_some_and(|ip| ip.value == address.host) || services.any(|it| has_address(&it) && is_in_front(&it))
+    })
+}
