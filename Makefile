@@ -117,7 +117,7 @@ fmt: lint-tools ## formats the code
 
 lint: native-lints page-lints ## clippy for the host and for the page
 
-.PHONY: all-tests all-checks idle-page quick-page native-tests quick-tests program-tests script-tests chromium-tests release-page-tests \
+.PHONY: all-tests all-checks idle-page quick-page native-tests quick-tests diagnosis-tests program-tests script-tests chromium-tests release-page-tests \
 	rust-format script-lints workflow-lints native-lints page-lints driver-lints cargo-checks public-paths installation page-module page-tools
 all-tests: test-tools
 	@$(MAKE) --jobs=2 native-tests idle-page
@@ -127,7 +127,7 @@ all-tests: test-tools
 all-checks: lint-tools
 	@scripts/tools.sh engines
 	@$(MAKE) test TESTED_PAGE=dist
-	@$(MAKE) --jobs=2 installation public-paths rust-format script-lints workflow-lints
+	@$(MAKE) --jobs=2 installation page-lints public-paths rust-format script-lints workflow-lints
 
 # The native tests often use only one core. The page is built with what they leave.
 idle-page:
@@ -144,6 +144,11 @@ native-tests:
 
 quick-tests:
 	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP)
+
+# A change of the diagnosis alone cannot break the readers or the geometry of a scene.
+diagnosis-tests:
+	@$(STEP) "tests: the diagnosis and what uses it" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP) \
+		$(addprefix --skip=,input:: diagnosis::forms:: diagrams::scene_ sharing::link_large:: page::)
 
 # These run the program that the Rust tests have built.
 program-tests:
@@ -174,15 +179,16 @@ workflow-lints:
 native-lints:
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
 
+# In a folder of its own, so that it need not wait for Cargo's lock.
 page-lints:
-	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
+	@$(STEP) "lints: page" cargo clippy --target-dir $(dir $(PROGRAMS))page-lints $(PAGE) --lib --bin page -- -D warnings
 
 driver-lints:
 	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
 
 # One after the other, because Cargo locks its folder.
 cargo-checks:
-	@$(IN_ORDER) native-lints page-lints driver-lints
+	@$(IN_ORDER) native-lints driver-lints
 	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
 
 public-paths:

@@ -1,6 +1,7 @@
 // Runs the checks for the paths that have changed, committed or not, since the checks last passed. The first run has all of them.
 // Usage: scripts/summary.sh node scripts/check.mjs [COMMIT | all]
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ALL_TARGETS, targetsFor } from './check/targets.mjs';
@@ -30,14 +31,26 @@ function everyStepPassed() {
   return !process.env.STEP_LOG || !/^FAILED /m.test(readFileSync(process.env.STEP_LOG, 'utf8'));
 }
 
+/** Resolves to the exit code. @param {string[]} targets @param {string[]} changed */
+async function make(targets, changed) {
+  if (targets.length === 0) return 0;
+  // Without any, every file's format is checked.
+  const sources = changed.includes('rustfmt.toml') ? [] : changed.filter((path) => path.endsWith('.rs') && existsSync(path));
+  const [code] = await once(spawn('make', targets, { stdio: 'inherit', env: { ...process.env, CHANGED: sources.join('\n') } }), 'exit');
+  return code ?? 1;
+}
+
 mkdirSync(folder, { recursive: true });
 git('add', '--all');
 const tree = git('write-tree');
 const since = process.argv[2] ?? lastPassed() ?? 'all';
-const targets = since === 'all' ? ALL_TARGETS : targetsFor(changedPaths(since, tree));
+const changed = since === 'all' ? [] : changedPaths(since, tree);
+const targets = since === 'all' ? ALL_TARGETS : targetsFor(changed);
 if (targets.length === 0) {
   console.log('No change needs a check. To run every step, use: make check SINCE=all');
 } else {
-  process.exitCode = spawnSync('make', targets, { stdio: 'inherit' }).status ?? 1;
+  // A lint uses one core, so those of the page run beside the other steps.
+  const lanes = [targets.filter((target) => target === 'page-lints'), targets.filter((target) => target !== 'page-lints')];
+  process.exitCode = Math.max(...(await Promise.all(lanes.map((lane) => make(lane, changed)))));
 }
 if (!process.exitCode && everyStepPassed()) writeFileSync(passedFile, tree);

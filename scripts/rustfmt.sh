@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Runs rustfmt on every Rust file of the checkout. `cargo fmt` would miss the modules that a macro declares.
-# usage: scripts/rustfmt.sh [--check]
+# usage: [CHANGED="a path on each line"] scripts/rustfmt.sh [--check]
 set -euo pipefail
 cd "$(dirname "$0")/.."
-listed=$(git ls-files --cached --others --exclude-standard '*.rs')
+listed=${CHANGED:-$(git ls-files --cached --others --exclude-standard '*.rs')}
 files=()
 while read -r file; do
   if [ -f "$file" ]; then files+=("$file"); fi # git also lists a deleted file until the deletion is staged

@@ -2,6 +2,7 @@
 
 const RUST = /\.rs$|(^|\/)Cargo\.(toml|lock)$|^(clippy|rustfmt)\.toml$|^\.cargo\//;
 const LIBRARY = /^src\/(?!bin\/porthole\/)|^build\.rs$|^Cargo\.|^clippy\.toml$|^\.cargo\//;
+const DIAGNOSIS = /^(src\/diagnose|tests\/rules|tests\/snapshots\/first_answers)\//;
 const USES_PROGRAM = /^lab\/|^tests\/clients\/|^src\/bin\/porthole\/mcp|^src\/export\/json/;
 
 /** In the order in which they run. @type {Record<string, RegExp[]>} */
@@ -24,5 +25,7 @@ export const ALL_TARGETS = Object.keys(TRIGGERS);
 /** @param {string[]} paths */
 export function targetsFor(paths) {
   if (paths.includes('Makefile')) return ALL_TARGETS;
-  return ALL_TARGETS.filter((target) => TRIGGERS[target].some((pattern) => paths.some((path) => pattern.test(path))));
+  const targets = ALL_TARGETS.filter((target) => TRIGGERS[target].some((pattern) => paths.some((path) => pattern.test(path))));
+  if (!paths.every((path) => DIAGNOSIS.test(path))) return targets;
+  return targets.map((target) => (target === 'quick-tests' ? 'diagnosis-tests' : target));
 }

@@ -5,11 +5,11 @@ import { test } from 'node:test';
 import { ALL_TARGETS, targetsFor } from '../../scripts/check/targets.mjs';
 
 const CASES = {
-  'src/diagnose/rules/crashloop.rs': 'rust-format native-lints page-lints quick-tests',
-  'src/diagnose/rules/crashloop.yaml': 'native-lints page-lints quick-tests',
+  'src/diagnose/rules/crashloop.rs': 'rust-format native-lints page-lints diagnosis-tests',
+  'src/diagnose/rules/crashloop.yaml': 'native-lints page-lints diagnosis-tests',
   'src/ui/app.rs': 'rust-format native-lints page-lints quick-tests',
   'src/bin/porthole/mcp.rs': 'rust-format native-lints quick-tests program-tests',
-  'tests/rules/crashloop/fires-table.txt': 'quick-tests',
+  'tests/rules/crashloop/fires-table.txt': 'diagnosis-tests',
   'tests/browser/share.test.mjs': 'script-lints',
   '.github/workflows/test.yml': 'workflow-lints script-tests',
   'docs/collect.md': 'quick-tests',
