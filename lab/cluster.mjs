@@ -8,6 +8,8 @@ import { promisify } from 'node:util';
 /** `kubectl porthole` exits with this code after an incomplete collection, and still prints its report. */
 const INCOMPLETE = 1;
 
+/** @typedef {{ report: import('./scenarios.mjs').Report, text: string }} Diagnosis */
+
 export class Cluster {
   /** @param {number} number */
   constructor(number) {
@@ -48,9 +50,31 @@ export class Cluster {
   }
 
   /**
+   * Diagnoses a `cluster-info dump`, or what it printed before it failed.
+   * @param {string[]} options
+   * @returns {Promise<Diagnosis>}
+   */
+  async dump(options) {
+    const text = await this.control('kubectl', 'cluster-info', 'dump', '--request-timeout=30s', ...options).catch((error) => error.stdout + error.stderr);
+    return { text, report: await this.diagnose(text) };
+  }
+
+  /**
+   * Runs the plugin with each set of options, and diagnoses the collections together.
+   * @param {string[][]} runs
+   * @returns {Promise<Diagnosis>}
+   */
+  async collectAll(runs) {
+    if (runs.length === 1) return this.collect(runs[0]);
+    let text = '';
+    for (const options of runs) text += (await this.collect(options)).text;
+    return { text, report: await this.diagnose(text) };
+  }
+
+  /**
    * Runs the plugin, and returns its report and the saved collection.
    * @param {string[]} options
-   * @returns {Promise<{ report: import('./scenarios.mjs').Report, text: string }>}
+   * @returns {Promise<Diagnosis>}
    */
   async collect(options) {
     const folder = mkdtempSync(`${tmpdir()}/porthole-lab-`);

@@ -25,7 +25,7 @@ fetch_tools() {
     openjdk-17-jdk-headless libpostgresql-jdbc-java
     curl docker-registry apache2-utils mariadb-{server,client}-core php8.2-{fpm,memcache} haproxy memcached nats-server prometheus
     golang-1.19-go golang-github-{nats-io-go-nats,go-sql-driver-mysql}-dev
-    caddy puma ruby-{sinatra,sqlite3,beaneater} sqlite3 apache2-bin beanstalkd mosquitto{,-clients})
+    caddy puma ruby-{sinatra,sqlite3,beaneater} sqlite3 apache2-bin beanstalkd mosquitto{,-clients} pgbouncer rabbitmq-server)
   [ "${packages[*]}" = "$(cat "$LAB/tools/done" 2> /dev/null)" ] && return
   say "unpacking into $LAB: Kubernetes, etcd, CoreDNS, Traefik and Helm from conda-forge, and from Debian ${packages[*]}"
   rm -rf "$LAB"/{tools,images}
@@ -76,11 +76,12 @@ connect() { # name index
 
 up() {
   local i image images token
-  if [ "$(id -u)" != 0 ] || [ ! -d /sys/fs/cgroup/memory ] || ! type micromamba node apt-get > /dev/null; then
-    say "the lab needs root on Debian 12, cgroup v1, micromamba and Node.js"; exit 1
+  if [ "$(id -u)" != 0 ] || [ ! -d /sys/fs/cgroup/memory ] || ! type micromamba node pip apt-get > /dev/null; then
+    say "the lab needs root on Debian 12, cgroup v1, micromamba, pip and Node.js"; exit 1
   fi
   [ ! -e "$STATE" ] || { say "run 'cluster.sh down' first"; exit 1; }
   fetch_tools
+  LAB=$LAB bash "$here/apps/gallery/fetch.sh"
   mkdir -p "$STATE"
   create_cgroups
   boot site 0

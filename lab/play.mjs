@@ -14,8 +14,11 @@ const QUIET_SECONDS = 180;
 /** The clients call every ten seconds, and an error counts as over once it has failed to appear three times. */
 const FIRST_CHECK_SECONDS = 50;
 
+/** @import { Diagnosis } from './cluster.mjs' */
+
 /**
  * @typedef {object} Result
+ * @property {{ wrong?: string, isAllClear: boolean }} [dump] the answer for `cluster-info dump`
  * @property {string} [wrong] what is wrong with the diagnosis
  * @property {boolean} [isOutage] whether requests failed
  * @property {boolean} [isAllClear] whether the verdict was "healthy" during an outage
@@ -41,11 +44,17 @@ export async function play(cluster, scenario, options) {
   const mustWork = async (/** @type {number} */ seconds, /** @type {string} */ when) => {
     if (!(await within(seconds, POLL_SECONDS, works))) throw new Error(`the application in ${namespace} does not work ${when}`);
   };
-  const diagnose = async (/** @type {'fault' | 'repaired'} */ moment) => {
-    const { report, text } = await cluster.collect(scenario.alone ? ['-A'] : ['-n', namespace]);
-    if (options.record) record(recording(scenario.name, moment), text);
-    if (options.save) save(`${options.save}/${scenario.name}`, moment, { text, report });
-    return report;
+  const namespaces = (await step('namespaces')).trim().split(' ');
+  const keep = (/** @type {import('./recording.mjs').Moment} */ moment, /** @type {Diagnosis} */ diagnosis) => {
+    if (options.record) record(recording(scenario.name, moment), diagnosis.text);
+    if (options.save) save(`${options.save}/${scenario.name}`, moment, diagnosis);
+    return diagnosis.report;
+  };
+  const diagnose = async (/** @type {'fault' | 'repaired'} */ moment) =>
+    keep(moment, await cluster.collectAll(scenario.alone ? [['-A']] : namespaces.map((name) => ['-n', name])));
+  const gradeDump = async () => {
+    const report = keep('dump', await cluster.dump(scenario.alone ? ['-A'] : ['--namespaces', namespaces.join()]));
+    return { wrong: complaint(scenario, report), isAllClear: report.verdict === 'healthy' };
   };
   const compareWithPaste = async (/** @type {import('./scenarios.mjs').Report} */ report) => {
     if (!options.paste) return undefined;
@@ -69,7 +78,7 @@ export async function play(cluster, scenario, options) {
       await mustWork(START_SECONDS, 'without a fault');
       if (options['faults-only']) return { commands: [] };
       const report = await diagnose('fault');
-      return { wrong: complaint(scenario, report), answers: await compareWithPaste(report), commands: [] };
+      return { wrong: complaint(scenario, report), dump: await gradeDump(), answers: await compareWithPaste(report), commands: [] };
     }
     if (scenario.ready && !(await within(START_SECONDS, POLL_SECONDS, () => succeeds(step('rolled_out'))))) throw new Error('not all pods are ready');
     await setTimeout(scenario.wait * 1000);
@@ -80,6 +89,7 @@ export async function play(cluster, scenario, options) {
       return { isOutage, commands: [] };
     }
     const report = await diagnose('fault');
+    const dump = await gradeDump();
     const answers = await compareWithPaste(report);
     if (scenario.collectors) await checkCollectors(cluster, scenario, namespace);
 
@@ -95,6 +105,7 @@ export async function play(cluster, scenario, options) {
       isOutage,
       isAllClear: isOutage && report.verdict === 'healthy',
       isWorkloadFirst: hasWorkloadFirst(scenario, report),
+      dump,
       answers,
       commands,
       healed,

@@ -7,9 +7,11 @@ import { gzipSync } from 'node:zlib';
 const UNCHANGED = /^\$ kubectl get (clusterroles|clusterrolebindings|apiservices|certificatesigningrequests|priorityclasses) /;
 const UNUSED_FIELDS = new Set(['resourceVersion', 'containerID', 'imageID', 'images', 'kubectl.kubernetes.io/last-applied-configuration']);
 
+/** @typedef {'fault' | 'dump' | 'repaired'} Moment */
+
 /**
  * @param {string} name of the scenario
- * @param {'fault' | 'repaired'} moment
+ * @param {Moment} moment
  */
 export const recording = (name, moment) => fileURLToPath(new URL(`recordings/${name}.${moment}.txt.gz`, import.meta.url));
 

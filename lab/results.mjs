@@ -10,10 +10,11 @@ const isPasteEqual = ({ answers }) => answers !== undefined && answers.pasted ==
 
 /** @param {Result} result */
 export function describe(result) {
-  const { wrong, isAllClear, isWorkloadFirst, answers, commands, healed, noise, quietAfter } = result;
+  const { wrong, dump, isAllClear, isWorkloadFirst, answers, commands, healed, noise, quietAfter } = result;
   const parts = [
     wrong ? `WRONG, ${wrong}` : 'right',
     isAllClear && 'ALL-CLEAR during an outage',
+    dump && (dump.wrong ? `from the dump, ${dump.wrong}` : 'right from the dump'),
     isWorkloadFirst === false && 'the failing workload is not first',
     answers && (isPasteEqual(result) ? 'pasting gives the same answer' : `pasting gives ${answers.pasted} instead of ${answers.plugin}`),
     healed !== undefined && (healed ? 'healed by its fix' : `NOT HEALED by ${commands.join('; ')}`),
@@ -31,6 +32,7 @@ export function summarize(results) {
     `${faults.length} faults: ${count((it) => !it.wrong)} right first, ${count((it) => !it.noise)} quiet within three minutes of the repair`,
     `${count((it) => it.isWorkloadFirst !== undefined)} faults name a failing workload: ${count((it) => it.isWorkloadFirst)} have it first`,
     `${count((it) => it.isOutage)} outages: ${count((it) => it.isAllClear)} with an all-clear`,
+    `${faults.length} dumps: ${count(({ dump }) => !dump?.wrong)} right first, ${count(({ dump, isOutage }) => isOutage && dump?.isAllClear)} with an all-clear during an outage`,
     `${count((it) => it.commands.length)} printed fixes: ${count((it) => it.healed)} healed`,
     `${results.length - faults.length} healthy clusters: ${results.filter((it) => !it.isFault && !it.wrong).length} quiet`,
     `${pasted.length} scenarios pasted: ${pasted.filter(isPasteEqual).length} with the plugin's answer`,

@@ -28,3 +28,15 @@ const healthy = results.filter((it) => !it.isFault);
 console.log(`${faults.length} faults: ${count('isRight')} right first, ${count('hasCommand')} with a fix command, ${count('isQuiet')} quiet after the repair`);
 console.log(`${faults.filter((it) => it.isWorkloadFirst !== undefined).length} faults name a failing workload: ${count('isWorkloadFirst')} have it first`);
 console.log(`${healthy.length} healthy clusters: ${healthy.filter((it) => it.isRight).length} quiet`);
+
+// A dump lacks ConfigMaps, Secrets and earlier runs, so it need not show the cause. It must still tell a fault from health.
+const dumped = scenarios(wanted).filter(({ name }) => existsSync(recording(name, 'dump')));
+const rightDumps = dumped.filter((scenario) => {
+  const report = diagnose(recording(scenario.name, 'dump'));
+  if (scenario.expect.length > 0 ? report.verdict === 'healthy' : alarm(report)) {
+    console.log(`${scenario.name}: from the dump, ${report.headline}`);
+    process.exitCode = 1;
+  }
+  return !complaint(scenario, report);
+});
+console.log(`${dumped.length} dumps: ${rightDumps.length} right`);

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs one step of a scenario. This file has the default steps, and the commands that scenarios are written with.
 # The steps.sh of the application adds to them.
-# usage: steps.sh SCENARIO APP NAMESPACE isolate | deploy | prepare | traffic | fault | works | responds | rolled_out | repair | remove
+# usage: steps.sh SCENARIO APP NAMESPACE namespaces | isolate | deploy | prepare | traffic | fault | works | responds | rolled_out | repair | remove
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd) app=$2 ns=$3
 
@@ -54,6 +54,7 @@ traffic() {
 # An ingress controller that earlier scenarios have used would appear in a collection of all namespaces.
 isolate() { k delete namespace/traefik ingressclass/traefik --ignore-not-found; }
 prepare() { :; }
+namespaces() { echo "$ns"; }
 
 # Every workload has all its pods ready in the current revision.
 rolled_out() {
