@@ -10,6 +10,7 @@ const RELEASES = 'tests/released';
 
 /** A method of a released trait cannot be private, and a deprecated method cannot be limited to the released name of its type. */
 const UNAVOIDABLE = [
+  'porthole::parse::format::Sink::log_mark',
   'porthole::parse::format::Sink::log_values',
   'porthole::parse::format::Sink::ordinary_line',
   'porthole::parse::format::Sink::request',

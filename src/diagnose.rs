@@ -96,7 +96,7 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     dismissed.extend(unwanted);
     let replicas = Replicas::new(cluster);
     let cascades = causes.cascades(&candidates);
-    rank::raise_outages(cluster, &mut candidates, &cascades);
+    rank::raise_outages(cluster, &input.outages, &mut candidates, &cascades);
     let incidents = rank::rank(cluster, &replicas, &candidates, cascades, live);
     let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
     let judgement = judge::judge(&ranked);

@@ -6,7 +6,7 @@
 pub use crate::collect::chain::{Relatives, kept_output, relatives};
 pub use crate::collect::kuberc::kuberc_overrides;
 pub use crate::collect::logs::{
-    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, is_absent, lines_about_routes, unread_logs,
+    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, is_absent, lines_about_routes, longer_logs, unread_logs,
 };
 pub use crate::collect::table::table_of;
 pub use crate::export::compose::assistant::{ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, incident_blocks};

@@ -102,9 +102,27 @@ pub fn shorten(line: &str, most: usize) -> String {
 
 /// Identifies the messages that differ only in numbers, generated names, paths and addresses.
 pub(crate) fn template_of(message: &str) -> u64 {
+    hash_of(fixed_words(message))
+}
+
+/// Whether two messages have the same template, apart from one word in a sentence, such as a customer's name.
+pub(crate) fn is_variant(one: &str, other: &str) -> bool {
+    const MIN_SENTENCE_WORDS: usize = 4;
+    let mut differences = fixed_words(one).zip(fixed_words(other)).enumerate().filter(|(_, (own, its))| own != its).map(|(at, _)| at);
+    let is_alike = match differences.next() {
+        None => true,
+        Some(at) => {
+            at > 0 && differences.next().is_none() && fixed_words(one).filter(|word| !word.is_empty()).count() >= MIN_SENTENCE_WORDS
+        }
+    };
+    is_alike && fixed_words(one).count() == fixed_words(other).count()
+}
+
+/// The first words of a message, with an empty one for each value.
+fn fixed_words(message: &str) -> impl Iterator<Item = &str> {
     const COMPARED_WORDS: usize = 24;
     let is_value = |word: &str| word.bytes().any(|byte| byte.is_ascii_digit() || matches!(byte, b'/' | b'@'));
-    hash_of(message.split_ascii_whitespace().take(COMPARED_WORDS).map(|word| if is_value(word) { "" } else { word }))
+    message.split_ascii_whitespace().take(COMPARED_WORDS).map(move |word| if is_value(word) { "" } else { word })
 }
 
 /// A hash that is the same in every run.

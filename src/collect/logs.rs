@@ -6,6 +6,8 @@ use crate::base::order::SharedSort;
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
 use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::read::standing::calls::add_callees;
+use crate::diagnose::read::standing::requests::{outages, serving};
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::graph::RouteNames;
@@ -17,6 +19,8 @@ use crate::model::query::workload::group_name;
 pub const MAX_SAMPLED_WORKLOADS: usize = 60;
 /// Requests are spread over the pods of an ingress controller, so a few of them show enough.
 const MAX_CONTROLLER_PODS: usize = 4;
+/// Enough replicas to find the one that differs.
+const MAX_REPLICAS: usize = 5;
 
 /// The logs of one pod of each workload whose logs the text lacks, the most important first. A workload with both ready and unready pods
 /// is in the list twice.
@@ -30,7 +34,7 @@ pub fn unread_logs(cluster: &Cluster) -> Vec<Vec<Query>> {
     let mut seen = BTreeSet::new();
     pods.retain(|pod| seen.insert((&pod.id.namespace, group_name(pod), is_troubled(pod))));
     let unread = pods.into_iter().filter(|pod| !read.contains(pod.id.name.as_str()));
-    unread.map(logs_of).filter(|it| !it.is_empty()).collect()
+    unread.map(|pod| logs_of(pod, Run::Recent)).filter(|it| !it.is_empty()).collect()
 }
 
 /// An agent such as kube-proxy serves only its own node. If one fails, these are the logs of its siblings beside the causes of the other
@@ -45,10 +49,26 @@ pub fn agent_logs(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Query> {
     let mut queries = Vec::new();
     for pod in nodes.into_iter().flat_map(|node| cluster.pods_on(node)) {
         if failing.contains(&(&pod.id.namespace, group_name(pod))) && !read.contains(pod.id.name.as_str()) {
-            queries.extend(logs_of(pod));
+            queries.extend(logs_of(pod, Run::Recent));
         }
     }
     queries
+}
+
+/// When a route fails or is slow: more lines from several replicas of each workload along its path, one of each first.
+pub fn longer_logs(cluster: &Cluster) -> Vec<Query> {
+    let outages = outages(cluster);
+    let slow = serving(cluster).filter(|(_, traffic)| traffic.flows.values().any(|flow| !flow.slow_end().is_empty())).map(|(pod, _)| pod);
+    let servers = outages.iter().flat_map(|outage| outage.by_pod.keys().copied()).chain(slow);
+    let mut services = outages.iter().flat_map(|outage| outage.needs.iter().copied()).collect();
+    add_callees(cluster, &mut services);
+    let behind = services.into_iter().flat_map(|service| cluster.graph.selected_workloads(cluster, service));
+    let mut pods = Vec::new();
+    for workload in servers.filter_map(|pod| cluster.graph.workload_of(cluster, pod)).chain(behind) {
+        pods.extend(cluster.graph.pods_of(cluster, workload).filter(|pod| pod.is_ready() == Some(true)).take(MAX_REPLICAS).enumerate());
+    }
+    pods.order_by_key(|(replica, _)| *replica);
+    pods.into_iter().flat_map(|(_, pod)| logs_of(pod, Run::Longer)).collect()
 }
 
 fn pods_with_logs(cluster: &Cluster) -> BTreeSet<&str> {
@@ -88,7 +108,8 @@ pub fn lines_about_routes(collected: &Cluster, log: &str) -> String {
     log.split_inclusive('\n').filter(|line| !names.find(line).is_empty()).collect()
 }
 
-fn logs_of(pod: &Pod) -> Vec<Query> {
+/// `part` is what to fetch of a running container.
+fn logs_of(pod: &Pod, part: Run) -> Vec<Query> {
     let Some(namespace) = pod.id.namespace.as_ref().filter(|it| is_name(it) && is_name(&pod.id.name)) else { return Vec::new() };
     let log = |container: &Container, run: Run| {
         let subject = Subject::Log { of: Target::Named(pod.id.name.clone()), containers: Containers::Named(container.name.clone()), run };
@@ -104,7 +125,7 @@ fn logs_of(pod: &Pod) -> Vec<Query> {
             queries.extend(has_restarted.then(|| log(container, Run::Previous)));
             queries.push(log(container, Run::Current));
         } else if state == "Running" {
-            queries.push(log(container, if is_ingress { Run::Shared } else { Run::Recent }));
+            queries.push(log(container, if is_ingress { Run::Shared } else { part }));
         }
     }
     queries

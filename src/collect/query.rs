@@ -7,6 +7,8 @@ use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 pub(super) const LOG_LINES: usize = 200;
 /// An ingress controller logs the requests of all routes, which soon push out an error about one of them.
 const SHARED_LOG_LINES: usize = 1_000;
+/// Enough for some dozen stack traces, or for the requests before an outage.
+const LONGER_LOG_LINES: usize = 2_000;
 /// The API server's own health checks, which include etcd. Every account may read them.
 pub(super) const READYZ: &str = "--raw=/readyz?verbose";
 
@@ -61,6 +63,8 @@ pub(super) enum Run {
     Recent,
     /// The current run of an ingress controller.
     Shared,
+    /// More of the current run, because requests fail.
+    Longer,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,6 +133,7 @@ impl Detail {
             all.extend((*run == Run::Previous).then(|| "--previous".to_owned()));
             all.extend(match run {
                 Run::Recent => words(&RECENT_LOG_OPTIONS),
+                Run::Longer => vec![format!("--tail={LONGER_LOG_LINES}")],
                 Run::Shared => vec![format!("--tail={SHARED_LOG_LINES}")],
                 Run::Previous | Run::Current => vec![format!("--tail={LOG_LINES}")],
             });

@@ -9,6 +9,9 @@ use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
+use crate::diagnose::read::standing::calls::calls_of;
+use crate::diagnose::read::standing::requests::Outage;
+use crate::model::cluster::MessageClass;
 use crate::model::component::Role;
 use crate::model::graph::Relation;
 use crate::model::health::Health;
@@ -54,18 +57,22 @@ pub(crate) struct Rank {
 }
 
 /// Severity follows the loss: an incident is critical if it leaves a Service without a ready pod that something calls or routes to,
-/// or fails the requests of users.
-pub(super) fn raise_outages(cluster: &Cluster, candidates: &mut [Candidate], cascades: &[Cascade]) {
+/// or fails most of the requests of users to a route.
+pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidates: &mut [Candidate], cascades: &[Cascade]) {
     let graph = &cluster.graph;
     let is_used = |service: &ObjectRef| {
         let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
         graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
+    let mostly_failing: Set<&ObjectRef> =
+        outages.iter().filter(|outage| 2 * outage.failed() > outage.total()).map(|outage| outage.subject).collect();
     let mut usage = Usage::new(cluster);
     for cascade in cascades {
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
         let fails_users = members.clone().any(|member| {
-            member.has_tag(Tag::FailsRequests) && (member.subject.kind != Kind::Pod || usage.loss(&member.subject) >= Loss::Entry)
+            member.has_tag(Tag::FailsRequests)
+                && mostly_failing.contains(&member.subject)
+                && (member.subject.kind != Kind::Pod || usage.loss(&member.subject) >= Loss::Entry)
         });
         let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
         let is_outage = fails_users || services.iter().any(|it| graph.is_down(cluster, it) && is_used(it));
@@ -100,7 +107,25 @@ pub(super) fn rank(
     {
         leading.rotate_right(1);
     }
+    if let [first, (second, _), ..] = ranked.as_slice()
+        && root(first)
+            .is_some_and(|outage| second.members().filter_map(|at| candidates.get(at)).any(|member| may_wait_for(cluster, outage, member)))
+    {
+        ranked.swap(0, 1);
+    }
     ranked
+}
+
+/// Whether requests fail without any error, and a failing worker uses the same backend, such as a queue. Its fault says more than their count.
+fn may_wait_for(cluster: &Cluster, outage: &Candidate, fault: &Candidate) -> bool {
+    let Some(call) = outage.call.as_ref().filter(|_| outage.has_tag(Tag::FailsRequests) && outage.messages.is_empty()) else {
+        return false;
+    };
+    let worker = cluster
+        .graph
+        .workload_of(cluster, &fault.subject)
+        .filter(|spec| spec.id.kind == Kind::Deployment && cluster.graph.services_of(&spec.id).next().is_none());
+    worker.is_some_and(|spec| calls_of(cluster, &spec.id).any(|link| link.targets.iter().any(|target| call.to.contains(target))))
 }
 
 fn is_bare_crash(cluster: &Cluster, root: &Candidate) -> bool {
@@ -109,11 +134,16 @@ fn is_bare_crash(cluster: &Cluster, root: &Candidate) -> bool {
 }
 
 fn is_ownerless_log(cluster: &Cluster, root: &Candidate) -> bool {
-    // An error of kubectl is no log.
+    // An error of kubectl is no log, but any program may begin a line with `Error:`.
+    let of_kubectl = || {
+        cluster.messages.iter().filter(|answer| {
+            answer.class != MessageClass::Other || answer.text.starts_with("error: ") || answer.text.starts_with("Error from")
+        })
+    };
     let is_chosen = root
         .evidence
         .iter()
-        .all(|line| !cluster.provenance.is_collected(line.span) && cluster.messages.iter().all(|answer| !answer.span.has_line(line.span)));
+        .all(|line| !cluster.provenance.is_collected(line.span) && of_kubectl().all(|answer| !answer.span.has_line(line.span)));
     (root.subject.kind == Kind::Cluster || root.subject.is_stand_in()) && !root.messages.is_empty() && is_chosen
 }
 

@@ -47,7 +47,7 @@ pub(crate) struct Message<'a> {
     pub standing: Standing,
     /// What shows that it is a fault although its pod is ready.
     pub harm: Option<Sign>,
-    /// Whether a ready application keeps logging this error up to the end of its collected log.
+    /// Whether a ready application keeps logging this error up to the end of its log.
     pub continues: bool,
 }
 

@@ -160,6 +160,8 @@ rules! {
     pods_fail_on_one_node,
     pods_left_over,
     requests_failing,
+    requests_slow,
+    work_stalled,
     error_continues,
     pod_terminating_stuck,
     pod_terminating_node_lost,

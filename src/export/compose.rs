@@ -113,9 +113,7 @@ impl Composer<'_> {
         }
         let (posture, notes) = diagnosis.of_no_incident();
         self.verdict(diagnosis);
-        if diagnosis.headline().verdict == Verdict::Healthy
-            || diagnosis.incidents.is_empty() && diagnosis.limit == Some(Limit::OnlyManifests)
-        {
+        if diagnosis.incidents.is_empty() && diagnosis.limit == Some(Limit::OnlyManifests) {
             self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
         }
         self.unexplained(diagnosis, usize::MAX);
@@ -137,6 +135,9 @@ impl Composer<'_> {
         self.blocks.push(Block::Heading { severity: None, text });
         if let Some(why) = headline.why.filter(|_| headline.verdict != Verdict::Unexplained) {
             self.paragraph(&why.into());
+        }
+        if headline.verdict == Verdict::Healthy {
+            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
         }
         if let Some(change) = &diagnosis.last_change {
             self.paragraph(change);

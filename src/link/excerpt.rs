@@ -145,6 +145,9 @@ impl<'a> Writer<'a> {
                 if let Some(again) = again.filter(|it| *it > 0) {
                     self.text.push(&format!("last message repeated {again} times"));
                 }
+                if let Some(lines) = self.kept.progress_after(source, number) {
+                    self.text.push(&format!("… {lines} ordinary lines follow"));
+                }
             }
             "objects" if line.len() > LONG_LINE_LEN && begins_json() || self.text.spread.is_open() => {
                 let Text { spread, needless, objects, written, lines, .. } = &mut self.text;

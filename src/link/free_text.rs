@@ -12,9 +12,9 @@ use crate::base::span::Span;
 use crate::base::strings::template_of;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::glance::next_steps;
-use crate::diagnose::read::standing::requests::outages;
 use crate::explain::flags;
 use crate::ingest::link_format::Payload;
+use crate::link::excerpt::kept::counted_lines;
 use crate::link::reduce::Reducer;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::outline::{Item, Outline};
@@ -156,8 +156,7 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
         spans.extend(diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding)).flat_map(proof_spans));
         spans.extend(diagnosis.unexplained.iter().map(|it| it.evidence.span).chain(diagnosis.history.iter().map(|it| it.evidence.span)));
         // The counts of an outage depend on each of its requests, so trying them one by one is futile.
-        let requests = outages(cluster).into_iter().flat_map(|outage| outage.by_pod.into_values()).flatten();
-        spans.extend(requests.map(|request| request.line));
+        spans.extend(counted_lines(cluster));
         // The inspector and the lesson explain the flags of Kubernetes' own components.
         let components =
             cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|component| flags::knows(&component.product)));

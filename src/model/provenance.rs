@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::{Seen, SourceId, Span};
-use crate::base::time::Clock;
+use crate::base::time::{Clock, Stamp};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::traffic::Traffic;
@@ -18,6 +18,9 @@ pub struct Provenance {
     pub(crate) series: Vec<Series>,
     /// The last requests in each log, sorted by the pod's name.
     pub(crate) traffic: Vec<Traffic>,
+    /// The newest time in each output, sorted by place.
+    pub(crate) times: Vec<Seen<Stamp>>,
+    pub(crate) stalls: Vec<Stall>,
     pub(crate) cautions: Cautions,
     pub(crate) past_faults: Vec<PastFault>,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
@@ -40,6 +43,16 @@ pub struct Provenance {
     pub(crate) is_kustomization: bool,
     /// Whether the cluster is the rest of an input that has such roots.
     pub(crate) is_beside_kustomizations: bool,
+}
+
+/// A pod's tasks keep starting, and no longer finish.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Stall {
+    pub pod: ObjectRef,
+    /// The start and the end of each of the last tasks that finished.
+    pub finished: Vec<Span>,
+    /// The last starts.
+    pub unfinished: Vec<Span>,
 }
 
 /// A bad state that a newer output no longer shows.
@@ -130,6 +143,13 @@ pub(crate) struct Series {
     pub silent_secs: Option<i64>,
     /// Number of lines that follow it.
     pub lines_after: u32,
+    /// Those among them that show normal work.
+    pub progress_after: u32,
+    /// The usual pause between its repetitions, in lines of normal work and in seconds.
+    pub gap_lines: u32,
+    pub gap_secs: i64,
+    /// Whether neither its last line nor any later one has a time. It may then be much newer than `last`.
+    pub is_undated: bool,
     /// The first of the errors directly above its last line.
     pub opening: Option<Seen<String>>,
     /// The last lines of an ordinary message that was repeated until this one began.
@@ -146,7 +166,7 @@ pub(crate) const RECENT_LOG_OPTIONS: [&str; 2] = ["--since=10m", "--tail=100"];
 
 impl Origin {
     /// Whether it is a log that Porthole fetched itself, after it had listed the objects.
-    pub(crate) fn is_fetched_log(&self) -> bool {
+    fn is_fetched_log(&self) -> bool {
         self.command.contains(COLLECTOR_LOG_OPTIONS)
     }
 }
@@ -159,6 +179,10 @@ impl Provenance {
     /// The origin of a line.
     pub(crate) fn origin(&self, line: Span) -> Option<&Origin> {
         self.origins.get(self.origin_index(line)?)
+    }
+
+    pub(crate) fn is_of_previous_run(&self, line: Span) -> bool {
+        self.origin(line).is_some_and(|origin| origin.previous_run)
     }
 
     /// Whether a collector gathered a line, so that nobody chose it.

@@ -37,6 +37,12 @@ impl Cluster {
                 *text = new;
             }
         }
+        for traffic in &mut self.provenance.traffic {
+            for route in traffic.flows.values_mut().filter_map(|flow| flow.route.as_mut()) {
+                // A path is recognised as a request by its method.
+                *route = rewrite(traffic.first_line, &format!("GET {route}")).trim_start_matches("GET ").to_owned();
+            }
+        }
     }
 }
 

@@ -1,45 +1,64 @@
-//! The results of the last requests in the log of a container, for each backend.
+//! The requests in the log of a container: the last ones of each route, and of each backend as a whole.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::base::span::Span;
+use crate::base::strings::hash_of;
 use crate::base::time::Clock;
 use crate::model::object_ref::ObjectRef;
+use crate::parse::log::access::Request;
 
-/// These limits keep memory from growing with the log. The oldest requests of a backend are dropped.
+/// These limits keep memory from growing with the log. The oldest requests, and the flows that were idle for longest, are dropped.
 const MAX_REQUESTS: usize = 100;
-const MAX_BACKENDS: usize = 200;
-const MAX_ROUTES: usize = 200;
-/// This many requests make a trend: as a surplus of failures, or as successes in a row.
+const MAX_FLOWS: usize = 400;
+/// This many requests make a trend.
 pub(crate) const TREND: usize = 5;
+/// This many successes end an outage in which every request failed.
+const MIN_SUCCESSES: usize = 3;
+/// A failure outweighs this many successes, so a steady few percent of errors never add up.
+const FAILURE_WEIGHT: usize = 9;
+const MIN_OUTAGE_WEIGHT: usize = 40;
+/// Users notice a request that takes this long. A route has become slow if it used to be this many times quicker.
+const SLOW_MILLIS: u32 = 1_000;
+const SLOWDOWN: u32 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Traffic {
     pub pod: ObjectRef,
-    pub backends: Vec<Backend>,
-    /// For each route, the index of the backend that last served it, and that line.
-    served: BTreeMap<u64, (usize, Span)>,
+    pub first_line: Span,
+    pub total: usize,
+    pub server_errors: usize,
+    pub flows: BTreeMap<(u64, u64), Flow>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Backend {
+/// The requests to one route of a backend, or to all its routes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Flow {
     /// Empty for the lines that name none.
-    pub name: String,
+    pub backend: String,
+    pub route: Option<String>,
     /// The oldest first.
-    requests: VecDeque<Answered>,
+    pub requests: VecDeque<Answered>,
+    last_success: Option<(Span, Option<u32>)>,
+    /// The last run of quick successes.
+    pub quick: Vec<Answered>,
 }
 
 /// One request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Answered {
     pub status: u16,
-    /// Identifies its method and path.
-    pub route: Option<u64>,
-    /// Known only for failures.
+    /// Its place among the requests of its log.
+    pub number: usize,
+    /// The hash of the client's address.
+    pub client: u64,
+    pub millis: Option<u32>,
     pub time: Option<Clock>,
     pub line: Span,
-    /// For a failure, an earlier line in which such a request succeeded.
-    pub earlier_success: Option<Span>,
+    /// The number of the line that announced it, if that is another.
+    pub announced: Option<u32>,
+    /// The same two lines of an earlier such request that succeeded.
+    pub earlier_success: Option<(Span, Option<u32>)>,
 }
 
 impl Answered {
@@ -47,80 +66,124 @@ impl Answered {
         self.status >= 400
     }
 
+    /// With 499, the client only stopped waiting.
     pub(crate) const fn is_client_error(&self) -> bool {
-        self.status / 100 == 4
+        matches!(self.status, 400..499)
+    }
+
+    /// An upgraded connection is meant to last.
+    fn is_slow(&self) -> bool {
+        self.millis >= Some(SLOW_MILLIS) && self.status != 101
     }
 }
 
 impl Traffic {
-    pub(crate) const fn new(pod: ObjectRef) -> Self {
-        Self { pod, backends: Vec::new(), served: BTreeMap::new() }
+    pub(crate) const fn new(pod: ObjectRef, first_line: Span) -> Self {
+        Self { pod, first_line, total: 0, server_errors: 0, flows: BTreeMap::new() }
     }
 
-    /// A client error counts only on a route that has worked, and only until it works again.
-    pub(crate) fn push(&mut self, backend: &str, mut request: Answered) {
-        let served = request.route.and_then(|route| self.served.get(&route).copied()).filter(|_| request.is_client_error());
-        let at = match served {
-            // A proxy that has lost the route names no backend.
-            Some((at, _)) if backend.is_empty() => Some(at),
-            Some((at, _)) => self.index_of(backend).filter(|named| *named == at),
-            None if request.is_client_error() => None,
-            None => self.index_of(backend),
-        };
-        let Some((at, Backend { requests, .. })) = at.and_then(|at| Some((at, self.backends.get_mut(at)?))) else { return };
-        if request.has_failed() {
-            let previous = requests.back().filter(|previous| !previous.has_failed());
-            request.earlier_success = served.map(|(_, line)| line).or(previous.map(|previous| previous.line));
-        } else if let Some(route) = request.route {
-            requests.retain(|earlier| !earlier.is_client_error() || earlier.route != request.route);
-            if self.served.len() < MAX_ROUTES || self.served.contains_key(&route) {
-                self.served.insert(route, (at, request.line));
+    pub(crate) fn push(&mut self, request: Request<'_>, time: Option<Clock>, line: Span) {
+        let Request { status, millis, announced, .. } = request;
+        let route = request.route();
+        let [client, backend] = [request.client, request.backend].map(|name| hash_of([name].into_iter()));
+        let key = hash_of([request.method, &route].into_iter());
+        let answered = Answered { status, number: self.total, client, millis, time, line, announced, earlier_success: None };
+        self.total += 1;
+        self.server_errors += usize::from(status >= 500);
+        if answered.is_client_error() {
+            // Scanners request `/` from every host, and one item that is not found says nothing about its route.
+            let is_expected = route.len() <= 1 || status == 404 && (route.contains('*') || request.path.contains('?'));
+            // It counts only on a route that has worked. A proxy that has lost the route names no backend.
+            let mut flows = self.flows.range_mut((key, 0)..=(key, u64::MAX)).map(|(_, flow)| flow);
+            let served = flows.find(|flow| flow.last_success.is_some() && (request.backend.is_empty() || flow.backend == request.backend));
+            if let Some(flow) = served.filter(|_| !is_expected) {
+                flow.push(answered);
             }
+            return;
         }
-        if requests.len() == MAX_REQUESTS {
-            requests.pop_front();
+        self.make_room();
+        for (key, route) in [(key, Some(route)), (0, None)] {
+            self.flows
+                .entry((key, backend))
+                .or_insert_with(|| Flow { backend: request.backend.to_owned(), route, ..Flow::default() })
+                .push(answered);
         }
-        requests.push_back(request);
     }
 
-    /// Adds the backend if it is new and there is room.
-    fn index_of(&mut self, name: &str) -> Option<usize> {
-        let known = self.backends.iter().position(|backend| backend.name == name);
-        if known.is_some() || self.backends.len() == MAX_BACKENDS {
-            return known;
+    fn make_room(&mut self) {
+        if self.flows.len() < MAX_FLOWS {
+            return;
         }
-        self.backends.push(Backend { name: name.to_owned(), requests: VecDeque::new() });
-        Some(self.backends.len() - 1)
+        // A flood of distinct paths must not push out the routes that recur.
+        let worth = |flow: &Flow| (flow.requests.len() > 1, flow.requests.back().map(|request| request.number));
+        let mut worths: Vec<_> = self.flows.values().map(worth).collect();
+        let (_, median, _) = worths.select_nth_unstable(MAX_FLOWS / 2);
+        self.flows.retain(|_, flow| worth(flow) >= *median);
+    }
+
+    pub(crate) fn backends(&self) -> impl Iterator<Item = &Flow> {
+        self.flows.values().filter(|flow| flow.route.is_none())
+    }
+
+    pub(crate) fn routes<'a>(&'a self, backend: &'a Flow) -> impl Iterator<Item = &'a Flow> {
+        self.flows.values().filter(|flow| flow.route.is_some() && flow.backend == backend.backend)
     }
 }
 
-impl Backend {
-    /// The requests since most of them began to fail; empty if the log does not end like that.
-    pub(crate) fn outage(&self) -> Vec<Answered> {
-        let (mut failures, mut greatest_surplus, mut length) = (0_usize, TREND - 1, 0);
-        for (request, count) in self.requests.iter().rev().zip(1..) {
-            failures += usize::from(request.has_failed());
-            let surplus = (2 * failures).saturating_sub(count);
-            if surplus > greatest_surplus {
-                (greatest_surplus, length) = (surplus, count);
+impl Flow {
+    fn push(&mut self, request: Answered) {
+        let is_quick = |earlier: &&Answered| earlier.millis.is_some() && !earlier.is_slow() && !earlier.has_failed();
+        if request.is_slow() && self.requests.iter().rev().take(TREND).filter(is_quick).count() == TREND {
+            self.quick = self.last(TREND);
+        }
+        // A client error counts only until the route works again.
+        while !request.has_failed() && self.requests.pop_back_if(|last| last.is_client_error()).is_some() {}
+        if self.requests.len() == MAX_REQUESTS {
+            self.requests.pop_front();
+        }
+        self.requests.push_back(Answered { earlier_success: self.last_success, ..request });
+        if !request.has_failed() {
+            self.last_success = Some((request.line, request.announced));
+        }
+    }
+
+    /// The requests since failures last became frequent, whether or not they still are; empty if they never did.
+    pub(crate) fn since_failures(&self) -> Vec<Answered> {
+        let (mut weight, mut start, mut onset) = (0, 0, None);
+        for (at, request) in self.requests.iter().enumerate() {
+            if !request.has_failed() {
+                weight -= usize::from(weight > 0);
+                continue;
+            }
+            if weight == 0 || has_recovered(self.requests.range(start..at)) {
+                (weight, start) = (0, at);
+            }
+            weight += FAILURE_WEIGHT;
+            if weight >= MIN_OUTAGE_WEIGHT {
+                onset = Some(start);
             }
         }
-        let outage = self.last(length);
-        // A longer run of successes than any during the outage has ended it.
-        let mut runs = outage.split(Answered::has_failed).map(<[Answered]>::len);
-        if runs.next_back() > runs.max() || !self.recovery().is_empty() { Vec::new() } else { outage }
+        let Some(onset) = onset else { return Vec::new() };
+        // A stray error after the recovery does not belong to the outage.
+        self.requests.range(onset..if start > onset { start } else { self.requests.len() }).copied().collect()
     }
 
-    /// All requests, if they are too few for a trend and all are server errors. Stack traces leave room for few requests in a tail.
-    pub(crate) fn few_failures(&self) -> Vec<Answered> {
-        let have_failed = self.requests.iter().all(|request| request.has_failed() && !request.is_client_error());
-        if have_failed && self.requests.len() < TREND { self.last(TREND) } else { Vec::new() }
+    /// The failures that end it, however few. Stack traces leave room for few requests in a tail.
+    pub(crate) fn last_failures(&self) -> Vec<Answered> {
+        let count = self.requests.iter().rev().take_while(|request| request.has_failed()).count();
+        self.last(if count > 1 || count == self.requests.len() { count } else { 0 })
     }
 
-    /// The successes that end the log; empty if there are too few.
-    pub(crate) fn recovery(&self) -> Vec<Answered> {
-        let last = self.last(TREND);
-        if last.len() == TREND && !last.iter().any(Answered::has_failed) { last } else { Vec::new() }
+    /// The last requests, if they are all slow. A route that is slow every now and then, as with long polling, has none.
+    pub(crate) fn slow_end(&self) -> Vec<Answered> {
+        let run = self.requests.iter().rev().take_while(|request| request.is_slow()).count();
+        let earlier = self.requests.iter().rev().skip(run).filter(|request| request.is_slow()).count();
+        self.last(if run >= TREND && earlier * FAILURE_WEIGHT <= self.requests.len() - run { TREND } else { 0 })
+    }
+
+    /// The usual duration before and after it became many times slower.
+    pub(crate) fn slowdown(&self) -> Option<(u32, u32)> {
+        median_millis(&self.quick).zip(median_millis(&self.slow_end())).filter(|(before, after)| before * SLOWDOWN <= *after)
     }
 
     pub(crate) fn last(&self, count: usize) -> Vec<Answered> {
@@ -128,32 +191,66 @@ impl Backend {
     }
 }
 
+/// Whether the successes at the end are too many for chance, at the rate at which the requests before them failed.
+pub(crate) fn has_recovered<'a>(requests: impl DoubleEndedIterator<Item = &'a Answered> + Clone) -> bool {
+    let successes = requests.clone().rev().take_while(|request| !request.has_failed()).count();
+    if successes < MIN_SUCCESSES {
+        return false;
+    }
+    let in_a_row = requests.clone().rev().skip(successes).take_while(|request| request.has_failed()).count();
+    let (failed, before) = (failures(requests.clone()), requests.count() - successes);
+    // Where most failures came in one run, every request was failing.
+    in_a_row >= TREND && 2 * in_a_row > failed || successes >= TREND && successes * failed >= TREND * before
+}
+
+pub(crate) fn failures<'a>(requests: impl IntoIterator<Item = &'a Answered>) -> usize {
+    requests.into_iter().filter(|request| request.has_failed()).count()
+}
+
+pub(crate) fn median_millis(requests: &[Answered]) -> Option<u32> {
+    let mut all: Vec<u32> = requests.iter().filter_map(|request| request.millis).collect();
+    all.sort_unstable();
+    all.get(all.len() / 2).copied()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// `.` succeeds, `x` gets 503 and `r` gets 403, all on one route. `s` gets 404 on another.
+    fn traffic(requests: impl Iterator<Item = (String, u16)>) -> Traffic {
+        let mut traffic = Traffic::new(ObjectRef::pod(None, "web"), Span::default());
+        for (path, status) in requests {
+            traffic.push(Request { path: &path, status, ..Request::default() }, None, Span::default());
+        }
+        traffic
+    }
+
+    /// `.` succeeds, `x` gets 503 and `r` gets 403.
     #[test]
-    fn an_outage_is_a_surplus_of_failures_up_to_the_end() {
+    fn an_outage_lasts_until_successes_are_too_many_for_chance() {
         for (results, length) in [
             ("...xxxxx", 5),
             ("xxxx", 0),
-            ("xxxxxxxxx.", 0),
-            ("..xxxx.xxxx.", 10),
-            ("x.x.x.x.x.x", 0),
-            ("xxxxxxxxxxx......x.....", 0),
+            ("xxxxxxxxx.", 10),
+            ("x..x..x..x..x..x......", 22),
+            ("xxxxxxxxxxx......x", 0),
+            ("x............x............x............x............x", 0),
+            ("x...xxxxxx...", 0),
             (".rrrrr", 5),
             ("rrrrrr", 0),
             (".rrrr.rrrr", 0),
-            (".ssssss", 0),
-            ("xxxxxsssss", 5),
         ] {
-            let mut traffic = Traffic::new(ObjectRef::pod(None, "web"));
-            for mark in results.chars() {
-                let status = [200, 503, 403, 404][".xrs".find(mark).unwrap()];
-                traffic.push("", Answered { status, route: Some((mark == 's').into()), ..Answered::default() });
-            }
-            assert_eq!(traffic.backends.iter().flat_map(Backend::outage).count(), length, "{results}");
+            let traffic = traffic(results.chars().map(|mark| ("/cart".to_owned(), [200, 503, 403][".xr".find(mark).unwrap()])));
+            let outages = traffic.flows.values().map(Flow::since_failures).filter(|requests| !has_recovered(requests.iter()));
+            assert_eq!(outages.map(|requests| requests.len()).max().unwrap_or_default(), length, "{results}");
         }
+    }
+
+    #[test]
+    fn distinct_paths_neither_grow_the_summary_nor_hide_a_route() {
+        let word = |n: u32| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect::<String>();
+        let traffic = traffic((0..5_000).map(|n| if n % 100 == 0 { ("/pay".to_owned(), 500) } else { (format!("/{}", word(n)), 200) }));
+        assert!(traffic.flows.len() <= MAX_FLOWS + 1);
+        assert_eq!(traffic.flows.values().flat_map(Flow::since_failures).count(), 50);
     }
 }

@@ -12,6 +12,7 @@ use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::access::Request;
+use crate::parse::log::timing::Mark;
 use crate::parse::record::LogOf;
 use crate::parse::record::Record;
 use crate::parse::unit_report::UnitReport;
@@ -85,10 +86,13 @@ pub trait Sink {
     /// The reader itself has recognised the log line in the next record. These are the slots of the entry that its signature names.
     fn log_values(&mut self, _values: Vec<(&'static str, String)>) {}
 
-    /// A line of a pod's log records a request. The time is given for failures.
+    /// A line of a pod's log records a request.
     fn request(&mut self, _of: LogOf<'_>, _request: Request<'_>, _time: Option<Clock>, _line: Span) {}
 
-    /// A line of a log with timestamps reports nothing wrong.
+    /// What happens in a log between its errors.
+    fn log_mark(&mut self, _mark: Mark) {}
+
+    /// A line of a log reports nothing wrong. If it has no time, its number is given as an uptime.
     fn ordinary_line(&mut self, _of: LogOf<'_>, _message: &str, _time: Clock, _line: Span) {}
 
     /// systemd reports a state of a unit.

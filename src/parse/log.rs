@@ -16,6 +16,6 @@ pub mod reading;
 pub mod said;
 pub mod section;
 pub mod shapes;
-mod timing;
+pub(crate) mod timing;
 pub mod words;
 pub mod wrapped;

@@ -8,6 +8,7 @@ mod independence;
 mod more_evidence;
 mod more_objects;
 mod newest_wins;
+mod no_clock;
 mod one_more_pod;
 mod outages;
 mod safe_advice;

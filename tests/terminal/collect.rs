@@ -255,6 +255,21 @@ fn every_command_names_the_current_context_and_overrides_the_kuberc() {
 }
 
 #[test]
+fn a_failing_route_is_read_again_from_each_replica() {
+    let replicas = r#"
+      *' get pods '*) for n in 0 1 2; do printf -- '---\napiVersion: v1\nkind: Pod\n'
+        echo "metadata: {name: web-$n, namespace: shop, uid: u$n, ownerReferences: [{kind: StatefulSet, name: web, controller: true}]}"
+        echo 'spec: {containers: [{name: web, image: web}]}'
+        echo 'status: {phase: Running, containerStatuses: [{name: web, ready: true, state: {running: {}}}]}'; done ;;
+      *' logs -n shop web-0 '*) for i in 1 2 3 4 5 6; do echo "GET /pay 500 ${i}ms"; done ;;
+      *' logs '*) for i in 1 2 3 4 5 6; do echo "GET /pay 200 ${i}ms"; done ;;"#;
+    let cluster = Cluster::new("collect-replicas", replicas);
+    let report = out(&cluster.collect(&["-n", "shop"]));
+    assert!(report.contains("6 of 6 requests to /pay on web failed with HTTP 500, in 1 of 3 pods"), "{report}");
+    assert_eq!(cluster.read("calls").matches("--tail=2000").count(), 3);
+}
+
+#[test]
 fn one_namespace_gets_only_its_own_lines_of_the_ingress_controller() {
     let controller = r#"
       *' api-resources '*) printf 'pods\ningresses.networking.k8s.io\n' ;;
@@ -266,7 +281,7 @@ fn one_namespace_gets_only_its_own_lines_of_the_ingress_controller() {
       *' logs -n ingress-nginx '*) for i in 1 2 3 4 5; do for n in shop bank; do
         echo "2026-03-04T09:10:0$i.000000000Z \"GET /a HTTP/1.1\" 502 1 [$(printf '\033[0m')$n-web-80]"; done; done ;;"#;
     for (refusal, code, expected) in [
-        ("", 3, "5 of 5 requests to Service web failed"),
+        ("", 3, "5 of 5 requests to /a on Service web failed"),
         ("*' get pods -A '*) forbidden pods ;;", 0, "No fault found"),
         ("*' logs -n ingress-nginx '*) forbidden pods/log ;;", 0, "No fault found"),
     ] {

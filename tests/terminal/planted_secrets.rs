@@ -41,6 +41,8 @@ const WORD: &str = "zq[a-z]{6}";
 #[derive(Clone, Copy, Debug)]
 enum Site {
     Log,
+    /// The log of a ready pod, whose requests are an incident.
+    Outage,
     LastWords,
     Argument,
     ChangedArgument,
@@ -49,7 +51,7 @@ enum Site {
 }
 
 /// Where a value goes, the text around it, and its pattern.
-const PLANTS: [(Site, &str, &str); 17] = [
+const PLANTS: [(Site, &str, &str); 20] = [
     (Site::Log, r#"198.51.100.2 - § [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 500 5 "-" "curl""#, WORD),
     (Site::Log, r#"§ - - [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 502 5"#, r"198\.51\.100\.[1-9]{2}"),
     (Site::Log, r#"10.0.0.2 - - [04/May/2026:09:05:00 +0000] "GET /users/§?q=§ HTTP/1.1" 500 5 "https://a.example/u/§" "curl""#, WORD),
@@ -65,6 +67,9 @@ const PLANTS: [(Site, &str, &str); 17] = [
     (Site::Log, "FATAL cannot redeem §", "([a-f][0-9]){16}"),
     (Site::Log, r#"level=error msg="no basket for user=§ found""#, WORD),
     (Site::Log, "panic: cannot bind with §", PASSWORD),
+    (Site::Outage, "GET /users/§ 500 2ms", WORD),
+    (Site::Outage, r#"{"path":"/users/§","status":503,"client_ip":"10.0.0.2"}"#, WORD),
+    (Site::Outage, r#"{"level":"error","msg":"no stock left","path":"/§","status":503}"#, "[A-Z][a-z]{7}"),
     (Site::LastWords, "panic: cannot bind with §", PASSWORD),
     (Site::Argument, "--bindpw=§", PASSWORD),
     (Site::ChangedArgument, "--bindpw=§", PASSWORD),
@@ -100,8 +105,13 @@ fn cluster(site: Site, around: &str, value: &str) -> String {
     (pod["apiVersion"], pod["spec"], pod["status"]) = (json!("v1"), spec(true), json!({"phase": "Running", "containerStatuses": [state]}));
     let set = |name, revision| object("ReplicaSet", name, revision, ("Deployment", "till"));
     let list = json!({"apiVersion": "v1", "kind": "List", "items": [set("till-5c7d6b8f49", 1), set("till-6d8f7b9c54", 9), pod]});
-    let line = if matches!(site, Site::Log | Site::Recurring) { planted.as_str() } else { "starting" };
+    let line = if matches!(site, Site::Log | Site::Outage | Site::Recurring) { planted.as_str() } else { "starting" };
     let log: String = (10..30).map(|second| format!("2026-05-04T09:05:{second}Z {line}\n")).collect();
+    if matches!(site, Site::Outage) {
+        return format!(
+            "$ kubectl get pods -n quay\nNAME                    READY   STATUS    RESTARTS   AGE\ntill-6d8f7b9c54-x2k9p   1/1     Running   0          9d\n$ kubectl logs -n quay till-6d8f7b9c54-x2k9p --timestamps\n{log}"
+        );
+    }
     let objects = serde_yaml_ng::to_string(&list).unwrap();
     format!("$ kubectl get rs,pods -n quay -o yaml\n{objects}$ kubectl logs -n quay till-6d8f7b9c54-x2k9p --timestamps\n{log}")
 }

@@ -107,3 +107,9 @@ fn a_missing_service_in_two_fields_is_one_incident() {
     let quiet = out(&run(&["-q", "gallery/brewery/outputs.txt"]));
     assert_eq!(quiet, "Critical  Deployment production/kettle-control calls recipes-db, which does not exist\n");
 }
+
+#[test]
+fn the_note_that_is_the_answer_comes_first() {
+    let report = out(&run(&["lab/recordings/consumer-hung.fault.txt.gz"]));
+    assert!(report.split('■').nth(1).is_some_and(|note| note.contains("work-stalled")), "{report}");
+}

@@ -13,7 +13,7 @@ use porthole::collect::query::{Namespaces, Query};
 use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::transcript::{Transcript, command_line};
 use porthole::internal::{
-    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, relatives, table_of, unread_logs,
+    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, longer_logs, relatives, table_of, unread_logs,
 };
 use porthole::phrase;
 use porthole::report::Report;
@@ -144,7 +144,7 @@ fn follow_up(kubectl: &mut Kubectl<'_>, served: &str, namespaces: &Namespaces, o
             SAMPLING_ROUND => (sample(kubectl, unread_logs(&report.cluster)), usize::MAX),
             _ => {
                 let suggested = follow_ups(&report.diagnosis, &resources, namespaces);
-                ([suggested, agent_logs(&report.cluster, &report.diagnosis)].concat(), MAX_FOLLOW_UPS)
+                ([suggested, agent_logs(&report.cluster, &report.diagnosis), longer_logs(&report.cluster)].concat(), MAX_FOLLOW_UPS)
             }
         };
         let mut queries: Vec<Query> = wanted.into_iter().filter(|it| fetched.insert(it.clone())).take(limit).collect();

@@ -3510,3 +3510,12 @@
     - kubectl describe {object}
   samples:
     - 'sqlite3.OperationalError: unable to open database file'
+
+- id: alarm-cleared
+  source: rabbitmq/rabbitmq-server deps/rabbit/src/rabbit_alarm.erl
+  severity: harmless
+  role: noise
+  speakers: any
+  patterns: 'resource limit alarm cleared'
+  samples:
+    - 'disk resource limit alarm cleared on node ''rabbit@queue-0'''

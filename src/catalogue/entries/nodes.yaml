@@ -2739,7 +2739,7 @@
   severity: critical
   site: [node]
   role: generic
-  speakers: cluster
+  speakers: any
   patterns:
     - 'I/O error, dev {device}, sector {sector}'
     - 'Buffer I/O error on dev {device}, logical block {block}'

@@ -11,6 +11,9 @@ use crate::diagnose::texts::families_log_findings as texts;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::query::pods::list_names;
 
+/// An error further above the last one may be unrelated to it.
+const MAX_LINES_BEFORE: u32 = 10;
+
 /// The total number of log lines.
 pub fn line_count(facts: &[&LogFact]) -> u64 {
     facts.iter().map(|it| it.count).sum()
@@ -64,7 +67,20 @@ pub fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFa
     // The user chose this log to show why the pod fails.
     let is_chosen = |it: &LogFact| it.level == Level::Warning && !input.provenance.is_collected(it.span) && tells_of_failure(&it.message);
     let own = input.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && (bad(it) || is_chosen(it)) && !is_noise(it));
-    own.max_by_key(|it| (it.level != Level::Warning, !it.signature.is_empty(), it.level, it.last_span))
+    let own: Vec<&LogFact> = own.collect();
+    let worst = *own.iter().max_by_key(|it| (it.level != Level::Warning, !it.signature.is_empty(), it.level, it.last_span))?;
+    // A specific error beats a general one that follows it.
+    let is_specific = |fact: &LogFact| {
+        input
+            .starting_at(fact.last_span)
+            .filter_map(|message| message.chain.as_ref())
+            .any(|chain| !chain.is_vague() && chain.harm() != Harm::Info)
+    };
+    let just_before = worst.last_span.line.saturating_sub(MAX_LINES_BEFORE)..worst.last_span.line;
+    let earlier =
+        own.into_iter().filter(|fact| fact.last_span.source == worst.last_span.source && just_before.contains(&fact.last_span.line));
+    let better = earlier.filter(|fact| fact.level != Level::Warning && is_specific(fact)).max_by_key(|fact| fact.last_span);
+    better.filter(|_| !is_specific(worst)).or(Some(worst))
 }
 
 /// The most frequent open error of a ready pod that no entry knows.

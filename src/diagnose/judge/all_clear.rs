@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::diagnosis::Limit;
@@ -36,8 +37,8 @@ pub(crate) enum Doubt {
 /// The limit, with what is in doubt if the limit is about one object or event.
 pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<Limit>, Option<Doubt>) {
     let cluster = ranked.input.cluster;
-    if let Some(doubt) = unrendered(ranked) {
-        return (Some(Limit::Unsettled), Some(doubt));
+    if let Some(skipped) = note_on(ranked, cluster.provenance.unrendered.iter().map(|folder| folder.span)) {
+        return (Some(Limit::Unsettled), Some(Doubt::Note(skipped)));
     }
     if cluster.messages.iter().any(|it| it.is_collection_gap()) {
         return (Some(Limit::NotCollected), None);
@@ -68,18 +69,23 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
 }
 
 fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
-    open_warning(ranked)
+    stalled_work(ranked)
+        .map(Doubt::Note)
+        .or_else(|| open_warning(ranked))
         .or_else(|| unsettled_object(ranked))
         .or_else(|| unsettled_resource(ranked, unconfirmed))
         .or_else(|| vanished(ranked))
         .or_else(|| just_restarted(ranked.input))
 }
 
+pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
+    note_on(ranked, ranked.input.provenance.stalls.iter().filter_map(|stall| stall.unfinished.last().copied()))
+}
+
 /// The all-clear after a repair, which says what was wrong.
 fn repair(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let repaired = ranked.input.provenance.past_faults.iter().filter(|fault| fault.successor.is_some() && !ranked.has_incidents);
-    let lines: BTreeSet<_> = repaired.map(|fault| fault.was.span).collect();
-    let note = ranked.candidates.iter().find(|note| note.evidence.iter().any(|line| lines.contains(&line.span)))?;
+    let note = ranked.candidates.get(note_on(ranked, repaired.map(|fault| fault.was.span))?)?;
     Some(Doubt::Own(say!(repaired, what = note.title.clone())))
 }
 
@@ -102,10 +108,10 @@ fn just_restarted(cluster: &Cluster) -> Option<Doubt> {
     })
 }
 
-/// The note about the charts or overlays that were skipped.
-fn unrendered(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
-    let markers: BTreeSet<_> = ranked.input.provenance.unrendered.iter().map(|folder| folder.span).collect();
-    ranked.candidates.iter().position(|note| note.evidence.iter().any(|line| markers.contains(&line.span))).map(Doubt::Note)
+/// The note that quotes one of these lines.
+fn note_on(ranked: &Ranked<'_, '_>, lines: impl Iterator<Item = Span>) -> Option<usize> {
+    let lines: BTreeSet<Span> = lines.collect();
+    ranked.candidates.iter().position(|note| note.evidence.iter().any(|line| lines.contains(&line.span)))
 }
 
 /// The custom resources whose status is not plainly good or idle, and the built-in objects whose conditions name a failure.

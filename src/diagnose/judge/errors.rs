@@ -9,9 +9,10 @@ use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::judge::Ranked;
+use crate::diagnose::judge::all_clear::stalled_work;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::innermost_error::headline;
-use crate::diagnose::read::standing::Standing;
+use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::model::statement::Carrier;
 
 const MAX_UNEXPLAINED: usize = 12;
@@ -50,10 +51,10 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| ErrorGroup { message, count }).collect()
 }
 
-/// The errors that ready applications keep logging, if there is no incident.
+/// The errors that ready applications keep logging, if there is no incident and no stalled work.
 pub(super) fn continuing<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'a Message<'a>> + use<'a> {
     let dismissed: BTreeSet<usize> = ranked.dismissed.iter().flat_map(|(candidate, _)| &candidate.messages).copied().collect();
-    let messages = if ranked.has_incidents { &[] } else { ranked.input.messages.as_slice() };
+    let messages = if ranked.has_incidents || stalled_work(ranked).is_some() { &[] } else { ranked.input.messages.as_slice() };
     messages.iter().enumerate().filter(move |(at, message)| message.continues && !dismissed.contains(at)).map(|(_, message)| message)
 }
 
@@ -61,7 +62,9 @@ pub(super) fn continuing<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'
 pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let is_error =
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
-    let mut groups = by_template(unquoted(ranked).filter(|it| !it.is_open() && is_error(it)));
+    let mut groups = by_template(
+        unquoted(ranked).filter(|it| !it.is_open() && it.standing != Standing::Resolved(Resolution::Background) && is_error(it)),
+    );
     groups.order_by_key(|(it, count)| (Reverse(*count), it.statement.text));
     groups.into_iter().map(|(message, count)| ErrorGroup { message, count }).collect()
 }

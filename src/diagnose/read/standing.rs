@@ -3,6 +3,7 @@
 pub(crate) mod calls;
 pub(super) mod complaints;
 mod contradiction;
+pub(crate) mod course;
 mod drains;
 mod events;
 pub(crate) mod evictions;
@@ -79,6 +80,8 @@ pub(crate) enum Resolution {
     Rollout,
     /// The program was told to stop just before it.
     Shutdown,
+    /// It is much rarer than the failed requests, and was logged before them.
+    Background,
 }
 
 /// Whether something that last happened this many seconds ago, such as an exit or an eviction, is over.
@@ -163,7 +166,7 @@ impl<'a> Timeline<'a> {
             }
             (Record::Other, Some(_)) => Standing::Current,
             (Record::Other, None) if self.asks_for_deleted_pod(statement) => Standing::Resolved(Resolution::Gone),
-            (Record::Other, None) if logs::is_installed_after(self.cluster, statement.span) => Standing::Resolved(Resolution::Succeeded),
+            (Record::Other, None) if logs::is_installed_after(self.cluster, statement.span) => Standing::Resolved(Resolution::Superseded),
             // A collector tries many commands, and some fail on every cluster.
             (Record::Other, None) if self.is_beside_state(statement.span) && chain.is_none_or(is_minor) => {
                 Standing::Resolved(Resolution::Isolated)

@@ -32,7 +32,25 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
         1 => all.push(phrase!("1 log message", "1 条日志消息")),
         n => all.push(phrase!("{n} log messages", "{n} 条日志消息", n = n)),
     }
+    all.extend(of_logs(cluster));
     all.extend(checked_links::checked(cluster));
     let join = |say: fn(&Phrase) -> &String| all.iter().map(|it| say(it).as_str()).collect::<Vec<_>>().join(" · ");
     Phrase { en: join(|it| &it.en), zh: join(|it| &it.zh) }
+}
+
+/// What the logs add to the state of ready pods, or that there are none.
+fn of_logs(cluster: &Cluster) -> Option<Phrase> {
+    let traffic = &cluster.provenance.traffic;
+    let (n, failed) = traffic.iter().fold((0, 0), |(n, failed), log| (n + log.total, failed + log.server_errors));
+    match n {
+        0 if cluster.pods.is_empty() => None,
+        0 if cluster.log_texts.is_empty() => Some(phrase!("no logs", "没有日志")),
+        0 => Some(phrase!("no requests in the logs", "日志中没有请求记录")),
+        _ => Some(phrase!(
+            "{n} ‹request|requests›, {failed} with a server error",
+            "{n} 个请求，其中 {failed} 个服务端错误",
+            n = n,
+            failed = failed
+        )),
+    }
 }

@@ -95,6 +95,7 @@ pub(super) fn why_resolved(resolution: Resolution) -> Phrase {
         Resolution::Gone => phrase!("the object no longer exists", "相关对象已不存在"),
         Resolution::Old => phrase!("the message has stopped", "该消息已不再出现"),
         Resolution::Isolated => phrase!("the message did not recur", "该消息没有反复出现"),
+        Resolution::Background => phrase!("the message does not come with the failed requests", "该消息并非伴随失败的请求出现"),
         Resolution::Shutdown => phrase!("the program was shutting down", "程序当时正在关闭"),
         Resolution::Rollout => phrase!("this is normal while an old pod is terminating", "旧 Pod 终止期间的正常现象"),
         Resolution::Unchosen => phrase!("no object in the bundle appears to be affected", "诊断包中没有对象因此受到影响"),

@@ -1,4 +1,4 @@
-//! Most of the last requests in an access log have failed.
+//! The requests to a route, a backend or a replica keep failing.
 
 use crate::base::order::equal_range;
 use crate::diagnose::candidate::FailingCall;
@@ -37,18 +37,29 @@ fn finding(input: &Input<'_>, outage: &Outage<'_>) -> Candidate {
     if !outage.backend.is_empty() {
         why = say!(why_backend, workload = outage.workload.name, backend = outage.backend).then(&why);
     }
-    let mut fix = if last.is_client_error() && last.status != 499 { say!(fix_refused, name) } else { say!(fix, name) };
+    let mut fix = if last.is_client_error() { say!(fix_refused, name) } else { say!(fix, name) };
     if let Some(error) = unknown_error(input, subject) {
         why = quote_error(input, error, &mut proof).then(&why);
         if error.last_span != last.line {
             fix = say!(fix_error);
         }
     }
-    if let Some(line) = last.earlier_success.filter(|_| last.is_client_error()) {
+    if let Some((line, _)) = last.earlier_success.filter(|_| last.is_client_error()) {
         proof.add(line, say!(note_success));
     }
     let other_pods = outage.by_pod.keys().copied().filter(|pod| subject.kind == Kind::Pod && *pod != subject);
-    let found = Candidate::warning(say!(title, name, status = last.status))
+    let (failed, total, status) = (outage.failed(), outage.total(), last.status);
+    let mut title = match outage.route {
+        Some(route) => say!(title_route, name, failed, total, route, status),
+        None if 2 * failed <= total => say!(title_share, name, failed, total, status),
+        None => say!(title, name, status),
+    };
+    let working = outage.working_replicas(input);
+    if let Some(success) = working.values().flatten().next_back() {
+        title = say!(title_replicas, title, n = outage.by_pod.len(), pods = outage.by_pod.len() + working.len());
+        proof.add(success.line, say!(note_replica));
+    }
+    let found = Candidate::warning(title)
         .confidence(if last.is_client_error() { Confidence::Likely } else { Confidence::Certain })
         .about(subject)
         .also(other_pods.cloned().collect())
@@ -61,13 +72,18 @@ fn finding(input: &Input<'_>, outage: &Outage<'_>) -> Candidate {
 
 fn name_of(outage: &Outage<'_>) -> Wording {
     match &outage.subject.kind {
-        Kind::Pod => Wording::name(&outage.workload.name),
+        Kind::Pod if outage.subject.is_stand_in() => say!(this_server),
+        Kind::Pod if outage.by_pod.contains_key(outage.subject) => Wording::name(&outage.workload.name),
         _ => Wording::value(described(outage.subject)),
     }
 }
 
 fn impact(outage: &Outage<'_>) -> Wording {
     let (name, failed, total) = (name_of(outage), outage.failed(), outage.total());
+    let name = match outage.route {
+        Some(route) => say!(route_of, route, name),
+        None => name,
+    };
     match outage.since() {
         Some(time) => say!(impact_since, name, failed, total, time = time.utc()),
         None => say!(impact, name, failed, total),

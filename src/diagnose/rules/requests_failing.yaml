@@ -1,6 +1,12 @@
 en:
-  summary: Most of the last requests in an access log have failed.
+  summary: The requests to a route, a backend or a replica keep failing.
   title: Requests to {name} fail with HTTP {status}
+  title_route: '{failed} of {total} ‹request|requests› to {route} on {name} failed with HTTP {status}'
+  title_share: '{failed} of {total} requests to {name} failed with HTTP {status}'
+  title_replicas: '{title}, in {n} of {pods} pods'
+  route_of: '{route} on {name}'
+  this_server: this server
+  note_replica: the same request succeeds in another pod
   why: A pod stays ready unless its probe fails too.
   fix: Check what last changed in {name}, then the addresses and ports of the backends that it calls.
   fix_error: Fix the logged error.
@@ -15,8 +21,14 @@ en:
   impact: '{failed} of the last {total} requests to {name} failed.'
   impact_since: '{failed} of {total} requests to {name} failed since {time}.'
 zh:
-  summary: 访问日志中最近的请求大多失败。
+  summary: 发往某个路径、后端或副本的请求持续失败。
   title: 发往 {name} 的请求失败（HTTP {status}）
+  title_route: 发往 {name} 的 {total} 个 {route} 请求中有 {failed} 个失败（HTTP {status}）
+  title_share: 发往 {name} 的 {total} 个请求中有 {failed} 个失败（HTTP {status}）
+  title_replicas: '{title}，仅限 {pods} 个 Pod 中的 {n} 个'
+  route_of: '{name} {route}'
+  this_server: 此服务器
+  note_replica: 同样的请求在另一个 Pod 中成功
   why: 只要探针没有失败，Pod 就仍然显示为就绪。
   fix: 先检查 {name} 最近的变更，再检查它所调用后端的地址和端口。
   fix_error: 修复日志中的错误。

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::i18n::{Lang, Phrase};
+use crate::base::order::SharedSort;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::{chain_steps, glance};
@@ -99,9 +100,12 @@ impl Omitted {
 impl Composer<'_> {
     fn short(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
         let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
-        let (posture, notes) = diagnosis.of_no_incident();
+        let (posture, mut notes) = diagnosis.of_no_incident();
         omitted.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
         if incidents.is_empty() {
+            // The note that the headline quotes is the answer, so it must not be among those that are left out.
+            let answer = diagnosis.headline().title.en;
+            notes.order_by_key(|at| diagnosis.findings.get(*at).is_none_or(|note| !answer.ends_with(&note.title.en)));
             self.verdict(diagnosis);
             self.unexplained(diagnosis, MAX_OTHERS);
             self.notes(words::NOTES, notes.get(..notes.len().min(MAX_OTHERS)).unwrap_or_default(), diagnosis);

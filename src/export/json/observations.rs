@@ -17,6 +17,8 @@ pub(super) struct RequestsJson<'a> {
     subject: ObjectJson<'a>,
     /// As the log names it.
     backend: Option<&'a str>,
+    /// The only path that fails, with `*` for an id.
+    route: Option<&'a str>,
     failed: usize,
     total: usize,
     /// The HTTP status of the last failure.
@@ -53,6 +55,7 @@ pub(super) fn failing_requests<'a>(cluster: &'a Cluster, index: Option<usize>) -
         cluster: index,
         subject: object(outage.subject),
         backend: Some(outage.backend).filter(|name| !name.is_empty()),
+        route: outage.route,
         failed: outage.failed(),
         total: outage.total(),
         status: outage.last_failure.status,

@@ -6,10 +6,12 @@ use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
+use crate::diagnose::read::standing::course::unusual_progress;
+use crate::diagnose::read::standing::requests::outages;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::identity::{is_same_host, node_of_host};
-use crate::model::traffic::Backend;
+use crate::model::traffic::{Answered, Flow, has_recovered};
 use crate::report::Report;
 
 /// Lines by source and number.
@@ -17,6 +19,8 @@ pub struct Kept {
     cited: BTreeSet<(u32, u32)>,
     /// Log lines, with the number of their repetitions.
     log_lines: BTreeMap<(u32, u32), u64>,
+    /// The errors after which a log returns to normal work, each with the number of such lines.
+    progress: BTreeMap<(u32, u32), u32>,
     /// See [`prompt_hosts`].
     hosts: Vec<((u32, u32), Option<String>)>,
 }
@@ -27,6 +31,7 @@ impl Kept {
         let place = |span: Span| (span.source.0, span.line);
         let mut cited = Vec::new();
         let mut log_lines = Vec::new();
+        let mut progress = Vec::new();
         for (cluster, diagnosis) in report.clusters() {
             let findings = diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
             for finding in findings {
@@ -37,10 +42,17 @@ impl Kept {
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
             let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
-            log_lines.extend(counted_requests(cluster).into_iter().map(|line| (place(line), 0)));
+            log_lines.extend(counted_lines(cluster).into_iter().chain(recoveries(cluster)).map(|line| (place(line), 0)));
             let replaced = cluster.provenance.series.iter().filter_map(|series| series.replaced_lines);
             log_lines.extend(replaced.flatten().map(|line| (place(line), 0)));
             for fact in &cluster.logs {
+                let is_ready = fact
+                    .name
+                    .as_deref()
+                    .and_then(|name| cluster.pod_named(fact.namespace.as_deref(), name))
+                    .is_some_and(|pod| pod.is_well() == Some(true));
+                let lines = cluster.provenance.series(fact.span).map(unusual_progress).filter(|lines| is_ready && *lines > 0);
+                progress.extend(lines.map(|lines| (place(fact.last_span), lines)));
                 log_lines.push((place(fact.span), if fact.last_span == fact.span { fact.count.saturating_sub(1) } else { 0 }));
                 // The first and last line are enough; the others are the same.
                 if fact.last_span != fact.span {
@@ -48,7 +60,12 @@ impl Kept {
                 }
             }
         }
-        Self { cited: cited.into_iter().collect(), log_lines: log_lines.into_iter().collect(), hosts: prompt_hosts(report) }
+        Self {
+            cited: cited.into_iter().collect(),
+            log_lines: log_lines.into_iter().collect(),
+            progress: progress.into_iter().collect(),
+            hosts: prompt_hosts(report),
+        }
     }
 
     /// The node on which the command above a line ran.
@@ -67,23 +84,39 @@ impl Kept {
         self.cited.range((source, first)..).next().is_some_and(|it| *it <= (source, last))
     }
 
+    /// How many ordinary lines follow an error, if they show that it has stopped.
+    pub(super) fn progress_after(&self, source: u32, line: u32) -> Option<u32> {
+        self.progress.get(&(source, line)).copied()
+    }
+
     /// The number of repetitions of a log line; `None` if it was not recognised.
     pub fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
         self.log_lines.get(&(source, line)).copied()
     }
 }
 
-/// The requests that show an outage, or the recovery from an error.
-fn counted_requests(cluster: &Cluster) -> Vec<Span> {
+/// The lines that show an outage, a slowdown or stalled work.
+pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
     let mut requests = Vec::new();
-    for traffic in &cluster.provenance.traffic {
-        requests.extend(traffic.backends.iter().flat_map(Backend::outage));
-        requests.extend(traffic.backends.iter().flat_map(Backend::few_failures));
-        if cluster.logs_named(&traffic.pod.name).next().is_some() {
-            requests.extend(traffic.backends.iter().flat_map(Backend::recovery));
-        }
+    for outage in outages(cluster) {
+        requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }
-    requests.iter().flat_map(|request| request.earlier_success.into_iter().chain([request.line])).collect()
+    for flow in cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.slowdown().is_some()) {
+        requests.extend(flow.quick.iter().copied().chain(flow.slow_end()));
+    }
+    let stalls = cluster.provenance.stalls.iter().flat_map(|stall| stall.finished.iter().chain(&stall.unfinished));
+    requests.iter().flat_map(lines_of).chain(stalls.copied()).collect()
+}
+
+/// The requests that failed and then worked again. They show that the errors behind them are over.
+fn recoveries(cluster: &Cluster) -> impl Iterator<Item = Span> {
+    let flows = cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.route.is_some());
+    flows.map(Flow::since_failures).filter(|requests| has_recovered(requests.iter())).flatten().flat_map(|request| lines_of(&request))
+}
+
+fn lines_of(request: &Answered) -> impl Iterator<Item = Span> + use<> {
+    let both = request.earlier_success.filter(|_| request.has_failed()).into_iter().chain([(request.line, request.announced)]);
+    both.flat_map(|(result, start)| start.map(|line| Span { line, last: line, ..result }).into_iter().chain([result]))
 }
 
 /// Source and first line of each output, sorted, with the host in its prompt. Hosts that the report does not treat as nodes, such as a

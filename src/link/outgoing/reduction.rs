@@ -60,14 +60,17 @@ impl Reduction {
         let openings = cluster.provenance.series.iter().flat_map(|series| &series.opening).chain(&cluster.provenance.recovered);
         let mut messages =
             cluster.logs.iter().map(|fact| (fact.last_span, &fact.message)).chain(openings.map(|seen| (seen.span, &seen.value)));
-        !self.words.is_empty() || !self.changed.is_empty() || messages.any(|(line, text)| self.message(self.place(line), text) != *text)
+        !self.words.is_empty()
+            || !self.changed.is_empty()
+            || !cluster.provenance.traffic.is_empty()
+            || messages.any(|(line, text)| self.message(self.place(line), text) != *text)
     }
 
     /// A whole line of the input.
     pub(super) fn line<'a>(&self, place: Place, text: &'a str) -> Cow<'a, str> {
         if self.is_free(place)
             && !self.messages.contains(&place)
-            && let Some((request, message)) = self.requests.reduced(text)
+            && let Some((request, message)) = self.requests.reduced(text, &self.public)
         {
             return if message.is_empty() { request } else { format!("{request} {}", self.message(place, &message)) }.into();
         }

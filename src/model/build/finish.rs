@@ -37,7 +37,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut texts = std::mem::take(&mut logs.texts);
     let calls = std::mem::take(&mut logs.calls);
     let mut traffic = std::mem::take(&mut logs.traffic);
-    traffic.order_by(|(_, a), (_, b)| a.pod.name.cmp(&b.pod.name));
+    let mut stalls = std::mem::take(&mut logs.stalls);
     let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
@@ -70,6 +70,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             series: series.clone(),
             units: units(builder.units.iter().filter(|(part, _)| is_own(part)).map(|(_, report)| report.clone()).collect()),
             traffic: traffic.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
+            stalls: stalls.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
             cautions: builder.cautions.clone(),
             past_faults: superseded.faults,
             ..Provenance::default()
@@ -160,7 +161,9 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: u
     let by_age = |pod: &Pod| Some(Seen::new(Stamp(pod.created.as_ref()?.value.0 + pod.printed_age_secs()?), pod.age_secs.as_ref()?.span));
     newest.extend(cluster.pods.values().filter(|pod| has_random_end(&pod.id.name)).filter_map(by_age).min_by_key(|time| time.value));
     newest.order();
-    cluster.now = newest.into_iter().max_by_key(|it| it.value);
+    cluster.now = newest.iter().max_by_key(|it| it.value).cloned();
+    newest.order_by_key(|time| time.span);
+    cluster.provenance.times = newest;
     subject::from_states(cluster, parts);
     complete(cluster);
 }

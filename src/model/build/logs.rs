@@ -3,12 +3,15 @@
 mod burst;
 mod group;
 mod routines;
+mod work;
 
 use core::net::IpAddr;
+use std::collections::BTreeSet;
 
 use self::burst::Burst;
-use self::group::Group;
+use self::group::{Group, Moment};
 use self::routines::Routines;
+use self::work::Work;
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::base::time::Clock;
@@ -17,10 +20,12 @@ use crate::model::build::part::Part;
 use crate::model::graph::LoggedAddress;
 use crate::model::log_fact::LogText;
 use crate::model::masking;
-use crate::model::object_ref::ObjectRef;
+use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod_in::{pod_in, reconciled_in};
-use crate::model::provenance::Series;
-use crate::model::traffic::{Answered, Traffic};
+use crate::model::provenance::{Series, Stall};
+use crate::model::traffic::Traffic;
+use crate::parse::log::access::Request;
+use crate::parse::log::timing::Mark;
 use crate::parse::record::{LogLine, LogOf, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
@@ -36,6 +41,14 @@ pub(super) struct Logs {
     last: usize,
     burst: Burst,
     pub routines: Routines,
+    pub work: Work,
+    /// Each with its part.
+    pub stalls: Vec<(u32, Stall)>,
+    /// Counts the lines of normal work.
+    progress: u32,
+    is_next_undated: bool,
+    /// The facts whose last line waits for the time of a later one.
+    undated: BTreeSet<usize>,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
     /// The addresses that logs call or listen on, each with its part.
@@ -56,6 +69,7 @@ impl Logs {
     /// Adds a line.
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
+        let moment = Moment { clock, is_undated: std::mem::take(&mut self.is_next_undated), progress: self.progress };
         let mut values = self.next_values.take();
         values.iter_mut().flatten().for_each(|(_, value)| masking::text("", value));
         let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
@@ -72,7 +86,8 @@ impl Logs {
             return;
         }
         let Some(group) = self.facts.get_mut(self.last) else { return };
-        group.add(&line, clock);
+        group.add(&line, moment);
+        self.undated.extend(moment.is_undated.then_some(self.last));
         let opening = self.burst.add(&line, clock);
         if group.fact.last_span == line.span {
             (group.series.values, group.series.opening) = (values, opening);
@@ -96,16 +111,31 @@ impl Logs {
     }
 
     /// The same for a request that it has answered.
-    pub fn add_request(&mut self, of: LogOf<'_>, backend: &str, request: Answered, parts: usize) {
-        let (part, Some(pod)) = (last_index(parts), of.name) else { return };
+    pub fn add_request(&mut self, of: LogOf<'_>, request: Request<'_>, time: Option<Clock>, line: Span, parts: usize) {
+        let (part, pod) = (last_index(parts), of.name.unwrap_or(POD));
+        self.mark(Mark::Progress((request.status < 400).into()));
         let mut recent = self.traffic.iter_mut().rev().take(RECENT_FACTS);
         if let Some((_, traffic)) = recent.find(|(own, traffic)| *own == part && traffic.pod.name == pod.rsplit('/').next().unwrap_or(pod))
         {
-            traffic.push(backend, request);
+            traffic.push(request, time, line);
         } else if self.traffic.len() < MAX_FACTS {
-            let mut traffic = Traffic::new(ObjectRef::pod(of.namespace, pod));
-            traffic.push(backend, request);
+            let mut traffic = Traffic::new(ObjectRef::pod(of.namespace, pod), line);
+            traffic.push(request, time, line);
             self.traffic.push((part, traffic));
+        }
+    }
+
+    pub fn mark(&mut self, mark: Mark) {
+        match mark {
+            Mark::Progress(lines) => self.progress = self.progress.wrapping_add(lines),
+            Mark::Undated => self.is_next_undated = true,
+            Mark::Dated(time) => {
+                for at in std::mem::take(&mut self.undated) {
+                    if let Some(group) = self.facts.get_mut(at) {
+                        group.date(time);
+                    }
+                }
+            }
         }
     }
 
@@ -121,10 +151,14 @@ impl Logs {
         }
         let split: Vec<Group> = self.facts.iter_mut().rev().take_while(|group| group.part == part).flat_map(Group::split).collect();
         self.facts.extend(split.into_iter().take(MAX_FACTS.saturating_sub(self.facts.len())));
+        self.undated.clear();
+        let pod = log.of.name.filter(|_| self.stalls.len() < MAX_FACTS).map(|name| ObjectRef::pod(log.of.namespace, name));
+        self.stalls.extend(std::mem::take(&mut self.work).stall(pod).map(|stall| (part, stall)));
         let routines = std::mem::take(&mut self.routines);
         for group in self.facts.iter_mut().rev().take_while(|group| group.part == part) {
             group.series.replaced_lines = routines.replaced_by(group);
             group.series.lines_after = log.span.last.saturating_sub(group.last_line);
+            group.series.progress_after = self.progress.wrapping_sub(group.progress);
             group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));
         }
         if self.texts.len() < MAX_FACTS {
@@ -152,6 +186,7 @@ impl Logs {
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
         let traffic = next.traffic.into_iter().take(MAX_FACTS.saturating_sub(self.traffic.len()));
         self.traffic.extend(traffic.map(|(part, traffic)| (part.saturating_add(first_part), traffic)));
+        self.stalls.extend(next.stalls.into_iter().map(|(part, stall)| (part.saturating_add(first_part), stall)));
         let calls = next.calls.into_iter().take(MAX_FACTS.saturating_sub(self.calls.len()));
         self.calls.extend(calls.map(|(part, call)| (part.saturating_add(first_part), call)));
     }

@@ -47,7 +47,7 @@ fn bundles(parts: &Parts) -> BTreeSet<&str> {
     }
     let large = nested.into_iter().filter(|(_, files)| *files >= MIN_NESTED_FILES).map(|(root, _)| root);
     // A collector that visits the nodes makes a folder for each, however few files it gets.
-    let nodes: BTreeSet<&str> = parts.all.iter().flat_map(|part| part.nodes.first()).map(String::as_str).collect();
+    let nodes: BTreeSet<&str> = parts.all.iter().filter_map(|part| part.nodes.first()).map(String::as_str).collect();
     let is_of_node = |path: &&str| path.split('/').skip(1).any(|name| nodes.contains(name) || name.parse::<IpAddr>().is_ok());
     large.chain(paths.into_iter().filter(is_of_node).filter_map(root)).collect()
 }

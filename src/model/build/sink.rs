@@ -10,9 +10,9 @@ use crate::model::build::part::Part;
 use crate::model::build::{Builder, endpoint, events, scope};
 use crate::model::cluster::{Check, KubectlMessage};
 use crate::model::spec::SyntaxError;
-use crate::model::traffic::Answered;
 use crate::parse::format::{Context, Sink};
 use crate::parse::log::access::Request;
+use crate::parse::log::timing::Mark;
 use crate::parse::record::{LogOf, Record};
 use crate::parse::unit_report::UnitReport;
 
@@ -41,14 +41,18 @@ impl Sink for Builder {
 
     fn request(&mut self, of: LogOf<'_>, request: Request<'_>, time: Option<Clock>, line: Span) {
         if !self.ignored() {
-            let answered = Answered { status: request.status, route: request.route(), time, line, earlier_success: None };
-            self.logs.add_request(of, request.backend, answered, self.parts.len());
+            self.logs.add_request(of, request, time, line, self.parts.len());
         }
+    }
+
+    fn log_mark(&mut self, mark: Mark) {
+        self.logs.mark(mark);
     }
 
     fn ordinary_line(&mut self, of: LogOf<'_>, message: &str, time: Clock, line: Span) {
         if let Some(pod) = of.name.filter(|_| !self.ignored()) {
             self.logs.routines.add(pod, message, time, line);
+            self.logs.work.add(message, line);
         }
     }
 

@@ -95,6 +95,7 @@ impl Superseded {
             }
         }
         found.find_outputs(seen, chronology, &ready);
+        found.find_shorter_tails(chronology, &ready);
         found
     }
 
@@ -127,6 +128,25 @@ impl Superseded {
             };
             if is_superseded {
                 self.parts.insert(number);
+            }
+        }
+    }
+
+    /// The logs of ready pods that were then fetched again with more lines.
+    fn find_shorter_tails(&mut self, chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
+        let mut last_tails = BTreeMap::new();
+        for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| part.logged_pod().is_some_and(|pod| ready.contains(pod)))
+        {
+            let words = || part.context.typed.text.split([' ', '=']);
+            let Some(lines) = words().skip_while(|word| *word != "--tail").nth(1).and_then(|word| word.parse::<u32>().ok()) else {
+                continue;
+            };
+            if !words().any(|word| matches!(word, "-p" | "--previous" | "|"))
+                && let Some((earlier, fewer)) = last_tails.insert(&part.context.asked, (number, lines))
+                && fewer < lines
+                && chronology.is_newer(number, earlier)
+            {
+                self.parts.insert(earlier);
             }
         }
     }

@@ -1,95 +1,131 @@
-//! Reads the result of a request from a line of an access log, by its shape.
+//! Reads a request that a program has served, by its shape: a status with a method, a target or a duration, in words or in fields.
 //!
 //! ```text
 //! 10.0.0.7 - - [04/Mar/2026:09:10:00 +0000] "GET /cart?id=4 HTTP/1.1" 502 157 "-" "curl/8.5"
-//! 10.0.0.7:57490 [04/Mar/2026:09:10:00.101] web app/one 0/0/-1/-1/3011 503 217 - - SC-- 1/1/0/0/3 0/0 "GET /cart HTTP/1.1"
-//! {"level":"info","method":"GET","path":"/cart","status":500}
+//! 2026/03/04 - 09:10:00 | 503 | 2.1ms | 10.0.0.7 | GET "/cart"
+//! {"req":{"method":"GET","url":"/cart"},"res":{"statusCode":500}}
 //! ```
 
-use core::net::IpAddr;
+mod fields;
+#[cfg(test)]
+mod tests;
+mod words;
 
-use crate::base::strings::hash_of;
+use std::collections::VecDeque;
+
+use crate::base::strings::contains_word;
+use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
+use crate::parse::record::Level;
 
-const STATUS_KEYS: [&str; 5] = ["status", "status_code", "statusCode", "response_code", "DownstreamStatus"];
-const PATH_KEYS: [&str; 5] = ["path", "uri", "url", "request_uri", "RequestPath"];
-const METHOD_KEYS: [&str; 3] = ["method", "request_method", "RequestMethod"];
-const BACKEND_KEYS: [&str; 4] = ["proxy_upstream_name", "RouterName", "upstream_cluster", "backend"];
-const CLIENT_KEYS: [&str; 6] = ["remote_addr", "remote_ip", "client_ip", "client", "ip", "ClientHost"];
-const DURATION_KEYS: [&str; 7] = ["duration", "duration_ms", "request_time", "latency", "responseTime", "elapsed", "Duration"];
+pub(crate) const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
 /// Path segments that probes and monitoring request.
 const PROBE_PATHS: [&str; 12] =
     ["health", "healthz", "healthy", "healthcheck", "live", "livez", "liveness", "ready", "readyz", "readiness", "ping", "metrics"];
+/// Words with which a program reports a call that it has made.
+const CALL_WORDS: [&str; 12] =
+    ["call", "calling", "called", "outgoing", "outbound", "upstream", "fetch", "fetching", "retry", "retrying", "returned", "got"];
+/// Deeper segments do not make another route, and a longer one is an id.
+const MAX_SEGMENTS: usize = 5;
+const MAX_SEGMENT_LEN: usize = 24;
+/// How many requests may wait for the line with their result.
+const MAX_OPEN: usize = 32;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a line does not show is empty.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Request<'a> {
-    /// `-` if the line has none.
     pub(crate) method: &'a str,
     pub(crate) path: &'a str,
+    /// 0 in a line that only announces a request.
     pub(crate) status: u16,
-    /// What a proxy calls the target of the request; empty if the line names none.
+    /// What a proxy calls the target of the request, or else its address.
     pub(crate) backend: &'a str,
+    pub(crate) client: &'a str,
+    pub(crate) millis: Option<u32>,
+    /// A duration whose unit the line does not show.
+    pub(crate) bare_duration: &'a str,
+    /// Joins the lines of one request.
+    pub(crate) id: &'a str,
+    /// The number of the line that announced it, if that is another.
+    pub(crate) announced: Option<u32>,
+    pub(crate) is_probe: bool,
 }
 
 impl<'a> Request<'a> {
-    /// The request of a user that a line records; `None` for other lines and for probes.
+    /// The request that a line announces or answers.
     pub(crate) fn read(line: &'a str, body: Body) -> Option<Self> {
+        let has_method = body != Body::Klog && names_method(line);
+        let in_fields = || (has_method || line.contains("tatus") || line.contains("_code")).then(|| fields::read(line)).flatten();
         let request = match body {
-            Body::Klog => return None,
-            Body::Plain => Self::quoted(line)?,
-            Body::Json | Body::Logfmt => Self::in_fields(line)?,
-        };
-        let is_probe = request.segments().any(is_probe_segment) || line.contains("kube-probe/");
-        (request.path.starts_with('/') && !is_probe).then_some(request)
+            Body::Klog => None,
+            Body::Plain if has_method || has_millis(line) || line.contains(" HTTP/") => in_fields().or_else(|| words::read(line)),
+            Body::Plain | Body::Json | Body::Logfmt => in_fields(),
+        }?;
+        let is_probe = request.segments().rfind(|segment| !segment.is_empty()).is_some_and(is_probe_segment)
+            || request.segments().any(|segment| segment.starts_with("health") && is_probe_segment(segment))
+            || line.contains("kube-probe/");
+        Some(Self { is_probe, ..request })
     }
 
-    /// A line that reads as the same result, without the client, the query or the rest of the path.
-    fn reduced(&self) -> String {
-        let backend = if self.backend.is_empty() { String::new() } else { format!(" [{}]", self.backend) };
-        format!("\"{} /{} HTTP/1.1\" {}{backend}", self.method, self.segments().nth(1).unwrap_or_default(), self.status)
+    /// Whether a line has a result and says of what, which hardly any line outside an access log does.
+    pub(crate) fn is_whole(line: &str) -> bool {
+        names_method(line)
+            && Request::read(line, Body::Plain)
+                .is_some_and(|request| request.status > 0 && !request.method.is_empty() && !request.path.is_empty())
     }
 
-    /// The request and the message of its line, which is often only "handled request". `None` unless the message is a field.
-    pub(super) fn with_message(&self, line: &Line<'_>) -> Option<String> {
+    /// The request with the error text of its line; `None` if the line has only the status, or a message such as "handled request".
+    pub(super) fn with_error(&self, line: &Line<'_>) -> Option<String> {
         let mut buffer = String::new();
         let message = message_of_line(line, &mut buffer);
-        (!line.rest.trim_start().starts_with(message)).then(|| format!("{} {message}", self.reduced()))
+        if line.rest.trim_start().starts_with(message) {
+            let has_sentence =
+                line.body == Body::Plain && message.split(' ').rev().take(4).all(|word| word.starts_with(char::is_alphabetic));
+            return (has_sentence || self.status >= 500 && line.body == Body::Plain && tells_of_failure(message))
+                .then(|| message.to_owned());
+        }
+        // A client error may not be counted, so one that the server itself calls an error stays a message.
+        let is_label = (self.status >= 500 || line.level < Level::Error)
+            && message.split(' ').count() <= 3
+            && !message.contains(':')
+            && contains_word(message, "request");
+        let method = if self.method.is_empty() { "-" } else { self.method };
+        (!is_label).then(|| format!("\"{method} /{} HTTP/1.1\" {} {message}", self.segments().nth(1).unwrap_or_default(), self.status))
     }
 
-    /// Identifies the method and the path. `None` for `/`, which scanners request from every host.
-    pub(crate) fn route(&self) -> Option<u64> {
-        self.segments().any(|segment| !segment.is_empty()).then(|| hash_of(self.segments().chain([self.method])))
+    /// The path without its query, and with `*` for each id.
+    pub(crate) fn route(&self) -> String {
+        self.segments().take(MAX_SEGMENTS + 1).map(|segment| if is_id(segment) { "*" } else { segment }).collect::<Vec<_>>().join("/")
     }
 
-    fn segments(&self) -> impl Iterator<Item = &'a str> {
+    fn segments(&self) -> impl DoubleEndedIterator<Item = &'a str> {
         self.path.split(['?', ';', '#']).next().unwrap_or_default().split('/')
     }
+}
 
-    fn quoted(line: &'a str) -> Option<Self> {
-        let mut parts = line.split('"');
-        let (before, mut words, after) = (parts.next()?, parts.next()?.split(' '), parts.next()?);
-        let (method, path) = (words.next()?, words.next()?);
-        words.next()?.strip_prefix("HTTP/")?;
-        let Some(code) = after.split_whitespace().next() else {
-            // HAProxy writes `backend/server`, five timers and the status before the request.
-            let timers = before.split(' ').position(|word| word.matches('/').count() == 4)?;
-            let mut words = before.split(' ').skip(timers.checked_sub(1)?);
-            let backend = words.next()?.split('/').next().filter(|name| is_backend(name)).unwrap_or_default();
-            return Some(Self { method, path, status: status(words.nth(1)?)?, backend });
-        };
-        let backend = std::iter::once(after).chain(parts).enumerate().find_map(|(place, part)| backend_in(place, part));
-        Some(Self { method, path, status: status(code)?, backend: backend.unwrap_or_default() })
-    }
+/// The requests that a log has announced and not yet answered, each as its line, id, method and path.
+#[derive(Default)]
+pub(super) struct OpenRequests {
+    open: VecDeque<(u32, [String; 3])>,
+    answered: [String; 3],
+}
 
-    fn in_fields(line: &'a str) -> Option<Self> {
-        if !line.contains("tatus") && !line.contains("_code") {
+impl OpenRequests {
+    /// The request of a user that a line answers, with what an earlier line has said about it.
+    pub(super) fn complete<'a>(&'a mut self, request: Request<'a>, line: u32) -> Option<Request<'a>> {
+        if request.status == 0 {
+            self.open.truncate(MAX_OPEN);
+            self.open.push_front((line, [request.id, request.method, if request.is_probe { "" } else { request.path }].map(str::to_owned)));
             return None;
         }
-        let status = STATUS_KEYS.iter().find_map(|key| status(field(line, key)?))?;
-        let first = |keys: &[&str]| keys.iter().find_map(|key| field(line, key));
-        let backend = first(&BACKEND_KEYS).filter(|name| is_backend(name)).unwrap_or_default();
-        Some(Self { path: first(&PATH_KEYS)?, method: first(&METHOD_KEYS).unwrap_or("-"), status, backend })
+        let announced = self.open.iter().position(|(_, [id, ..])| id == request.id).filter(|_| request.path.is_empty());
+        let Some((first_line, start)) = announced.and_then(|at| self.open.remove(at)) else {
+            return (!request.is_probe).then_some(request);
+        };
+        self.answered = start;
+        let [_, method, path] = &self.answered;
+        (!path.is_empty()).then_some(Request { method, path, announced: Some(first_line), ..request })
     }
 }
 
@@ -97,106 +133,68 @@ pub(crate) fn is_probe_segment(segment: &str) -> bool {
     PROBE_PATHS.contains(&segment.trim_start_matches('_'))
 }
 
-/// The address of the client in a line that records a request, or its number in a shared line.
-pub(crate) fn client_of(line: &str) -> Option<&str> {
-    let before_request = line.split('"').next()?.split(' ');
-    let mut words = CLIENT_KEYS.iter().filter_map(|key| field(line, key)).chain(before_request);
-    let is_client = |word: &&str| word.parse::<IpAddr>().is_ok() || word.starts_with("client-");
-    words.find_map(|word| Some(word).filter(is_client).or_else(|| Some(word.rsplit_once(':')?.0).filter(is_client)))
+/// `v2` is a version, and `~2` stands for a word in a shared line.
+pub(crate) fn is_id(segment: &str) -> bool {
+    let is_numbered_word = segment.strip_prefix(['v', '~']).is_some_and(|number| number.parse::<u16>().is_ok());
+    !is_numbered_word
+        && (segment.len() > MAX_SEGMENT_LEN || !segment.bytes().all(|byte| byte.is_ascii_alphabetic() || b"-_.".contains(&byte)))
 }
 
-/// How long a request took, as its line writes it. A field keeps its key, which may name the unit.
-pub(crate) fn duration_of(line: &str) -> Option<String> {
-    let is_amount = |word: &&str| word.trim_end_matches(['m', 'µ', 'u', 'n', 's']).parse::<f32>().is_ok_and(f32::is_finite);
-    if let Some((key, value)) = DURATION_KEYS.iter().find_map(|key| Some((key, field(line, key).filter(is_amount)?))) {
-        return Some(format!("{key}={value}"));
-    }
-    let mut unquoted = line.split('"').step_by(2);
-    let timers = unquoted.next()?.split(' ').find(|word| word.matches('/').count() == 4);
-    // HAProxy's last timer is the total. Envoy writes flags after the status, and then the bytes received and sent before the duration.
-    let after: Vec<&str> = unquoted.flat_map(str::split_whitespace).skip(1).collect();
-    let has_flags = after.first().is_some_and(|word| !is_amount(word));
-    let of_envoy = || after.iter().copied().filter(is_amount).nth(2).filter(|_| has_flags);
-    if let Some(millis) = timers.and_then(|word| word.rsplit('/').next()).filter(is_amount).or_else(of_envoy) {
-        return Some(format!("{millis}ms"));
-    }
-    after.into_iter().filter(is_amount).find(|word| word.contains(['.', 's'])).map(str::to_owned)
+/// Whether a line only repeats the status of a request in words, as in `Internal Server Error: /cart`.
+pub(super) fn is_bare_status(message: &str) -> bool {
+    let phrases =
+        ["Internal Server Error", "Bad Gateway", "Service Unavailable", "Gateway Timeout", "Not Found", "Bad Request", "Forbidden"];
+    phrases
+        .iter()
+        .any(|phrase| message.strip_prefix(phrase).and_then(|rest| rest.strip_prefix(": /")).is_some_and(|path| !path.contains(' ')))
 }
 
-/// The backend in a part of the line after the request. Parts at odd places are quoted, and most of those come from the client.
-fn backend_in(place: usize, part: &str) -> Option<&str> {
-    const TRAEFIK_ROUTER: usize = 5;
-    let name = if place.is_multiple_of(2) {
-        // ingress-nginx writes `[shop-cart-80]`, and Istio `outbound|80||cart.shop.svc.cluster.local`.
-        part.split(' ').find(|word| word.starts_with('[') || word.starts_with("outbound|"))?.trim_matches(['[', ']'])
-    } else if place == TRAEFIK_ROUTER && part.contains('@') {
-        part
-    } else {
-        return None;
+/// The registered codes, and those of common proxies.
+fn status(word: &str) -> Option<u16> {
+    let code = Some(word).filter(|word| word.len() == 3)?.parse().ok()?;
+    matches!(code, 101 | 200..=208 | 300..=308 | 400..=431 | 444 | 451 | 494..=511 | 520..=530).then_some(code)
+}
+
+/// `2.1ms`, or a bare amount in the given unit.
+fn millis(amount: &str, unit: &str) -> Option<u32> {
+    let number = amount.trim_end_matches(char::is_alphabetic);
+    let secs = match amount.get(number.len()..).filter(|own| !own.is_empty()).unwrap_or(unit) {
+        "s" | "sec" | "secs" | "seconds" => 1.0,
+        "ms" | "msec" | "msecs" | "millis" => 1e-3,
+        "us" | "µs" | "μs" | "micros" => 1e-6,
+        "ns" | "nanos" => 1e-9,
+        _ => return None,
     };
-    is_backend(name).then_some(name)
+    let micros = core::time::Duration::try_from_secs_f64(number.parse::<f64>().ok()? * secs).ok()?.as_micros();
+    u32::try_from((micros + 500) / 1_000).ok()
+}
+
+/// The path of a target that may begin with a scheme or a host.
+fn path_of(target: &str) -> Option<&str> {
+    let rest = target.strip_prefix("http://").or_else(|| target.strip_prefix("https://")).unwrap_or(target);
+    rest.get(rest.find('/')?..)
 }
 
 fn is_backend(name: &str) -> bool {
-    name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@|".contains(c))
+    name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@|/".contains(c))
 }
 
-fn status(word: &str) -> Option<u16> {
-    word.parse().ok().filter(|code| (100..600).contains(code))
+/// The address of a client without its port, or its number in a shared line.
+fn client(word: &str) -> Option<&str> {
+    let is_client = |word: &&str| word.parse::<core::net::IpAddr>().is_ok() || word.starts_with("client-");
+    Some(word).filter(is_client).or_else(|| Some(word.rsplit_once(':')?.0).filter(is_client))
 }
 
-/// The first word of a field in JSON, at any depth, or in logfmt.
-fn field<'a>(line: &'a str, key: &str) -> Option<&'a str> {
-    line.match_indices(key).find_map(|(at, _)| {
-        let (before, after) = (line.get(..at)?, line.get(at + key.len()..)?);
-        let value = after.strip_prefix("\":").or_else(|| after.strip_prefix('='))?.trim_start().trim_start_matches('"');
-        if before.is_empty() || before.ends_with(['"', ' ', '.']) { value.split(['"', ' ', ',', '}']).next() } else { None }
-    })
+fn reports_call(message: &str) -> bool {
+    message.split([' ', ':', ',']).any(|word| CALL_WORDS.iter().any(|known| known.eq_ignore_ascii_case(word)))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+/// A quick test, because every line passes here. Each method has a `T` or a `D` after another capital.
+fn names_method(line: &str) -> bool {
+    let follows_capital = |at: usize| at.checked_sub(1).and_then(|before| line.as_bytes().get(before)).is_some_and(u8::is_ascii_uppercase);
+    memchr::memchr2_iter(b'T', b'D', line.as_bytes()).any(follows_capital) && METHODS.iter().any(|method| line.contains(method))
+}
 
-    #[test]
-    fn each_format_gives_the_same_reduced_request() {
-        for (line, body) in [
-            (r#"10.0.0.7 - ann [04/Mar/2026:09:10:00 +0000] "GET /cart/7?key=a HTTP/1.1" 503 157 "-" "curl/8.5""#, Body::Plain),
-            (r#"[2026-03-04T09:10:00.000Z] "GET /cart;id=7 HTTP/2" 503 UF 0 91 2 - "-""#, Body::Plain),
-            (r#"{"DownstreamStatus":503,"RequestMethod":"GET","RequestPath":"/cart/7"}"#, Body::Json),
-            (r#"{"req": {"method": "GET", "url": "/cart?a=1"}, "res": {"statusCode": 503}}"#, Body::Json),
-            ("level=info method=GET path=/cart upstream_status=200 status=503", Body::Logfmt),
-        ] {
-            let reduced = Request::read(line, body).expect(line).reduced();
-            assert_eq!(reduced, r#""GET /cart HTTP/1.1" 503"#);
-            assert_eq!(Request::read(&reduced, Body::Plain).unwrap().reduced(), reduced);
-        }
-    }
-
-    #[test]
-    fn the_backend_is_read_and_kept() {
-        for (line, backend) in [
-            (r#"10.0.0.7:574 [04/Mar/2026:09:10:00.101] web app/one 0/0/-1/-1/3 503 217 - - SC-- 0/0 "GET /cart HTTP/1.1""#, "app"),
-            (r#""GET /cart HTTP/1.1" 503 1 "-" "Bot [en]" 80 0.001 [shop-cart-80] [] 10.0.0.2:80"#, "shop-cart-80"),
-            (r#""GET /cart HTTP/2.0" 503 6 "-" "-" 46 "shop-cart@kubernetes" "http://10.0.0.2:80" 7ms"#, "shop-cart@kubernetes"),
-            (r#""GET /cart HTTP/1.1" 503 UH - "-" 0 19 0 - "-" "curl" "7" "cart" "-" outbound|80||cart.shop -"#, "outbound|80||cart.shop"),
-            (r#""GET /cart HTTP/1.1" 503 1 "-" "ann@example.com""#, ""),
-        ] {
-            let reduced = Request::read(line, Body::Plain).expect(line).reduced();
-            let request = Request::read(&reduced, Body::Plain).unwrap();
-            assert_eq!((request.status, request.backend), (503, backend));
-        }
-    }
-
-    #[test]
-    fn probes_and_outgoing_calls_are_no_requests() {
-        for (line, body) in [
-            (r#""GET /actuator/health HTTP/1.1" 503"#, Body::Plain),
-            (r#""GET / HTTP/1.1" 503 0 "-" "kube-probe/1.34""#, Body::Plain),
-            (r#"[error] connect() failed, request: "GET /cart HTTP/1.1", upstream: "http://10.0.0.2""#, Body::Plain),
-            (r#"{"url":"https://example.com/a","status":503}"#, Body::Json),
-        ] {
-            assert_eq!(Request::read(line, body), None, "{line}");
-        }
-    }
+fn has_millis(line: &str) -> bool {
+    line.contains("ms") && line.rsplit("ms").skip(1).any(|before| before.trim_end().ends_with(|c: char| c.is_ascii_digit()))
 }

@@ -27,3 +27,8 @@ pub(super) fn describes_option(text: &str) -> bool {
 pub(super) fn repeated(text: &str) -> Option<u64> {
     text.strip_prefix("last message repeated ")?.strip_suffix(" times")?.parse().ok()
 }
+
+/// The number in the line that stands for ordinary lines in a shared log.
+pub(super) fn left_out(text: &str) -> Option<u32> {
+    text.strip_prefix("… ")?.strip_suffix(" ordinary lines follow")?.parse().ok()
+}

@@ -1,30 +1,27 @@
 //! Reads logs line by line: finds where they end and which lines have a meaning.
 
+mod emit;
+
 use crate::base::span::Span;
-use crate::base::strings::mentions_migration;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
-use crate::parse::formats::health::ENDS;
 use crate::parse::formats::{installer, unfinished};
-use crate::parse::log::access::Request;
+use crate::parse::log::access::OpenRequests;
 use crate::parse::log::begin::{LogEvidence, is_prose};
-use crate::parse::log::event::warning;
-use crate::parse::log::level::{level_of_message, reports_failure};
+use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
-use crate::parse::log::listener::listener;
-use crate::parse::log::meaning::{describes_option, repeated, signature};
+use crate::parse::log::meaning::signature;
 use crate::parse::log::owner::Owner;
-use crate::parse::log::peer::peer;
-use crate::parse::log::said::{message_of_line, time_of_line, truncate};
+use crate::parse::log::said::{time_of_line, truncate};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
 use crate::parse::log::words::is_sentence;
 use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output};
-use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
+use crate::parse::record::{Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::{UnitReader, has_failed};
 
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
@@ -37,10 +34,6 @@ const MAX_REQUESTED_LOG_LINES: u32 = 60;
 
 /// Longer logs are not searched for a message that repeats at their end.
 const MAX_LINES_FOR_RUNS: u32 = 500;
-/// Programs log their connections when they start. Later lines are not searched for peers unless they report a problem.
-const MAX_STARTUP_LINES: u32 = 200;
-/// Maximum number of distinct peers in one log.
-const MAX_PEERS: usize = 32;
 /// Fewer repetitions are no pattern.
 const MIN_REPEATS: u64 = 3;
 
@@ -57,6 +50,7 @@ enum Last {
     Emitted,
 }
 
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the lines so far")]
 pub struct LogReading {
     how: LogEvidence,
     context: Context,
@@ -78,8 +72,13 @@ pub struct LogReading {
     unmarked_failure: Option<(String, Span)>,
     /// The trailing lines without a record, as long as they repeat one message.
     run: Run,
-    /// The last line that has a log format.
+    /// The last line that has a time.
     last_line: String,
+    /// Whether an error without a time has followed it.
+    awaits_time: bool,
+    /// Whether a Python traceback has begun. Its next unindented line is the error.
+    is_in_traceback: bool,
+    requests: OpenRequests,
     units: UnitReader,
     /// The previous line of a journal, if it has no level, produced no record, and may be why its program exits.
     unmarked_line: Option<(String, Span)>,
@@ -109,6 +108,9 @@ impl LogReading {
             unmarked_failure: None,
             run: Run::default(),
             last_line: String::new(),
+            awaits_time: false,
+            is_in_traceback: false,
+            requests: OpenRequests::default(),
             units: UnitReader::default(),
             unmarked_line: None,
             follows_systemd: true,
@@ -128,7 +130,6 @@ impl LogReading {
             return self.emit_line(text, &Line { rest: text.trim(), level, ..Line::default() }, span, sink);
         };
         self.level = line.level;
-        text.clone_into(&mut self.last_line);
         // The prefix has named the pod, so the host of a syslog line must not replace it.
         self.emit_line(text, &Line { host: "", ..line }, span, sink);
     }
@@ -202,86 +203,6 @@ impl LogReading {
         let (of, at) = (self.owner.owner_of(&last), time_of_line(&last));
         sink.record(Record::Log(LogLine { of, signature: "", level: Level::Fatal, at, message: truncate(last.rest.trim()), span }));
     }
-
-    /// Emits the meaning of a line, if it has one.
-    fn emit_line(&mut self, text: &str, line: &Line<'_>, span: Span, sink: &mut dyn Sink) {
-        if let Some(times) = repeated(line.rest) {
-            self.rows = self.rows.saturating_add(u32::try_from(times).unwrap_or(u32::MAX));
-            if self.last == Last::Emitted {
-                sink.record(Record::LogAgain(times));
-            }
-            return;
-        }
-        self.rows += 1;
-        self.last = Last::Skipped;
-        // Programs that wait for an API server, such as minikube, log a failure until it answers.
-        if text.ends_with(':')
-            && let Some((before, _)) = text.split_once("z returned 200")
-        {
-            let endpoint = before.rsplit('/').next().unwrap_or_default();
-            if let Some(name) = ENDS.iter().find(|end| end.strip_suffix('z') == Some(endpoint)) {
-                sink.record(Record::Check(Check { name, passed: true, span }));
-            }
-        }
-        if let Some(event) = warning(line) {
-            (self.last, self.has_emitted) = (Last::Emitted, true);
-            let from = self.owner.owner_of(line).program.unwrap_or_default();
-            let (reason, message) = (event.reason, event.message.as_str());
-            sink.record(Record::Event(EventLine { kind: "Warning", reason, age: "", from, message, span }));
-            return;
-        }
-        let request = Request::read(text, line.body);
-        if let Some(request) = request {
-            sink.request(self.owner.owner_of(line), request, if request.status >= 400 { clock_of(text, line) } else { None }, span);
-        }
-        if line.level == Level::Debug || describes_option(line.rest) {
-            return;
-        }
-        let level = level_of_message(line.level, line.rest);
-        let of = self.owner.owner_of(line);
-        let may_name_peer =
-            of.name.is_some() && (self.rows <= MAX_STARTUP_LINES || level >= Level::Warning) && self.peers.len() < MAX_PEERS;
-        if may_name_peer && let Some(peer) = peer(line.rest).filter(|it| self.peers.iter().all(|known| known != it)) {
-            self.peers.push(peer.to_owned());
-            sink.record(Record::LogPeer(of, peer, span));
-        }
-        if let Some((ip, port)) =
-            (of.name.is_some() && self.rows <= MAX_STARTUP_LINES && level < Level::Error).then(|| listener(line.rest)).flatten()
-        {
-            sink.record(Record::LogListener(of, ip, port, span));
-        }
-        if self.rows <= MAX_STARTUP_LINES && mentions_migration(line.rest) {
-            sink.record(Record::LogMigration(of, span));
-        }
-        let signature = signature(text, level, &of);
-        if signature.is_none() && level < Level::Warning {
-            if self.context.typed.text.contains("--timestamps")
-                && let Some(time) = clock_of(text, line)
-            {
-                sink.ordinary_line(of, message_of_line(line, &mut self.buffer), time, span);
-            }
-            if !self.has_emitted && self.rows <= MAX_LINES_FOR_RUNS && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
-                self.run.push(message_of_line(line, &mut self.buffer), span, clock_of(text, line));
-            }
-            if !self.has_emitted
-                && self.rows <= self.short_limit()
-                && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked)
-                && tells_of_failure(line.rest)
-            {
-                self.unmarked_failure = Some((message_of_line(line, &mut self.buffer).to_owned(), span));
-            }
-            return;
-        }
-        self.last = Last::Emitted;
-        self.has_emitted = true;
-        let at = time_of_line(line);
-        // A stack trace has the time of the line that introduces it.
-        let in_trace = || clock_of_text(&self.last_line).filter(|_| line.time.is_empty() && self.how != LogEvidence::Shape);
-        sink.log_time(clock_of(text, line).or_else(in_trace), !line.host.is_empty());
-        let with_request = request.filter(|_| signature.is_none()).and_then(|request| request.with_message(line));
-        let message = with_request.as_deref().unwrap_or_else(|| message_of_line(line, &mut self.buffer));
-        sink.record(Record::Log(LogLine { of, signature: signature.unwrap_or_default(), level, at, message, span }));
-    }
 }
 
 impl Reading for LogReading {
@@ -332,7 +253,6 @@ impl Reading for LogReading {
                 }
                 time.clone_into(&mut self.times.1);
             }
-            text.clone_into(&mut self.last_line);
             self.owner.note(&line);
             if !line.host.is_empty() {
                 self.units.journal_line(line.host, line.program, line.rest, look.span(0));

@@ -1,6 +1,7 @@
 //! The formats of log lines, selected by the first byte. They can be nested, such as klog inside syslog.
 
-use crate::parse::log::line::Line;
+use crate::parse::log::access::Request;
+use crate::parse::log::line::{Body, Line};
 use crate::parse::record::Level;
 
 pub mod bracketed;
@@ -22,7 +23,12 @@ const MAX_DEPTH: u8 = 4;
 pub fn line(text: &str) -> Option<Line<'_>> {
     let text = text.trim_start_matches([' ', '\t']);
     let mut line = Line::default();
-    shape(text, &mut line, 0).then_some(line)
+    let is_shaped = shape(text, &mut line, 0);
+    if line.weight == 0 && Request::is_whole(text) {
+        let rest = if is_shaped { line.rest } else { text };
+        return Some(Line { weight: 1, rest, body: if rest.starts_with("{\"") { Body::Json } else { line.body }, ..line });
+    }
+    is_shaped.then_some(line)
 }
 
 /// Parses a line or the rest of one; returns whether a format matched.

@@ -2,7 +2,7 @@
 
 use crate::base::span::Span;
 use crate::base::strings::same_but_for_digits;
-use crate::base::time::Clock;
+use crate::base::time::{Clock, Stamp};
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::time_of_line;
@@ -15,11 +15,39 @@ pub(crate) fn clock_of(text: &str, line: &Line<'_>) -> Option<Clock> {
     }
     // klog writes month, day and time after a single letter.
     let klog = line.rest.get(1..).filter(|_| line.body == Body::Klog);
-    klog.and_then(Clock::parse).or_else(|| Clock::parse(line.time)).or_else(|| {
+    klog.and_then(Clock::parse).or_else(|| Clock::parse(line.time)).or_else(|| common_log_clock(text)).or_else(|| {
         // logrus on a terminal counts the seconds since the program started: `INFO[1260]`.
         let seconds = text.get(5..9).filter(|_| matches_pattern(text, "AAAA[9999]"))?;
         Some(Clock::Uptime(seconds.parse().ok()?))
     })
+}
+
+/// `04/Mar/2026:09:10:00 +0000` before the request of an access line. Some servers leave out the zone.
+pub(crate) fn common_log_time(text: &str) -> Option<&str> {
+    let before = text.split('"').next()?;
+    let mut starts = before.match_indices('/').filter_map(|(at, _)| before.get(at.checked_sub(2)?..));
+    let time = starts.find(|rest| matches_pattern(rest, "99/AAA/9999"))?;
+    time.get(..if matches!(time.get(20..22), Some(" +" | " -")) { 26 } else { 20 })
+}
+
+fn common_log_clock(text: &str) -> Option<Clock> {
+    let whole = common_log_time(text)?;
+    let [day, month, year, time, zone] = [0..2, 3..6, 7..11, 12..20, 21..26].map(|range| whole.get(range).unwrap_or_default());
+    if zone.is_empty() {
+        return Clock::parse(&format!("{month} {day} {time}"));
+    }
+    Stamp::parse(&format!("Mon, {day} {month} {year} {time} {zone}")).map(Clock::Exact)
+}
+
+/// What happens in a log between its errors.
+#[derive(Clone, Copy, Debug)]
+pub enum Mark {
+    /// That many lines show normal work.
+    Progress(u32),
+    /// The next error has no time of its own.
+    Undated,
+    /// The first time after such an error.
+    Dated(Clock),
 }
 
 /// The same for a line that has not been parsed yet.

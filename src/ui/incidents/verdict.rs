@@ -7,7 +7,7 @@ use crate::diagnose::finding::Step;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
 use crate::export::fix_parts::{FixPart, fix_parts};
-use crate::export::words::CHECKS;
+use crate::export::words::{CHECKS, coverage};
 use crate::export::wrap::columns;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
@@ -44,6 +44,7 @@ pub fn verdict(app: &App) -> Html {
     };
     let step = app.state.next_steps().first().copied();
     let crowded = shown.is_some_and(|(_, incident)| is_crowded(app, incident, step));
+    let checked = app.state.analysis.as_ref().map(|analysis| &analysis.brief.diagnosis).filter(|_| headline.verdict == Verdict::Healthy);
     let title = app.p(&headline.title);
     let (lead, rest) = split_title(&title);
     let long = (columns(lead) > LONG_HEADLINE).then_some("is-long");
@@ -58,6 +59,7 @@ pub fn verdict(app: &App) -> Html {
             </div>
             if let Some((index, incident)) = shown { { meta(app, index, incident) } }
             if let Some(why) = headline.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }
+            if let Some(checked) = checked { <p class="verdict-checked soft">{ app.p(&coverage(checked.rules_run, &checked.looked_at)) }</p> }
             if let Some((_, incident)) = shown { { impact(app, incident, Rows::First) } }
             { next(app, step) }
             if shown.is_none() { { copy_summary(app) } }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::verdict::Verdict;
 use crate::export::words::coverage;
 use crate::layout::diagram::level::Level;
 use crate::report::{SourceReport, skimmed_lines};
@@ -79,7 +80,9 @@ pub fn findings(app: &App) -> Html {
                     { unread_files(app, sources) }
                     { reasoning(app, &diagnosis.reasoning) }
                     if !comparing { { compared(app) } }
-                    <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
+                    if Verdict::from_diagnosis(diagnosis) != Verdict::Healthy {
+                        <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
+                    }
                 </details>
             </div>
         </section>

@@ -10,7 +10,7 @@ use porthole::redact::aliases::HideOptions;
 use super::*;
 
 /// How the recipient's diagnosis differs from the sender's, if it does.
-fn difference(text: &str, is_link: bool) -> Option<String> {
+pub(super) fn difference(text: &str, is_link: bool) -> Option<String> {
     let mut session = Session::default();
     session.add("outputs.txt", text.as_bytes().to_vec());
     let report = session.analyze();

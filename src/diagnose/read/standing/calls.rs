@@ -53,6 +53,12 @@ pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'
     }
 }
 
+/// The one target that a failed call must have gone to.
+pub(super) fn only_target<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<&'a ObjectRef> {
+    let possible: BTreeSet<&ObjectRef> = targets(cluster, message).into_iter().collect();
+    possible.first().copied().filter(|_| possible.len() == 1)
+}
+
 /// The Services beside a pod whose image an error names, as the class `redis.exceptions.AuthenticationError` does.
 fn services_of_product<'a>(cluster: &'a Cluster, caller: &ObjectRef, error: &str) -> Vec<&'a ObjectRef> {
     let class = error.split(':').find(|it| it.contains('.') && (it.ends_with("Error") || it.ends_with("Exception")));
@@ -91,7 +97,7 @@ pub(crate) fn unresolved_service<'a>(cluster: &'a Cluster, message: &Message<'_>
 }
 
 /// Adds the Services behind these, because a proxy passes an error on without logging one.
-pub(super) fn add_callees<'a>(cluster: &'a Cluster, services: &mut BTreeSet<&'a ObjectRef>) {
+pub(crate) fn add_callees<'a>(cluster: &'a Cluster, services: &mut BTreeSet<&'a ObjectRef>) {
     let mut open: Vec<&ObjectRef> = services.iter().copied().collect();
     while let Some(service) = open.pop() {
         let links = cluster.graph.selected_workloads(cluster, service).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));

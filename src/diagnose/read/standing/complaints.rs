@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::read::standing::ready::Sign;
-use crate::diagnose::read::standing::requests::backends_of;
+use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
@@ -31,7 +31,7 @@ pub(in crate::diagnose::read) fn reopen(cluster: &Cluster, messages: &mut [Messa
         let Some(link) = routes.find(&fact.message).iter().find(|link| has_quoted_value(cluster, &link.from, &fact.message)) else {
             continue;
         };
-        let backends = backends_of(cluster, name).filter(|backend| routes.find(&backend.name).iter().any(|named| named.from == link.from));
+        let backends = flows_of(cluster, name).filter(|backend| routes.find(&backend.backend).iter().any(|named| named.from == link.from));
         let works_again = backends.flat_map(|backend| backend.last(1)).any(|last| !last.has_failed() && last.line > fact.last_span);
         if !works_again {
             (message.standing, message.harm) = (Standing::Recurring, Some(Sign::RejectedValue));

@@ -3,12 +3,10 @@
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::strings::without_minute;
-use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
-use crate::diagnose::read::standing::{
-    MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, requests, state_of,
-};
+use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
+use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, is_old, state_of};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
@@ -29,97 +27,88 @@ const MAX_SHUTDOWN_LINES: u32 = 10;
 const MIN_LINES_AFTER: u32 = 3;
 /// Repetitions within less than this are one burst.
 const MIN_LASTED_SECS: i64 = 10;
-/// An error has stopped when it has failed to appear this many times in a row, and for at least this long.
-const MISSED_REPEATS: i64 = 3;
-const MIN_SILENT_SECS: i64 = 30;
-/// An error is also over after this long, if requests have succeeded since.
-const RECOVERED_SECS: i64 = 90;
-/// The fetched lines of a busy program cover only seconds, so this many repetitions up to their end are no burst.
+/// The last lines of a busy program cover only seconds, so this many errors up to their end are no burst.
 const MIN_BUSY_REPEATS: u64 = 30;
 /// In a bundle, a message from a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
-/// The standing of a log fact.
+/// The standing of a log fact: its course, weighed with the state of its object.
 pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> Standing {
     if let Some(resolution) = by_later_lines(cluster, fact) {
         return Standing::Resolved(resolution);
     }
     let object = object_of_log(cluster, fact);
-    let origin = cluster.provenance.origin(fact.last_span);
-    let is_collected = cluster.provenance.is_collected(fact.last_span);
     let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
-    let exact_age = cluster.now.as_ref().zip(fact.last).map(|(now, last)| now.value.0.saturating_sub(last.0));
-    let is_old = series.silent_secs.is_some_and(|secs| secs > if is_collected { RECENT_SECS } else { OLD_SECS });
-    let is_last_error = || fact.level >= Level::Error && series.lines_after < MIN_LINES_AFTER || fact.level == Level::Fatal;
-    let writer = || Some(ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref()?));
-    let writer_is_healthy = || writer().is_some_and(|id| state_of(cluster, &id) == State::Healthy);
+    let state = object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id));
     // A report that lists only nodes shows a failing pod nowhere but in the kubelet's log.
     let is_only_sign = || cluster.pods.is_empty() && pod_in(&fact.message).is_some();
-    match object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id)) {
+    match state {
         State::Gone => Standing::Resolved(Resolution::Gone),
+        State::Healthy => of_healthy(cluster, fact, &series),
         State::Harmed if object.as_ref().is_some_and(|id| was_replaced(cluster, id)) => Standing::Resolved(Resolution::Superseded),
-        // The last lines of a container that has exited are its reason, however old.
-        State::Harmed if is_old || exact_age > Some(OLD_SECS) && !ends_log(&series) => Standing::Resolved(Resolution::Old),
-        State::Harmed
-            if is_collected && object.as_ref().is_some_and(|id| has_exited(cluster, id)) && was_outlived(cluster, fact, &series) =>
-        {
-            Standing::Resolved(Resolution::Old)
+        State::Unknown if shows_state && cluster.provenance.is_collected(fact.last_span) && !is_only_sign() => {
+            Standing::Resolved(Resolution::Unchosen)
         }
+        _ if course_unless_healthy(cluster, fact, &series, object.as_ref(), state) == Course::Over => Standing::Resolved(Resolution::Old),
         State::Harmed => Standing::Current,
-        State::Unknown if is_collected && shows_state && !is_only_sign() => Standing::Resolved(Resolution::Unchosen),
-        State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
-        State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
-        State::Unknown if is_collected && !keeps_failing(fact, &series) && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
-        // It names another pod, but the pod that wrote it has been restarted and is healthy.
-        State::Unknown if origin.is_some_and(|it| it.previous_run) && writer_is_healthy() => Standing::Resolved(Resolution::Healthy),
-        State::Unknown => Standing::Unknown,
-        State::Restarting if is_collected && goes_on(cluster, fact) == Some(false) => Standing::Resolved(Resolution::Healthy),
         State::Restarting => Standing::Recurring,
-        State::Healthy => {
-            let stops_program = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|it| it.fatal);
-            let age = cluster.now.as_ref().zip(series.last).and_then(|(now, last)| Clock::Exact(now.value).since(last));
-            let is_present = ends_log(&series) && age <= Some(RECENT_SECS) && !stops_program && !origin.is_some_and(|it| it.previous_run);
-            // Without times, nothing shows that the end of a collected log is recent.
-            let recurs = if is_collected {
-                series.repeats >= MIN_REPEATS_IN_BUNDLE && age.is_some() && series.lasted_secs >= Some(RECENT_SECS)
-            } else {
-                series.repeats >= MIN_REPEATS
-            };
-            match (is_present && !is_startup_noise(cluster, fact, &series), recurs) {
-                (true, true) => Standing::Recurring,
-                // Readiness shows few faults of a node, and the user searched its journal for this line.
-                (true, false) if is_searched_journal(&series, origin) => Standing::Recurring,
-                (true, false) if !is_collected => Standing::Resolved(Resolution::Isolated),
-                _ => Standing::Resolved(Resolution::Healthy),
-            }
-        }
+        State::Unknown => of_unlisted(cluster, fact, &series),
     }
 }
 
-/// Whether a line of a running container is repeated up to the present; `None` if the log has no times, or is of an earlier run.
-/// It has stopped once it is overdue by its own rhythm.
-pub(super) fn goes_on(cluster: &Cluster, fact: &LogFact) -> Option<bool> {
+/// Without a healthy state, only a long silence ends an error, or much later work in a log that nobody chose.
+fn course_unless_healthy(cluster: &Cluster, fact: &LogFact, series: &Series, object: Option<&ObjectRef>, state: State) -> Course {
+    let is_collected = cluster.provenance.is_collected(fact.last_span);
+    let has_worked_since = is_collected
+        && match state {
+            State::Harmed => object.is_some_and(|id| has_exited(cluster, id)) && was_outlived(cluster, fact, series),
+            State::Restarting => !cluster.provenance.is_of_previous_run(fact.last_span) && of_error(cluster, fact, series) == Course::Over,
+            _ => !ends_log(series),
+        };
+    // The last lines of a container that has exited are its reason, however old.
+    let age = cluster.now.as_ref().zip(fact.last).map(|(now, last)| now.value.0.saturating_sub(last.0));
+    let age = age.filter(|secs| is_old(*secs) && (state != State::Harmed || !ends_log(series)));
+    let usual_secs = if is_collected { RECENT_SECS } else { OLD_SECS };
+    let sequel = if has_worked_since { Sequel::Recovery } else { Sequel::AsBefore };
+    course(sequel, series.silent_secs.max(age).map(|secs| Silence { secs, usual_secs }))
+}
+
+/// A line that is not over, about an object whose state the text does not show.
+fn of_unlisted(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
+    let is_last_error = fact.level >= Level::Error && series.lines_after < MIN_LINES_AFTER || fact.level == Level::Fatal;
+    if cluster.provenance.is_collected(fact.last_span) && !keeps_failing(fact, series) && !is_last_error {
+        return Standing::Resolved(Resolution::Unchosen);
+    }
+    // It names another pod, but the pod that wrote it has been restarted and is healthy.
+    let writer = fact.name.as_deref().map(|name| ObjectRef::pod(fact.namespace.as_deref(), name));
+    if cluster.provenance.is_of_previous_run(fact.last_span) && writer.is_some_and(|id| state_of(cluster, &id) == State::Healthy) {
+        return Standing::Resolved(Resolution::Healthy);
+    }
+    Standing::Unknown
+}
+
+/// Healthy programs log errors too, so a line stays open only if it recurs, or if it ends a log that the user chose.
+fn of_healthy(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
     let origin = cluster.provenance.origin(fact.last_span);
-    let series = cluster.provenance.series(fact.span).filter(|_| !origin.is_some_and(|it| it.previous_run))?;
-    let age = age_of(cluster, series.last?)?;
-    // Other collectors take minutes, so only the end of the log itself shows when they read it.
-    let silent = if origin.is_some_and(Origin::is_fetched_log) { age } else { series.silent_secs.unwrap_or_default() };
-    let interval = series.lasted_secs?.checked_div(i64::try_from(series.repeats.saturating_sub(1)).ok()?).unwrap_or_default();
-    let has_recovered = silent > RECOVERED_SECS && requests::succeed_after(cluster, fact);
-    Some(!has_recovered && age <= RECENT_SECS && silent <= interval.saturating_mul(MISSED_REPEATS).max(MIN_SILENT_SECS))
+    let is_chosen = !cluster.provenance.is_collected(fact.last_span);
+    let is_survived = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|entry| entry.fatal);
+    match of_error(cluster, fact, series) {
+        Course::Over => Standing::Resolved(Resolution::Healthy),
+        _ if is_chosen && series.progress_after == 0 && fact.is_of_application(cluster) => Standing::Recurring,
+        _ if is_survived || is_startup_noise(cluster, fact, series) => Standing::Resolved(Resolution::Healthy),
+        // Readiness shows few faults of a node, and the user searched its journal for this line.
+        _ if is_searched_journal(series, origin) || is_chosen && series.repeats >= MIN_REPEATS => Standing::Recurring,
+        _ if is_chosen => Standing::Resolved(Resolution::Isolated),
+        _ if series.repeats >= MIN_REPEATS_IN_BUNDLE && series.lasted_secs >= Some(RECENT_SECS) => Standing::Recurring,
+        _ => Standing::Resolved(Resolution::Healthy),
+    }
 }
 
-/// Seconds since a time in a log. A dump reads the logs after the objects, so they can be newer than "now".
-pub(super) fn age_of(cluster: &Cluster, time: Clock) -> Option<i64> {
-    Some(Clock::Exact(Stamp(cluster.now.as_ref()?.value.0.saturating_add(RECENT_SECS))).since(time)? - RECENT_SECS)
-}
-
-/// Whether a line is repeated often and long enough to be no accident.
-pub(super) fn is_steady(cluster: &Cluster, fact: &LogFact) -> bool {
-    let is_fetched = cluster.provenance.origin(fact.last_span).is_some_and(Origin::is_fetched_log);
-    cluster.provenance.series(fact.span).is_some_and(|series| {
-        keeps_failing(fact, series) || is_fetched && series.repeats >= MIN_BUSY_REPEATS && series.lines_after < MIN_LINES_AFTER
-    })
+/// Whether a line is repeated often and long enough to be no accident, or errors of any wording fill the end of its log.
+pub(super) fn is_steady(fact: &LogFact, series: &Series) -> bool {
+    let fills_end =
+        series.progress_after == 0 && fact.count >= MIN_BUSY_REPEATS && (series.gap_lines == 0 || series.repeats >= MIN_BUSY_REPEATS);
+    keeps_failing(fact, series) || fills_end || series.is_undated && series.repeats >= MIN_REPEATS && fact.level != Level::Warning
 }
 
 /// Whether a line is repeated, other than in the burst of warnings with which many programs start.

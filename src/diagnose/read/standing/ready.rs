@@ -1,28 +1,34 @@
-//! Ready does not mean working: weighs the errors in the collected logs of ready pods.
+//! Ready does not mean working: weighs the errors in the logs of ready pods.
 //!
 //! Healthy clusters are full of recurring errors, so such an error is a fault only with a sign of harm.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::time::Stamp;
+use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};
-use crate::diagnose::read::standing::calls::{add_callees, calls, is_call, targets};
-use crate::diagnose::read::standing::logs::{goes_on, is_steady};
-use crate::diagnose::read::standing::requests::Outage;
-use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, only_target, targets};
+use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
+use crate::diagnose::read::standing::logs::is_steady;
+use crate::diagnose::read::standing::requests::{Outage, recovered_at, serving};
+use crate::diagnose::read::standing::{MAX_TRACE_LINES, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::identity::whole_of;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
+use crate::model::provenance::Series;
 use crate::model::rollout::Rollouts;
+use crate::model::traffic::{Answered, failures};
 
 /// An error within this many seconds of the first failed request belongs to the outage.
 const ONSET_SECS: u64 = 15;
 /// A new pod's log always begins with its rollout. After this long, its errors are more likely to be ordinary.
 const NEW_REVISION_SECS: i64 = 3_600;
+
+/// An error that is this many times rarer than the failed requests does not come with them.
+const RARER: u64 = 4;
 
 /// Why an error of a ready pod is a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +41,8 @@ pub(crate) enum Sign {
     BeganWithRollout,
     /// A controller has rejected a value that the object still has.
     RejectedValue,
+    /// The program has stopped its work until an alarm is cleared.
+    Alarm,
 }
 
 pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>], rollouts: &Rollouts<'_>, messages: &mut [Message<'_>]) {
@@ -42,18 +50,26 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     let mut failing: BTreeSet<&ObjectRef> =
         outages.iter().flat_map(|outage| cluster.graph.services_behind(cluster, outage.subject)).collect();
     let (mut recurring, mut isolated) = (Vec::new(), Vec::new());
+    let recovered = recovered_services(cluster, outages);
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
         let (Record::Log(fact), Some(object)) = (message.record, &message.statement.object) else { continue };
-        let workload = whole_of(cluster, object);
-        if is_steady(cluster, fact) && goes_on(cluster, fact) == Some(true) {
-            let targets = if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() };
-            message.harm = (!targets.is_empty() || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
-            failing.extend(targets);
-            recurring.push((message, fact, workload));
-        } else if unserved
-            .get(&workload)
-            .is_some_and(|outage| is_cause_at(message, fact, outage.onset()) || fact.is_error() && outage.accompanies(fact))
-        {
+        let Some(series) = cluster.provenance.series(fact.span) else { continue };
+        let (workload, course) = (whole_of(cluster, object), of_error(cluster, fact, series));
+        let outage = unserved.get(&workload);
+        if course == Course::Continues && is_open_alarm(cluster, fact) {
+            (message.harm, message.standing) = (Some(Sign::Alarm), Standing::Recurring);
+        } else if outage.is_none() && has_callers_recovered(cluster, &recovered, object, series) {
+            message.standing = Standing::Resolved(Resolution::Succeeded);
+        } else if course == Course::Continues && is_steady(fact, series) {
+            let is_inside = is_call(cluster, message) && !targets(cluster, message).is_empty();
+            message.harm = (is_inside || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
+            failing.extend(only_target(cluster, message).filter(|_| is_inside));
+            if message.harm.is_none() && is_background(outages, object, fact, series) {
+                message.standing = Standing::Resolved(Resolution::Background);
+            } else {
+                recurring.push((message, fact, workload));
+            }
+        } else if outage.is_some_and(|outage| is_cause_at(message, fact, outage.onset()) || accompanies(outage, object, fact)) {
             isolated.push((message, workload));
         }
     }
@@ -80,9 +96,62 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
 }
 
 fn may_be_open(message: &Message<'_>) -> bool {
-    message.is_collected()
-        && message.speaker == Some(Speaker::Pod)
-        && matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy))
+    message.speaker == Some(Speaker::Pod)
+        && matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy | Resolution::Isolated))
+}
+
+/// Whether an error is logged beside the last failed requests of its pod, and about as often.
+fn accompanies(outage: &Outage<'_>, pod: &ObjectRef, error: &LogFact) -> bool {
+    let failed: Vec<&Answered> = outage.by_pod.get(pod).into_iter().flatten().filter(|request| request.has_failed()).collect();
+    let is_near = |request: &&Answered| match (request.time, error.last) {
+        (Some(Clock::Exact(time)), Some(logged)) => logged.0.abs_diff(time.0) <= 1,
+        _ => request.line.source == error.last_span.source && request.line.line.abs_diff(error.last_span.line) <= MAX_TRACE_LINES,
+    };
+    error.is_error() && error.count.saturating_mul(RARER) >= failed.len() as u64 && failed.iter().rev().take(2).any(is_near)
+}
+
+/// Whether an error is much rarer than the failed requests of its namespace, and did not begin with them.
+fn is_background(outages: &[Outage<'_>], pod: &ObjectRef, error: &LogFact, series: &Series) -> bool {
+    let near = outages.iter().filter(|outage| outage.subject.namespace == pod.namespace);
+    let Some(outage) = near.max_by_key(|outage| outage.failed()) else { return false };
+    let failed = outage.failed() as u64;
+    let lasted = outage.last_failure.time.zip(outage.since()).and_then(|(last, first)| last.since(Clock::Exact(first)));
+    if let (Some(first), Some(began), Some(own_secs), Some(secs)) = (error.first, outage.since(), series.lasted_secs, lasted) {
+        let is_rarer =
+            error.count.saturating_mul(RARER).saturating_mul(secs.unsigned_abs()) < failed.saturating_mul(own_secs.unsigned_abs());
+        return is_rarer && first.0.saturating_add_unsigned(ONSET_SECS) < began.0;
+    }
+    // A tail has room for only a few stack traces, however often they are logged.
+    let own_failures = outages.iter().filter_map(|outage| outage.by_pod.get(pod)).map(failures).max();
+    error.count.saturating_mul(RARER - 1) < own_failures.map_or(failed, |count| count as u64)
+}
+
+/// The Services behind requests that failed and work again, each with the time of the first success.
+fn recovered_services<'a>(cluster: &'a Cluster, outages: &[Outage<'_>]) -> BTreeMap<&'a ObjectRef, Option<Clock>> {
+    let mut recovered = BTreeMap::new();
+    for (pod, traffic) in serving(cluster).filter(|(pod, _)| outages.iter().all(|outage| outage.subject.namespace != pod.namespace)) {
+        for backend in traffic.backends() {
+            let Some(number) = recovered_at(traffic, backend) else { continue };
+            let time = backend.requests.iter().find(|request| request.number >= number).and_then(|request| request.time);
+            let links = cluster.graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
+            let mut services = links.flat_map(|link| link.targets.iter()).collect();
+            add_callees(cluster, &mut services);
+            recovered.extend(services.into_iter().map(|service| (service, time)));
+        }
+    }
+    recovered
+}
+
+/// A server that logs only errors cannot show its own recovery, but its callers can.
+fn has_callers_recovered(cluster: &Cluster, recovered: &BTreeMap<&ObjectRef, Option<Clock>>, pod: &ObjectRef, series: &Series) -> bool {
+    if recovered.is_empty() {
+        return false;
+    }
+    let mut times = cluster.graph.services_behind(cluster, pod).into_iter().filter_map(|service| recovered.get(service));
+    times.any(|time| match (series.last, time) {
+        (Some(Clock::Exact(logged)), Some(Clock::Exact(worked))) => logged <= *worked,
+        _ => series.gap_lines == 0 || unusual_progress(series) > 0,
+    })
 }
 
 fn is_cause(message: &Message<'_>) -> bool {

@@ -1,30 +1,32 @@
-//! Whether the requests in a log are failing now, or show that an error is over.
+//! The requests that are failing now: of a route, a backend or a replica.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::{SharedSort, equal_range};
+use crate::base::strings::hash_of;
 use crate::base::time::{Clock, Stamp};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::{add_callees, calls_of};
-use crate::diagnose::read::standing::logs::age_of;
+use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, course};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::graph::{Link, RouteNames};
 use crate::model::health::Health;
 use crate::model::identity::{role_of, whole_of};
-use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
-use crate::model::traffic::{Answered, Backend, TREND};
+use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered};
 
-/// The requests of one workload to one backend, since most of them began to fail.
+/// The requests of one workload to one backend, since they began to fail.
 pub(crate) struct Outage<'a> {
-    /// The Service or route whose requests an ingress controller logs, or else the first pod.
+    /// The Service or route whose requests a proxy logs, or else the first pod.
     pub subject: &'a ObjectRef,
     /// The workload that logs them.
     pub workload: ObjectRef,
     /// Empty if the log names none.
     pub backend: &'a str,
+    /// The only route that fails.
+    pub route: Option<&'a str>,
     /// The routes and Services that the requests need.
     pub needs: Vec<&'a ObjectRef>,
     pub by_pod: BTreeMap<&'a ObjectRef, Vec<Answered>>,
@@ -37,7 +39,7 @@ impl Outage<'_> {
     }
 
     pub(crate) fn failed(&self) -> usize {
-        self.by_pod.values().flatten().filter(|request| request.has_failed()).count()
+        failures(self.by_pod.values().flatten())
     }
 
     /// The time of the first failure that was counted.
@@ -45,15 +47,24 @@ impl Outage<'_> {
         self.by_pod.values().filter_map(|requests| exact_time(requests.first()?)).min()
     }
 
-    /// Whether an error was last logged together with one of the last requests.
-    pub(super) fn accompanies(&self, error: &LogFact) -> bool {
-        let mut times = self.by_pod.values().flat_map(|requests| requests.iter().rev().take(2)).filter_map(exact_time);
-        times.any(|time| error.last.is_some_and(|logged| logged.0.abs_diff(time.0) <= 1))
-    }
-
     /// [`Self::since`], if requests succeeded before.
     pub(crate) fn onset(&self) -> Option<Stamp> {
         self.since().filter(|_| self.by_pod.values().filter_map(|requests| requests.first()).any(|first| first.earlier_success.is_some()))
+    }
+
+    /// For each replica that still serves what fails in the others, its last requests.
+    pub(crate) fn working_replicas<'c>(&self, cluster: &'c Cluster) -> BTreeMap<&'c ObjectRef, Vec<Answered>> {
+        let mut working = BTreeMap::new();
+        for pod in cluster.pods_starting(self.workload.namespace.as_deref(), &self.workload.name).map(|pod| &pod.id) {
+            let same = flows_of(cluster, &pod.name).filter(|flow| flow.route.as_deref() == self.route && flow.backend == self.backend);
+            if let Some(last) = same.last().map(|flow| flow.last(TREND)).filter(|last| has_recovered(last.iter()))
+                && !self.by_pod.contains_key(pod)
+                && whole_of(cluster, pod) == self.workload
+            {
+                working.insert(pod, last);
+            }
+        }
+        working
     }
 }
 
@@ -63,14 +74,15 @@ fn exact_time(request: &Answered) -> Option<Stamp> {
 
 /// The outages in the logs of pods whose state shows no fault, sorted by their subjects.
 pub(crate) fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
-    let mut all = failures(cluster, Backend::outage);
+    let mut all = current(cluster, Flow::since_failures);
+    all.retain(|_, outage| !is_one_refused_client(cluster, outage));
     if all.is_empty() {
         return Vec::new();
     }
     // A few failures count behind an outage.
     let mut needed: BTreeSet<&ObjectRef> = all.values().flat_map(|outage| outage.needs.iter().copied()).collect();
     add_callees(cluster, &mut needed);
-    for (workload, outage) in failures(cluster, Backend::few_failures) {
+    for (workload, outage) in current(cluster, Flow::last_failures) {
         if cluster.graph.services_behind(cluster, outage.subject).into_iter().any(|service| needed.contains(service)) {
             all.entry(workload).or_insert(outage);
         }
@@ -80,44 +92,103 @@ pub(crate) fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
     all
 }
 
+/// An expired session is no outage. A declared route matters with any client, and so does a client that is a pod.
+fn is_one_refused_client(cluster: &Cluster, outage: &Outage<'_>) -> bool {
+    let last = outage.last_failure;
+    let is_declared = || outage.needs.iter().any(|id| cluster.graph.routes().any(|link| link.from == **id));
+    let is_pod = || cluster.pods.values().flat_map(|pod| &pod.ip).any(|ip| hash_of([ip.value.as_str()].into_iter()) == last.client);
+    outage.by_pod.values().flatten().all(|request| request.is_client_error() && request.client == last.client)
+        && !is_declared()
+        && !is_pod()
+}
+
+/// The logs with requests, of the pods whose state shows no fault.
+pub(crate) fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &Traffic)> {
+    let with_pods = cluster.provenance.traffic.iter().map(|traffic| {
+        (cluster.pod_named(traffic.pod.namespace.as_deref(), &traffic.pod.name).map_or(&traffic.pod, |pod| &pod.id), traffic)
+    });
+    with_pods.filter(|(pod, _)| matches!(cluster.health(pod), Health::Healthy | Health::Unknown))
+}
+
+type Select = fn(&Flow) -> Vec<Answered>;
+
 /// The current failures that `select` finds, by the workload, Service or route that they go to.
-fn failures(cluster: &Cluster, select: fn(&Backend) -> Vec<Answered>) -> BTreeMap<ObjectRef, Outage<'_>> {
+fn current(cluster: &Cluster, select: Select) -> BTreeMap<ObjectRef, Outage<'_>> {
     let routes = LazyCell::new(|| RouteNames::new(&cluster.graph));
     let mut all: BTreeMap<ObjectRef, Outage<'_>> = BTreeMap::new();
-    for traffic in &cluster.provenance.traffic {
-        let pod = cluster.pod_named(traffic.pod.namespace.as_deref(), &traffic.pod.name).map_or(&traffic.pod, |pod| &pod.id);
-        for backend in traffic.backends.iter().filter(|_| matches!(cluster.health(pod), Health::Healthy | Health::Unknown)) {
-            let requests = select(backend);
-            let latest: Vec<Answered> = requests.iter().rev().filter(|request| request.has_failed()).take(TREND).copied().collect();
-            let Some(&last_failure) = latest.first() else { continue };
-            if !latest.iter().all(|request| is_present(cluster, request)) || is_read_again(cluster, pod, backend, &last_failure) {
-                continue;
-            }
-            let (subject, needs) = destination(cluster, pod, routes.find(&backend.name));
+    for (pod, traffic) in serving(cluster) {
+        for backend in traffic.backends() {
+            let (route, requests) = failing_part(cluster, traffic, backend, select);
+            let Some(&last_failure) = requests.iter().rfind(|request| request.has_failed()) else { continue };
+            let (subject, needs) = destination(cluster, pod, &backend.backend, &routes);
             let outage = all.entry(whole_of(cluster, subject)).or_insert_with(|| Outage {
                 subject,
                 workload: whole_of(cluster, pod),
-                backend: &backend.name,
+                backend: &backend.backend,
+                route,
                 needs,
                 by_pod: BTreeMap::new(),
                 last_failure,
             });
+            outage.route = outage.route.filter(|own| Some(*own) == route);
             // A sidecar logs the same requests as its application.
             let known = outage.by_pod.entry(pod).or_default();
             if requests.len() > known.len() {
-                (*known, outage.backend, outage.last_failure) = (requests, &backend.name, last_failure);
+                (*known, outage.backend, outage.last_failure) = (requests, &backend.backend, last_failure);
             }
         }
     }
     all
 }
 
-/// What the requests in a pod's log go to, and what that needs. `named` are the routes that their backend names.
-fn destination<'a>(cluster: &'a Cluster, pod: &'a ObjectRef, named: &[&'a Link]) -> (&'a ObjectRef, Vec<&'a ObjectRef>) {
+/// The requests of a backend's failing routes, with the route if it is only one. If many failures are elsewhere, those of the whole backend.
+fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, select: Select) -> (Option<&'a str>, Vec<Answered>) {
+    let recovery = LazyCell::new(|| recovered_at(traffic, backend));
+    let continuing = |flow: &'a Flow| {
+        let requests = select(flow);
+        let last = requests.iter().rfind(|request| request.has_failed())?;
+        // A route that nobody has requested since the others recovered has recovered with them.
+        let is_over = has_recovered(requests.iter())
+            || recovery.is_some_and(|number| last.number < number)
+            || is_read_again(cluster, traffic, flow, last);
+        let fifth_last = requests.iter().rev().filter(|request| request.has_failed()).take(TREND).last()?;
+        is_present(cluster, fifth_last, is_over).then_some((flow.route.as_deref(), requests))
+    };
+    let routes: Vec<_> = traffic.routes(backend).filter_map(continuing).collect();
+    let route = if let [(only, _)] = routes.as_slice() { only.filter(|route| route.len() > 1) } else { None };
+    let mut requests: Vec<Answered> = routes.into_iter().flat_map(|(_, requests)| requests).collect();
+    requests.order_by_key(|request| request.number);
+    continuing(backend).filter(|(_, all)| 2 * failures(all) > 3 * failures(&requests)).unwrap_or((route, requests))
+}
+
+/// The number of the first request with which a failing route of a backend last recovered.
+pub(super) fn recovered_at(traffic: &Traffic, backend: &Flow) -> Option<usize> {
+    let outages = traffic.routes(backend).map(Flow::since_failures).filter(|requests| has_recovered(requests.iter()));
+    outages.filter_map(|requests| Some(requests.rsplit(Answered::has_failed).next()?.first()?.number)).max()
+}
+
+/// Whether a failed or slow request still counts.
+pub(crate) fn is_present(cluster: &Cluster, request: &Answered, has_recovery: bool) -> bool {
+    let sequel = if has_recovery || cluster.provenance.is_of_previous_run(request.line) { Sequel::Recovery } else { Sequel::AsBefore };
+    let secs = request.time.and_then(|time| age(cluster, request.line, time, false));
+    course(sequel, secs.map(|secs| Silence { secs, usual_secs: RECENT_SECS })) != Course::Over
+}
+
+/// What the requests in a pod's log go to, and what that needs. A proxy passes the blame to its upstream.
+pub(crate) fn destination<'a>(
+    cluster: &'a Cluster,
+    pod: &'a ObjectRef,
+    backend: &str,
+    routes: &RouteNames<'a>,
+) -> (&'a ObjectRef, Vec<&'a ObjectRef>) {
     let graph = &cluster.graph;
+    let named: &[&Link] = routes.find(backend);
     if let Some(first) = named.first() {
         let subject = if named.iter().all(|link| link.wanted == first.wanted) { &first.wanted } else { &first.from };
         return (subject, named.iter().flat_map(|link| [&link.from, &link.wanted]).collect());
+    }
+    if let Some(upstream) = graph.named_in(cluster, pod.namespace.as_deref(), backend).filter(|id| *id != pod) {
+        return (upstream, vec![upstream]);
     }
     let mut links: Vec<_> = graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id)).collect();
     if matches!(role_of(cluster, pod), Some((Role::Ingress, _))) {
@@ -126,35 +197,16 @@ fn destination<'a>(cluster: &'a Cluster, pod: &'a ObjectRef, named: &[&'a Link])
     (pod, links.into_iter().flat_map(|link| link.targets.iter()).collect())
 }
 
-fn is_present(cluster: &Cluster, request: &Answered) -> bool {
-    if cluster.provenance.origin(request.line).is_some_and(|origin| origin.previous_run) {
-        return false;
-    }
-    match request.time.and_then(|time| age_of(cluster, time)) {
-        Some(age) => age <= RECENT_SECS,
-        // Without times, nothing shows that the end of a collected log is recent.
-        None => !cluster.provenance.is_collected(request.line),
-    }
-}
-
-/// The backends in the logs of a pod.
-pub(super) fn backends_of<'a>(cluster: &'a Cluster, pod: &str) -> impl Iterator<Item = &'a Backend> + use<'a> {
-    equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.as_str().cmp(pod)).iter().flat_map(|traffic| &traffic.backends)
+/// The routes and backends in the logs of a pod.
+pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &str) -> impl Iterator<Item = &'a Flow> + use<'a> {
+    equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.as_str().cmp(pod)).iter().flat_map(|traffic| traffic.flows.values())
 }
 
 /// Whether a later output of the same log shows the recovery.
-fn is_read_again(cluster: &Cluster, pod: &ObjectRef, backend: &Backend, last: &Answered) -> bool {
-    let command =
-        |request: &Answered| cluster.provenance.origin(request.line).filter(|origin| origin.verb == "logs").map(|origin| &origin.command);
-    let mut successes = backends_of(cluster, &pod.name).filter(|other| other.name == backend.name).flat_map(Backend::recovery);
-    successes.any(|success| success.line > last.line && command(last).is_some() && command(&success) == command(last))
-}
-
-/// Whether the log of an error goes on with nothing but successful requests at its end.
-pub(super) fn succeed_after(cluster: &Cluster, fact: &LogFact) -> bool {
-    let lines_after = cluster.provenance.series(fact.span).map_or(0, |series| series.lines_after);
-    let rest_of_log = fact.last_span.line..=fact.last_span.last.saturating_add(lines_after);
-    let mut successes =
-        backends_of(cluster, fact.name.as_deref().unwrap_or_default()).filter_map(|backend| backend.recovery().first().copied());
-    successes.any(|success| success.line.source == fact.last_span.source && rest_of_log.contains(&success.line.line))
+fn is_read_again(cluster: &Cluster, traffic: &Traffic, flow: &Flow, last: &Answered) -> bool {
+    let run = |request: &Answered| cluster.provenance.origin(request.line).filter(|origin| origin.verb == "logs");
+    let is_later =
+        |request: &Answered| run(request).zip(run(last)).is_some_and(|(its, own)| its.start > own.start && its.command == own.command);
+    let mut same = flows_of(cluster, &traffic.pod.name).filter(|other| other.backend == flow.backend && other.route == flow.route);
+    same.any(|other| other.requests.back().is_some_and(is_later) && has_recovered(other.last(TREND).iter()))
 }

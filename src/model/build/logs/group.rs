@@ -1,6 +1,6 @@
 //! The lines of one log with the same meaning. Errors without a known meaning are counted by their template.
 
-use crate::base::strings::{contains_word, template_of};
+use crate::base::strings::{contains_word, is_variant};
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::model::log_fact::LogFact;
@@ -12,7 +12,18 @@ use crate::parse::record::{Level, LogLine};
 const MAX_TEMPLATES: usize = 12;
 /// How many repeated templates of a log become facts of their own.
 const MAX_SPLIT: usize = 3;
+const RECENT_GAPS: usize = 12;
 const MIN_REPEATS: u64 = 3;
+
+/// When a line was logged.
+#[derive(Clone, Copy)]
+pub(super) struct Moment {
+    pub clock: Option<Clock>,
+    /// Whether the time is that of an earlier line, if there is any.
+    pub is_undated: bool,
+    /// The number of lines of normal work before it.
+    pub progress: u32,
+}
 
 /// A fact that is being collected.
 pub(super) struct Group {
@@ -24,8 +35,9 @@ pub(super) struct Group {
     /// When the last message was first logged, and its last line.
     pub since: Option<Clock>,
     pub last_line: u32,
-    /// The template of the last message, if it has no known meaning.
-    template: u64,
+    pub progress: u32,
+    /// The last pauses between its lines, in lines of normal work and in seconds. The newest is first.
+    gaps: [(u32, i64); RECENT_GAPS],
     /// A pod's errors by template, the most recent last.
     by_template: Vec<Self>,
 }
@@ -48,7 +60,7 @@ impl Group {
             last_span: line.span,
         };
         let series = Series { first: line.span, ..Series::default() };
-        Self { part, fact, pod, series, since: clock, last_line: 0, template: 0, by_template: Vec::new() }
+        Self { part, fact, pod, series, since: clock, last_line: 0, progress: 0, gaps: Default::default(), by_template: Vec::new() }
     }
 
     pub fn takes(&self, line: &LogLine<'_>, part: u32, pod: Option<&ObjectRef>) -> bool {
@@ -63,19 +75,18 @@ impl Group {
             && self.pod.as_ref().map(ObjectRef::workload) == pod.map(ObjectRef::workload)
     }
 
-    pub fn add(&mut self, line: &LogLine<'_>, clock: Option<Clock>) {
+    pub fn add(&mut self, line: &LogLine<'_>, moment: Moment) {
         let is_unknown = line.signature.is_empty();
-        let template = if is_unknown { template_of(line.message) } else { 0 };
-        self.count(line, template, clock);
+        self.count(line, moment);
         if is_unknown
             && line.level >= Level::Error
             && line.of.name.is_some()
             && !self.series.from_journal
             && self.fact.last_span == line.span
         {
-            let known = self.by_template.iter().position(|group| group.template == template);
-            let mut own = known.map_or_else(|| Self::new(line, self.part, None, clock), |at| self.by_template.remove(at));
-            own.count(line, template, clock);
+            let known = self.by_template.iter().rposition(|group| is_variant(&group.fact.message, line.message));
+            let mut own = known.map_or_else(|| Self::new(line, self.part, None, moment.clock), |at| self.by_template.remove(at));
+            own.count(line, moment);
             if self.by_template.len() == MAX_TEMPLATES {
                 self.by_template.remove(0);
             }
@@ -87,8 +98,21 @@ impl Group {
     pub fn repeat(&mut self, times: u64) {
         self.fact.count = self.fact.count.saturating_add(times);
         self.series.repeats = self.series.repeats.saturating_add(times);
+        self.series.gap_secs /= i64::try_from(times.saturating_add(1)).unwrap_or(i64::MAX);
         if let Some(last) = self.by_template.last_mut() {
             last.repeat(times);
+        }
+    }
+
+    /// Gives an undated last line the time of the next dated one.
+    pub fn date(&mut self, time: Clock) {
+        if std::mem::take(&mut self.series.is_undated) {
+            let secs = self.series.last.and_then(|earlier| time.since(earlier)).filter(|_| self.series.repeats > 1);
+            self.series.gap_secs = self.series.gap_secs.max(secs.unwrap_or_default());
+            (self.since, self.series.last) = (self.since.or(Some(time)), Some(time));
+        }
+        for group in &mut self.by_template {
+            group.date(time);
         }
     }
 
@@ -103,12 +127,21 @@ impl Group {
         others.into_iter().rev().filter(|group| group.fact.count >= MIN_REPEATS).take(MAX_SPLIT).collect()
     }
 
-    fn count(&mut self, line: &LogLine<'_>, template: u64, clock: Option<Clock>) {
+    /// Errors come in bursts, so the usual pause is the longest one that has occurred twice. A retry backs off, so the last one counts too.
+    fn add_gap(&mut self, lines: u32, secs: i64) {
+        self.gaps.rotate_right(1);
+        self.gaps[0] = (lines, secs);
+        self.series.gap_lines = if self.fact.count == 2 { lines } else { second_largest(self.gaps.map(|(lines, _)| lines)) };
+        self.series.gap_secs = secs.max(second_largest(self.gaps.map(|(_, secs)| secs)));
+    }
+
+    fn count(&mut self, line: &LogLine<'_>, moment: Moment) {
+        let clock = moment.clock;
         let fact = &mut self.fact;
         fact.count += 1;
         fact.first = fact.first.or(line.at);
         fact.last = line.at.or(fact.last);
-        let repeated = !line.signature.is_empty() || template == self.template;
+        let repeated = !line.signature.is_empty() || is_variant(&fact.message, line.message);
         // Details printed below an error, such as its code or the statistics of a crash report, say less than the error.
         let is_cut = line.message.len() < fact.message.len() && fact.message.starts_with(line.message);
         let in_burst = line.level == fact.level && line.span.line == self.last_line + 1 && clock == self.series.last;
@@ -118,11 +151,16 @@ impl Group {
             line.message.clone_into(&mut fact.message);
             fact.last_span = line.span;
             if !repeated {
-                (self.series.repeats, self.since, self.template) = (0, clock, template);
+                (self.series.repeats, self.since) = (0, clock);
             }
         } else if !repeated && !is_detail {
             return;
         }
+        if self.fact.count > 1 && !is_detail {
+            let secs = clock.zip(self.series.last).and_then(|(now, last)| now.since(last)).filter(|_| repeated).unwrap_or_default();
+            self.add_gap(moment.progress.wrapping_sub(self.progress), secs);
+        }
+        (self.progress, self.series.is_undated) = (moment.progress, moment.is_undated);
         self.series.repeats += u64::from(!is_detail);
         self.series.last = clock.or(self.series.last);
         self.last_line = line.span.last.max(line.span.line);
@@ -131,4 +169,9 @@ impl Group {
 
 fn names_a_failure(message: &str) -> bool {
     tells_of_failure(message) || ["exception", "error", "panic"].iter().any(|word| contains_word(message, word))
+}
+
+fn second_largest<T: Ord + Copy>(mut values: [T; RECENT_GAPS]) -> T {
+    values.sort_unstable();
+    values[RECENT_GAPS - 2]
 }

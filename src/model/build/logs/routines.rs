@@ -29,7 +29,9 @@ impl Routines {
 
     /// The last lines of a routine that stopped when this error began, and has not resumed.
     pub(super) fn replaced_by(&self, error: &Group) -> Option<[Span; 3]> {
-        let (pod, began, ended) = (hash_of(error.fact.name.as_deref().into_iter()), error.since?, error.series.last?);
+        let pod = hash_of(error.fact.name.as_deref().into_iter());
+        let by_lines = (Clock::Uptime(error.fact.span.line.into()), Clock::Uptime(error.last_line.into()));
+        let (began, ended) = error.since.zip(error.series.last).unwrap_or(by_lines);
         self.0.range((pod, 0)..=(pod, u64::MAX)).find_map(|(_, repetitions)| {
             let lines @ [(first, _), _, (last, _)] = *repetitions.first_chunk()?;
             let overdue = last.since(first)? * MISSED_REPEATS / 2;

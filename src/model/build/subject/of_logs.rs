@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;
@@ -39,6 +40,15 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
         }
         (log.name, log.namespace) = (Some(id.name), id.namespace);
     }
+    let mut traffic = std::mem::take(&mut cluster.provenance.traffic);
+    for log in traffic.iter_mut().filter(|log| log.pod.kind != Kind::Pod || log.pod.is_stand_in()) {
+        if let Some(pod) = parts.all.get(index_of(log.first_line)).and_then(|part| selected_pod(cluster, part)) {
+            log.pod = pod.id.clone();
+        }
+    }
+    traffic.retain(|log| !log.pod.is_stand_in() || !cluster.provenance.is_collected(log.first_line));
+    traffic.order_by(|one, other| one.pod.name.cmp(&other.pod.name));
+    cluster.provenance.traffic = traffic;
 }
 
 /// The pod of `logs deploy/NAME` or `logs -l KEY=VALUE`. kubectl prefers a ready pod, so replicas in different states leave it open.

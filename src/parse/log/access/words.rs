@@ -1,0 +1,103 @@
+//! A request in the words of a line, in any order.
+
+use core::net::SocketAddr;
+
+use crate::parse::log::access::{METHODS, Request, client, is_backend, millis, path_of, reports_call, status};
+
+const MAX_WORDS: usize = 48;
+
+pub(super) fn read(line: &str) -> Option<Request<'_>> {
+    let words: Vec<&str> = words_of(line).take(MAX_WORDS).collect();
+    let word = |at: usize| words.get(at).copied().unwrap_or_default();
+    let method = words.iter().position(|word| METHODS.contains(word));
+    let protocol = words.iter().position(|word| word.starts_with("HTTP/"));
+    let after_method = method.map(|at| at + 1).filter(|at| word(*at).contains('/') && Some(*at) != protocol);
+    let target = after_method.or_else(|| words.iter().position(|word| word.starts_with('/')));
+    if target.is_some_and(|at| is_outgoing(line, &words, at)) || protocol.is_none() && reports_call(line) {
+        return None;
+    }
+    let mut request = Request {
+        method: method.map_or("", word),
+        path: target.and_then(|at| path_of(word(at))).unwrap_or_default(),
+        id: line
+            .split(['[', ']'])
+            .skip(1)
+            .step_by(2)
+            .find(|tag| tag.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-'))
+            .unwrap_or_default(),
+        ..Request::default()
+    };
+    let Some(at) = place_of_status(&words, target.unwrap_or_default(), protocol) else {
+        let is_announced = method.and_then(|at| at.checked_sub(1)).is_some_and(|at| word(at).eq_ignore_ascii_case("started"));
+        return (is_announced && target.is_some()).then_some(request);
+    };
+    (request.status, request.millis) = (status(word(at))?, duration(line));
+    request.backend = backend(line).unwrap_or_default();
+    request.client =
+        line.split('"').step_by(2).take(2).flat_map(words_of).filter(|word| *word != request.backend).find_map(client).unwrap_or_default();
+    // Any number may appear beside one of these by chance.
+    let is_result = at.checked_sub(1).is_some_and(|before| word(before) == "Completed") && word(at + 1).starts_with(char::is_uppercase);
+    let is_beside_target = target.is_some_and(|target| method.is_some() || target.abs_diff(at) <= 2);
+    let signs = [method.is_some(), is_beside_target, request.millis.is_some(), protocol.is_some(), is_result];
+    (signs.into_iter().filter(|sign| *sign).count() > 1).then_some(request)
+}
+
+fn words_of(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split([' ', '\t', '"', '|', '\\']).map(|word| word.trim_matches(['(', ')', '[', ']', '{', '}', ',', '\'']));
+    words.filter(|word| !word.is_empty())
+}
+
+/// A client logs a whole URL. A server does so only in the request line that it has received.
+fn is_outgoing(line: &str, words: &[&str], target: usize) -> bool {
+    let before_method = target.checked_sub(2).and_then(|at| words.get(at)).copied().unwrap_or_default();
+    let Some(url) = words.get(target).filter(|word| !word.starts_with('/')) else { return before_method.contains("://") };
+    !before_method.starts_with("HTTP/") && !line.split_once(url).is_some_and(|(_, rest)| rest.starts_with(" HTTP/"))
+}
+
+/// The number after the protocol, else the first code after the target, else the first before it.
+fn place_of_status(words: &[&str], target: usize, protocol: Option<usize>) -> Option<usize> {
+    let after_protocol = protocol.map(|at| at + 1).filter(|at| words.get(*at).is_some_and(|word| word.parse::<u16>().is_ok()));
+    let is_amount = |at: usize| words.get(at + 1).is_some_and(|unit| matches!(*unit, "bytes" | "B") || millis("1", unit).is_some());
+    let is_status = |at: &usize| words.get(*at).and_then(|word| status(word)).is_some() && !is_amount(*at);
+    after_protocol.or_else(|| (target..words.len()).chain(0..target).find(is_status))
+}
+
+/// `HAProxy` writes `backend/server` and then five timers, of which the last is the total.
+fn haproxy_words(line: &str) -> Option<(&str, &str)> {
+    let words = line.split('"').next()?.split(' ');
+    let are_timers = |word: &str| word.matches('/').count() == 4 && word.split('/').all(|timer| timer.parse::<i32>().is_ok());
+    let (names, timers) = words.clone().zip(words.skip(1)).find(|(_, word)| are_timers(word))?;
+    names.split('/').next().zip(timers.rsplit('/').next())
+}
+
+/// Most quoted parts come from the client, so they do not count.
+fn duration(line: &str) -> Option<u32> {
+    if let Some((_, total)) = haproxy_words(line) {
+        return millis(total, "ms");
+    }
+    let unquoted = |parts: usize| line.split('"').step_by(2).skip(parts).flat_map(words_of);
+    let with_unit = unquoted(0).zip(unquoted(0).skip(1).chain([""])).find_map(|(amount, unit)| millis(amount, unit));
+    // Envoy begins with the time. After the status it writes flags, the bytes received and sent, and the duration.
+    let is_of_envoy = line.contains("Z] \"") && unquoted(1).nth(1).is_some_and(|flags| flags.parse::<u64>().is_err());
+    if is_of_envoy {
+        return millis(unquoted(1).filter(|word| word.parse::<u64>().is_ok()).nth(3)?, "ms");
+    }
+    // nginx and Rack write seconds.
+    with_unit.or_else(|| unquoted(1).filter(|word| word.contains('.')).find_map(|amount| millis(amount, "s")))
+}
+
+fn backend(line: &str) -> Option<&str> {
+    const TRAEFIK_ROUTER: usize = 5;
+    if let Some((name, _)) = haproxy_words(line) {
+        return Some(name).filter(|name| is_backend(name));
+    }
+    let after_request = || line.split('"').skip(2);
+    let is_address = |word: &&str| word.parse::<SocketAddr>().is_ok();
+    // ingress-nginx writes `[shop-cart-80]`, and Istio `outbound|80||cart.shop.svc.cluster.local`.
+    let marked =
+        after_request().step_by(2).flat_map(|part| part.split(' ')).find(|word| word.starts_with('[') || word.starts_with("outbound|"));
+    let router = || after_request().nth(TRAEFIK_ROUTER).filter(|name| name.contains('@'));
+    let name = marked.map(|word| word.trim_matches(['[', ']'])).or_else(router).filter(|name| is_backend(name) || is_address(name));
+    // Envoy ends with the address of its upstream.
+    name.or_else(|| line.trim_end().strip_suffix('"')?.rsplit('"').next().filter(is_address))
+}

@@ -1,0 +1,170 @@
+//! Turns one line of a log into records: a request, an error, or a sign of normal work.
+
+use crate::base::span::Span;
+use crate::base::strings::mentions_migration;
+use crate::base::time::Clock;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entries::entry;
+use crate::catalogue::schema::{Role, Tag};
+use crate::parse::format::Sink;
+use crate::parse::formats::health::ENDS;
+use crate::parse::log::access::{Request, is_bare_status};
+use crate::parse::log::begin::LogEvidence;
+use crate::parse::log::event::warning;
+use crate::parse::log::level::level_of_message;
+use crate::parse::log::line::{Body, Line};
+use crate::parse::log::listener::listener;
+use crate::parse::log::meaning::{describes_option, left_out, repeated, signature};
+use crate::parse::log::peer::peer;
+use crate::parse::log::reading::{Last, LogReading, MAX_LINES_FOR_RUNS};
+use crate::parse::log::said::{message_of_line, time_of_line};
+use crate::parse::log::timing::{Mark, clock_of, clock_of_text, common_log_time};
+use crate::parse::log::wrapped::CONTINUATIONS;
+use crate::parse::record::{Check, EventLine, Level, LogLine, Record};
+
+/// Programs log their connections when they start. Later lines are not searched for peers unless they report a problem.
+const MAX_STARTUP_LINES: u32 = 200;
+/// Maximum number of distinct peers in one log.
+const MAX_PEERS: usize = 32;
+
+impl LogReading {
+    /// Emits the meaning of a line, if it has one.
+    pub(super) fn emit_line(&mut self, text: &str, line: &Line<'_>, span: Span, sink: &mut dyn Sink) {
+        if let Some(times) = repeated(line.rest) {
+            self.rows = self.rows.saturating_add(u32::try_from(times).unwrap_or(u32::MAX));
+            if self.last == Last::Emitted {
+                sink.record(Record::LogAgain(times));
+            }
+            return;
+        }
+        self.rows += 1;
+        self.last = Last::Skipped;
+        self.note_time(text, line, sink);
+        if let Some(name) = passed_check(text) {
+            sink.record(Record::Check(Check { name, passed: true, span }));
+        }
+        if let Some(event) = warning(line) {
+            (self.last, self.has_emitted) = (Last::Emitted, true);
+            let from = self.owner.owner_of(line).program.unwrap_or_default();
+            let (reason, message) = (event.reason, event.message.as_str());
+            sink.record(Record::Event(EventLine { kind: "Warning", reason, age: "", from, message, span }));
+            return;
+        }
+        let request = Request::read(text, line.body);
+        if let Some(served) = request.and_then(|request| self.requests.complete(request, span.line)) {
+            sink.request(self.owner.owner_of(line), served, clock_of(text, line), span);
+        }
+        if line.level == Level::Debug || describes_option(line.rest) || is_bare_status(line.rest) {
+            return;
+        }
+        let level = self.level_of(text, line);
+        self.emit_mentions(line, level, span, sink);
+        let of = self.owner.owner_of(line);
+        // The status of a pod's request is counted, so only its flags and its error text are messages.
+        let counted = request.filter(|request| request.status > 0 && !request.is_probe && of.name.is_some());
+        let signature = signature(text, level, &of).filter(|id| counted.is_none_or(|request| !is_about_status(id, request.status, text)));
+        let error = counted.filter(|_| signature.is_none() && level >= Level::Warning).and_then(|request| request.with_error(line));
+        if signature.is_none() && counted.is_some() && error.is_none() {
+            return;
+        }
+        if signature.is_none() && level < Level::Warning {
+            return self.emit_ordinary(text, line, request.is_some(), span, sink);
+        }
+        (self.last, self.has_emitted) = (Last::Emitted, true);
+        let time = clock_of(text, line);
+        if time.is_none() {
+            self.awaits_time = true;
+            sink.log_mark(Mark::Undated);
+        }
+        // A stack trace has the time of the line that introduces it.
+        let in_trace = || clock_of_text(&self.last_line).filter(|_| line.time.is_empty() && self.how != LogEvidence::Shape);
+        sink.log_time(time.or_else(in_trace), !line.host.is_empty());
+        let message = error.as_deref().unwrap_or_else(|| message_of_line(line, &mut self.buffer));
+        sink.record(Record::Log(LogLine { of, signature: signature.unwrap_or_default(), level, at: time_of_line(line), message, span }));
+    }
+
+    fn note_time(&mut self, text: &str, line: &Line<'_>, sink: &mut dyn Sink) {
+        if line.time.is_empty() && line.body == Body::Plain && text.get(4..5) != Some("[") && common_log_time(text).is_none() {
+            return;
+        }
+        text.clone_into(&mut self.last_line);
+        if self.awaits_time
+            && let Some(time) = clock_of(text, line)
+        {
+            self.awaits_time = false;
+            sink.log_mark(Mark::Dated(time));
+        }
+    }
+
+    fn level_of(&mut self, text: &str, line: &Line<'_>) -> Level {
+        let level = level_of_message(line.level, line.rest);
+        if is_indented(text, line) {
+            return level;
+        }
+        let ends_traceback = std::mem::replace(&mut self.is_in_traceback, line.rest.starts_with("Traceback (most recent"));
+        let names_class = || line.rest.split_once(": ").is_some_and(|(class, _)| !class.contains(' '));
+        if ends_traceback && level == Level::Unknown && names_class() { Level::Error } else { level }
+    }
+
+    /// The addresses and migrations that a line names.
+    fn emit_mentions(&mut self, line: &Line<'_>, level: Level, span: Span, sink: &mut dyn Sink) {
+        let (of, is_starting) = (self.owner.owner_of(line), self.rows <= MAX_STARTUP_LINES);
+        let may_name_peer = of.name.is_some() && (is_starting || level >= Level::Warning) && self.peers.len() < MAX_PEERS;
+        if may_name_peer && let Some(peer) = peer(line.rest).filter(|peer| self.peers.iter().all(|known| known != peer)) {
+            self.peers.push(peer.to_owned());
+            sink.record(Record::LogPeer(of, peer, span));
+        }
+        if of.name.is_some()
+            && is_starting
+            && level < Level::Error
+            && let Some((ip, port)) = listener(line.rest)
+        {
+            sink.record(Record::LogListener(of, ip, port, span));
+        }
+        if is_starting && mentions_migration(line.rest) {
+            sink.record(Record::LogMigration(of, span));
+        }
+    }
+
+    /// A line without a meaning or a serious level.
+    fn emit_ordinary(&mut self, text: &str, line: &Line<'_>, is_request: bool, span: Span, sink: &mut dyn Sink) {
+        let is_of_trace = is_indented(text, line) || self.is_in_traceback || CONTINUATIONS.iter().any(|begin| line.rest.starts_with(begin));
+        if !is_request && !is_of_trace && line.rest.contains(char::is_alphabetic) {
+            sink.log_mark(Mark::Progress(left_out(line.rest).unwrap_or(1)));
+            if matches!(self.how, LogEvidence::Asked | LogEvidence::Block) && line.body != Body::Klog {
+                let time = clock_of(text, line).unwrap_or(Clock::Uptime(span.line.into()));
+                sink.ordinary_line(self.owner.owner_of(line), message_of_line(line, &mut self.buffer), time, span);
+            }
+        }
+        if self.has_emitted || !matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
+            return;
+        }
+        if self.rows <= MAX_LINES_FOR_RUNS {
+            self.run.push(message_of_line(line, &mut self.buffer), span, clock_of(text, line));
+        }
+        if self.rows <= self.short_limit() && tells_of_failure(line.rest) {
+            self.unmarked_failure = Some((message_of_line(line, &mut self.buffer).to_owned(), span));
+        }
+    }
+}
+
+/// kubectl's time may precede the indentation.
+fn is_indented(text: &str, line: &Line<'_>) -> bool {
+    line.weight == 0 && line.after_time.strip_prefix(' ').unwrap_or(text).starts_with([' ', '\t'])
+}
+
+/// Whether an entry knows no more about a request than its status: an outcome, or the phrase that follows the code.
+fn is_about_status(signature: &str, status: u16, text: &str) -> bool {
+    let has_phrase = || {
+        text.split_once(&format!(" {status} "))
+            .is_some_and(|(_, rest)| matches!(rest.as_bytes(), [b'A'..=b'Z', b'a'..=b'z', ..]) && !rest.contains("rror: "))
+    };
+    entry(signature)
+        .is_some_and(|entry| entry.role() == Role::Outcome || entry.has_tag(Tag::Status) || entry.role() == Role::Generic && has_phrase())
+}
+
+/// Programs that wait for an API server, such as minikube, log a failure until it answers.
+fn passed_check(text: &str) -> Option<&'static str> {
+    let (before, _) = text.strip_suffix(':')?.split_once("z returned 200")?;
+    ENDS.iter().copied().find(|end| end.strip_suffix('z') == before.rsplit('/').next())
+}
