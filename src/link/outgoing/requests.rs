@@ -73,7 +73,7 @@ impl Requests {
         let tag = || if id.is_empty() { String::new() } else { format!("[a{}] ", self.segments.of(id)) };
         match status {
             0 => format!("{}Started {method} {route}", tag()),
-            _ if route.is_empty() => format!("{}\"{method} - HTTP/1.1\" Completed {status} HTTP", tag()),
+            _ if route.is_empty() => format!("{}\"{method} - HTTP/1.1\" Completed {status} in", tag()),
             _ => format!("\"{method} {route} HTTP/1.1\" {status}"),
         }
     }

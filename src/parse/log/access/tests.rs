@@ -27,6 +27,9 @@ fn a_request_is_read_in_any_order() {
         (r#""GET /api/live/rooms HTTP/1.1" 503 1 "-" "ann@example.com""#, "GET /api/live/rooms 503"),
         (r#"09:10:00 | 500 |  6.1s | 10.0.0.7 | POST "/cart""#, "POST /cart 500 6100ms"),
         ("PUT /cart => sent 404 bytes in 200 msecs (HTTP/1.1 502)", "PUT /cart 502 200ms"),
+        ("10.0.0.7:574 [500]: GET /cart", "GET /cart 500"),
+        ("[INFO][10.0.0.7:574]: GET http://a.test/cart 500 21", "GET /cart 500"),
+        ("[info] GET /cart\n[info] Sent 500 in 3ms", "GET /cart 500 3ms"),
         ("served /cart 502 in 4ms", "/cart 502 4ms"),
         ("[a1] Started GET \"/cart\"\n[b2] Started GET \"/\"\n[a1] Completed 500 Internal Server Error in 3ms", "GET /cart 500 3ms"),
         (r#"{"DownstreamStatus":503,"Duration":9000000,"RequestMethod":"GET","RequestPath":"/cart/7"}"#, "GET /cart/* 503 9ms"),
@@ -51,6 +54,7 @@ fn probes_calls_and_other_numbers_are_no_requests() {
         r#"https://example.com:443 "GET /a HTTP/1.1" 503 0"#,
         "GET /prices returned 503",
         r#"[INFO] 10.0.0.7:4100 - 503 "A IN db.shop. udp 25 false 512" NOERROR qr,aa 500 0.0002s"#,
+        "Sent 500 KB in 12ms",
         "Completed 500 rows in 12ms",
         "wrote 500 records to the file /data/a in 12ms",
     ] {

@@ -2,6 +2,8 @@
 
 use core::net::SocketAddr;
 
+use crate::base::strings::contains_word;
+use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::access::{METHODS, Request, client, is_backend, millis, path_of, reports_call, status};
 
 const MAX_WORDS: usize = 48;
@@ -28,30 +30,37 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
         ..Request::default()
     };
     let Some(at) = place_of_status(&words, target.unwrap_or_default(), protocol) else {
-        let is_announced = method.and_then(|at| at.checked_sub(1)).is_some_and(|at| word(at).eq_ignore_ascii_case("started"));
-        return (is_announced && target.is_some()).then_some(request);
+        let has_started = method.and_then(|at| at.checked_sub(1)).is_some_and(|at| word(at).eq_ignore_ascii_case("started"));
+        let is_announced =
+            after_method.is_some_and(|at| has_started || at + 1 == words.len() && !tells_of_failure(line) && !contains_word(line, "error"));
+        return is_announced.then_some(request);
     };
     (request.status, request.millis) = (status(word(at))?, duration(line));
     request.backend = backend(line).unwrap_or_default();
     request.client =
         line.split('"').step_by(2).take(2).flat_map(words_of).filter(|word| *word != request.backend).find_map(client).unwrap_or_default();
     // Any number may appear beside one of these by chance.
-    let is_result = at.checked_sub(1).is_some_and(|before| word(before) == "Completed") && word(at + 1).starts_with(char::is_uppercase);
+    let follows_verb = at.checked_sub(1).is_some_and(|before| matches!(word(before), "Completed" | "Sent"));
+    let is_result = follows_verb && (word(at + 1) == "in" || matches!(word(at + 1).as_bytes(), b"OK" | [b'A'..=b'Z', b'a'..=b'z', ..]));
     let is_beside_target = target.is_some_and(|target| method.is_some() || target.abs_diff(at) <= 2);
     let signs = [method.is_some(), is_beside_target, request.millis.is_some(), protocol.is_some(), is_result];
     (signs.into_iter().filter(|sign| *sign).count() > 1).then_some(request)
 }
 
 fn words_of(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split([' ', '\t', '"', '|', '\\']).map(|word| word.trim_matches(['(', ')', '[', ']', '{', '}', ',', '\'']));
+    let words = text
+        .split([' ', '\t', '"', '|', '\\', '[', ']'])
+        .map(|word| word.trim_matches(['(', ')', '{', '}', ',', '\'']).trim_end_matches(':'));
     words.filter(|word| !word.is_empty())
 }
 
-/// A client logs a whole URL. A server does so only in the request line that it has received.
+/// A client logs a whole URL. A server does so only in the request line that it has received, or after the address of its client.
 fn is_outgoing(line: &str, words: &[&str], target: usize) -> bool {
     let before_method = target.checked_sub(2).and_then(|at| words.get(at)).copied().unwrap_or_default();
     let Some(url) = words.get(target).filter(|word| !word.starts_with('/')) else { return before_method.contains("://") };
-    !before_method.starts_with("HTTP/") && !line.split_once(url).is_some_and(|(_, rest)| rest.starts_with(" HTTP/"))
+    !before_method.starts_with("HTTP/")
+        && client(before_method).is_none()
+        && !line.split_once(url).is_some_and(|(_, rest)| rest.starts_with(" HTTP/"))
 }
 
 /// The number after the protocol, else the first code after the target, else the first before it.
