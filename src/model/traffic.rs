@@ -28,6 +28,7 @@ pub(crate) struct Traffic {
     pub first_line: Span,
     pub total: usize,
     pub server_errors: usize,
+    pub last: Option<Answered>,
     pub flows: BTreeMap<(u64, u64), Flow>,
 }
 
@@ -79,7 +80,7 @@ impl Answered {
 
 impl Traffic {
     pub(crate) const fn new(pod: ObjectRef, first_line: Span) -> Self {
-        Self { pod, first_line, total: 0, server_errors: 0, flows: BTreeMap::new() }
+        Self { pod, first_line, total: 0, server_errors: 0, last: None, flows: BTreeMap::new() }
     }
 
     pub(crate) fn push(&mut self, request: Request<'_>, time: Option<Clock>, line: Span) {
@@ -90,7 +91,9 @@ impl Traffic {
         let answered = Answered { status, number: self.total, client, millis, time, line, announced, earlier_success: None };
         self.total += 1;
         self.server_errors += usize::from(status >= 500);
-        if answered.is_client_error() {
+        let follows_success = self.last.replace(answered).is_some_and(|previous| !previous.has_failed());
+        // Scanners look for hidden files, and the client of a stream always ends it by leaving.
+        if answered.is_client_error() || status >= 500 && route.contains("/.") || status == 499 && follows_success {
             // Scanners request `/` from every host, and one item that is not found says nothing about its route.
             let is_expected = route.len() <= 1 || status == 404 && (route.contains('*') || request.path.contains('?'));
             // It counts only on a route that has worked. A proxy that has lost the route names no backend.

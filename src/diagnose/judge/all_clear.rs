@@ -12,6 +12,7 @@ use crate::diagnose::judge::errors::continuing;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
+use crate::diagnose::read::standing::requests::failing_end;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::judge_all_clear as texts;
@@ -74,12 +75,19 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
         .or_else(|| open_warning(ranked))
         .or_else(|| unsettled_object(ranked))
         .or_else(|| unsettled_resource(ranked, unconfirmed))
+        .or_else(|| last_requests_failed(ranked))
         .or_else(|| vanished(ranked))
         .or_else(|| just_restarted(ranked.input))
 }
 
 pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
     note_on(ranked, ranked.input.provenance.stalls.iter().filter_map(|stall| stall.unfinished.last().copied()))
+}
+
+fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let is_dismissed = ranked.dismissed.iter().any(|(finding, _)| finding.has_tag(Tag::FailsRequests));
+    let (pod, requests) = failing_end(ranked.input).filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
+    Some(Doubt::Own(say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
 }
 
 /// The all-clear after a repair, which says what was wrong.

@@ -13,7 +13,9 @@ en:
   no_fault_but: No fault found, but {n} custom ‹resource is|resources are› not known to be healthy
   just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
   repaired: 'No fault found any more: {what}'
+  last_requests_failed: The last requests to {object} failed with HTTP {status}
 zh:
+  last_requests_failed: 发往 {object} 的最后几个请求失败（HTTP {status}）
   repaired: '现在没有发现故障：{what}'
   just_restarted: '{object} 已重启 {count} 次，本次运行时间还不足以认定已恢复'
   too_large_checked: '{object} 过大，无法完整检查'

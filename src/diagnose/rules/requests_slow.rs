@@ -34,7 +34,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             let (Some(last), Some(quick)) = (flow.requests.back(), flow.quick.last()) else { continue };
             let (subject, needs) = destination(input, pod, &flow.backend, &routes);
             let whole = whole_of(input, subject);
-            if !is_present(input, last, false) || !reported.insert(whole.clone()) {
+            if !is_present(input, traffic, last, false) || !reported.insert(whole.clone()) {
                 continue;
             }
             let (route, name) = (if route.is_empty() { "/" } else { route }, Wording::name(&whole.name));

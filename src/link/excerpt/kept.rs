@@ -7,7 +7,7 @@ use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::read::standing::course::unusual_progress;
-use crate::diagnose::read::standing::requests::outages;
+use crate::diagnose::read::standing::requests::{failing_end, outages};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::identity::{is_same_host, node_of_host};
@@ -97,7 +97,7 @@ impl Kept {
 
 /// The lines that show an outage, a slowdown or stalled work.
 pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
-    let mut requests = Vec::new();
+    let mut requests = failing_end(cluster).map(|(_, last)| last).unwrap_or_default();
     for outage in outages(cluster) {
         requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }

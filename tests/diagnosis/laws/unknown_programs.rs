@@ -116,7 +116,10 @@ fn a_shared_request_loses_its_client_and_most_of_its_path() {
     let as_error = r#"{"level":"error","msg":"handled","ip":"203.0.113.9","method":"GET","uri":"/berth/4711?guest=ann","status":500}"#;
     for line in [REQUEST, as_error] {
         let texts = shared(&(READY_POD.to_owned() + &fetched(&[line])));
-        assert_eq!(diagnose(&[&texts[0]]).incidents[0].hit[0].en, "10 of 10 requests to dock failed since 2026-03-04 09:10:10 UTC.");
+        assert_eq!(
+            diagnose(&[&texts[0]]).incidents[0].hit[0].en,
+            "10 of 10 requests to /berth/* on dock failed since 2026-03-04 09:10:10 UTC."
+        );
         assert!(["203.0.113.9", "4711", "guest"].iter().all(|private| !texts.concat().contains(private)), "{texts:?}");
     }
 }

@@ -3,6 +3,7 @@
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::strings::without_minute;
+use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
@@ -91,10 +92,11 @@ fn of_unlisted(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
 fn of_healthy(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
     let origin = cluster.provenance.origin(fact.last_span);
     let is_chosen = !cluster.provenance.is_collected(fact.last_span);
+    let is_failure = || fact.is_error() || !fact.signature.is_empty() || tells_of_failure(&fact.message);
     let is_survived = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|entry| entry.fatal);
     match of_error(cluster, fact, series) {
         Course::Over => Standing::Resolved(Resolution::Healthy),
-        _ if is_chosen && series.progress_after == 0 && fact.is_of_application(cluster) => Standing::Recurring,
+        _ if is_chosen && series.progress_after == 0 && is_failure() && fact.is_of_application(cluster) => Standing::Recurring,
         _ if is_survived || is_startup_noise(cluster, fact, series) => Standing::Resolved(Resolution::Healthy),
         // Readiness shows few faults of a node, and the user searched its journal for this line.
         _ if is_searched_journal(series, origin) || is_chosen && series.repeats >= MIN_REPEATS => Standing::Recurring,
@@ -106,8 +108,8 @@ fn of_healthy(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
 
 /// Whether a line is repeated often and long enough to be no accident, or errors of any wording fill the end of its log.
 pub(super) fn is_steady(fact: &LogFact, series: &Series) -> bool {
-    let fills_end =
-        series.progress_after == 0 && fact.count >= MIN_BUSY_REPEATS && (series.gap_lines == 0 || series.repeats >= MIN_BUSY_REPEATS);
+    let is_unbroken = series.gap_lines == 0 && fact.count >= MIN_REPEATS_IN_BUNDLE;
+    let fills_end = series.progress_after == 0 && (is_unbroken || series.repeats >= MIN_BUSY_REPEATS);
     keeps_failing(fact, series) || fills_end || series.is_undated && series.repeats >= MIN_REPEATS && fact.level != Level::Warning
 }
 

@@ -110,6 +110,19 @@ pub(crate) fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &T
     with_pods.filter(|(pod, _)| matches!(cluster.health(pod), Health::Healthy | Health::Unknown))
 }
 
+/// The failed requests that end a log, with their pod. They prevent the all-clear, also if they are few or from one client.
+pub(crate) fn failing_end(cluster: &Cluster) -> Option<(&ObjectRef, Vec<Answered>)> {
+    const MIN_SERVER_ERRORS: usize = 3;
+    const MIN_CLIENT_ERRORS: usize = 20;
+    serving(cluster).find_map(|(pod, traffic)| {
+        let last = traffic.last.filter(|last| last.has_failed() && is_present(cluster, traffic, last, false))?;
+        let count = if last.is_client_error() { MIN_CLIENT_ERRORS } else { MIN_SERVER_ERRORS };
+        let is_end = |run: &Vec<Answered>| failures(run) == count && run.first().is_some_and(|first| first.number + count == traffic.total);
+        let current = traffic.flows.values().filter(|flow| !is_read_again(cluster, traffic, flow, &last));
+        Some((pod, current.map(|flow| flow.last(count)).find(is_end)?))
+    })
+}
+
 type Select = fn(&Flow) -> Vec<Answered>;
 
 /// The current failures that `select` finds, by the workload, Service or route that they go to.
@@ -151,8 +164,7 @@ fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, 
         let is_over = has_recovered(requests.iter())
             || recovery.is_some_and(|number| last.number < number)
             || is_read_again(cluster, traffic, flow, last);
-        let fifth_last = requests.iter().rev().filter(|request| request.has_failed()).take(TREND).last()?;
-        is_present(cluster, fifth_last, is_over).then_some((flow.route.as_deref(), requests))
+        is_present(cluster, traffic, last, is_over).then_some((flow.route.as_deref(), requests))
     };
     let routes: Vec<_> = traffic.routes(backend).filter_map(continuing).collect();
     let route = if let [(only, _)] = routes.as_slice() { only.filter(|route| route.len() > 1) } else { None };
@@ -168,9 +180,10 @@ pub(super) fn recovered_at(traffic: &Traffic, backend: &Flow) -> Option<usize> {
 }
 
 /// Whether a failed or slow request still counts.
-pub(crate) fn is_present(cluster: &Cluster, request: &Answered, has_recovery: bool) -> bool {
+pub(crate) fn is_present(cluster: &Cluster, traffic: &Traffic, request: &Answered, has_recovery: bool) -> bool {
     let sequel = if has_recovery || cluster.provenance.is_of_previous_run(request.line) { Sequel::Recovery } else { Sequel::AsBefore };
-    let secs = request.time.and_then(|time| age(cluster, request.line, time, false));
+    let secs =
+        request.time.and_then(|time| age(cluster, request.line, time, false).max(traffic.last.and_then(|last| last.time?.since(time))));
     course(sequel, secs.map(|secs| Silence { secs, usual_secs: RECENT_SECS })) != Course::Over
 }
 

@@ -11,6 +11,8 @@ const BEGINS: &[(&str, u8, Level, &str)] = &[
     ("bird6: ", 1, Level::Unknown, "calico-node"),
     ("panic: ", 1, Level::Fatal, ""),
     ("fatal error: ", 1, Level::Fatal, ""),
+    // The console logger of .NET.
+    ("fail: ", 0, Level::Error, ""),
     ("Exception in thread ", 2, Level::Error, ""),
     ("Traceback (most recent call last)", 2, Level::Unknown, ""),
     ("Caused by: ", 1, Level::Unknown, ""),
