@@ -123,10 +123,11 @@ all-tests: test-tools
 	@$(MAKE) --jobs=2 native-tests idle-page
 	@$(MAKE) chromium-tests
 
-# Most of these steps use one core, so two run at a time.
+# WebKit times out beside a compiler, so the browsers run alone. The later steps use one core each, so two run at a time.
 all-checks: lint-tools
 	@scripts/tools.sh engines
 	@$(MAKE) test TESTED_PAGE=dist
+	@$(MAKE) release-page-tests
 	@$(MAKE) --jobs=2 installation page-lints public-paths rust-format script-lints workflow-lints
 
 # The native tests often use only one core. The page is built with what they leave.
@@ -195,7 +196,7 @@ public-paths:
 	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
 
 # Last, because it overwrites the program that the smoke run uses.
-installation: cargo-checks release-page-tests
+installation: cargo-checks
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
 # The same build as in index.html, so Trunk finds it up to date.

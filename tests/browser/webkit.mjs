@@ -46,8 +46,8 @@ export async function watchedWindow(t) {
     }
   });
   async function patiently(isSo, what) {
-    for (const end = Date.now() + 30_000; !(await isSo()); await new Promise((done) => setTimeout(done, 50))) {
-      assert.ok(Date.now() < end, `still not so after 30 seconds: ${what}`);
+    for (const end = Date.now() + 60_000; !(await isSo()); await new Promise((done) => setTimeout(done, 50))) {
+      assert.ok(Date.now() < end, `still not so after 60 seconds: ${what}`);
     }
   }
   async function call(method, path, body) {
