@@ -146,10 +146,10 @@ native-tests:
 quick-tests:
 	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP)
 
-# A change of the diagnosis alone cannot break the readers or the geometry of a scene.
+# For a change of the diagnosis alone. The tests that it seldom affects are left to `make test`.
 diagnosis-tests:
 	@$(STEP) "tests: the diagnosis and what uses it" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP) \
-		$(addprefix --skip=,input:: diagnosis::forms:: diagrams::scene_ sharing::link_large:: page::)
+		$(addprefix --skip=,input:: diagrams::scene_ sharing::link_large:: page::)
 
 # These run the program that the Rust tests have built.
 program-tests:

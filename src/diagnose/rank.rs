@@ -64,8 +64,7 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
         let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
         graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
-    let mostly_failing: Set<&ObjectRef> =
-        outages.iter().filter(|outage| 2 * outage.failed() > outage.total()).map(|outage| outage.subject).collect();
+    let mostly_failing: Set<&ObjectRef> = outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
     let mut usage = Usage::new(cluster);
     for cascade in cascades {
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());

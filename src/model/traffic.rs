@@ -171,6 +171,11 @@ impl Flow {
         self.requests.range(onset..if start > onset { start } else { self.requests.len() }).copied().collect()
     }
 
+    /// [`Self::since_failures`], if the requests have recovered.
+    pub(crate) fn past_outage(&self) -> Option<Vec<Answered>> {
+        Some(self.since_failures()).filter(|requests| has_recovered(requests.iter()))
+    }
+
     /// The failures that end it, however few. Stack traces leave room for few requests in a tail.
     pub(crate) fn last_failures(&self) -> Vec<Answered> {
         let count = self.requests.iter().rev().take_while(|request| request.has_failed()).count();
@@ -206,11 +211,16 @@ pub(crate) fn has_recovered<'a>(requests: impl DoubleEndedIterator<Item = &'a An
     in_a_row >= TREND && 2 * in_a_row > failed || successes >= TREND && successes * failed >= TREND * before
 }
 
+/// The request after the last failure.
+pub(crate) fn start_of_recovery(requests: &[Answered]) -> Option<&Answered> {
+    requests.rsplit(Answered::has_failed).next()?.first()
+}
+
 pub(crate) fn failures<'a>(requests: impl IntoIterator<Item = &'a Answered>) -> usize {
     requests.into_iter().filter(|request| request.has_failed()).count()
 }
 
-pub(crate) fn median_millis(requests: &[Answered]) -> Option<u32> {
+fn median_millis(requests: &[Answered]) -> Option<u32> {
     let mut all: Vec<u32> = requests.iter().filter_map(|request| request.millis).collect();
     all.sort_unstable();
     all.get(all.len() / 2).copied()

@@ -51,7 +51,7 @@ fn finding(input: &Input<'_>, outage: &Outage<'_>) -> Candidate {
     let (failed, total, status) = (outage.failed(), outage.total(), last.status);
     let mut title = match outage.route {
         Some(route) => say!(title_route, name, failed, total, route, status),
-        None if 2 * failed <= total => say!(title_share, name, failed, total, status),
+        None if !outage.have_most_failed() => say!(title_share, name, failed, total, status),
         None => say!(title, name, status),
     };
     let working = outage.working_replicas(input);

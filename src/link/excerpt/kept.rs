@@ -11,7 +11,7 @@ use crate::diagnose::read::standing::requests::{failing_end, outages};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::identity::{is_same_host, node_of_host};
-use crate::model::traffic::{Answered, Flow, has_recovered};
+use crate::model::traffic::{Answered, Flow};
 use crate::report::Report;
 
 /// Lines by source and number.
@@ -111,7 +111,7 @@ pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
 /// The requests that failed and then worked again. They show that the errors behind them are over.
 fn recoveries(cluster: &Cluster) -> impl Iterator<Item = Span> {
     let flows = cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.route.is_some());
-    flows.map(Flow::since_failures).filter(|requests| has_recovered(requests.iter())).flatten().flat_map(|request| lines_of(&request))
+    flows.filter_map(Flow::past_outage).flatten().flat_map(|request| lines_of(&request))
 }
 
 fn lines_of(request: &Answered) -> impl Iterator<Item = Span> + use<> {

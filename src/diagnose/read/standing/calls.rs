@@ -53,12 +53,6 @@ pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'
     }
 }
 
-/// The one target that a failed call must have gone to.
-pub(super) fn only_target<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<&'a ObjectRef> {
-    let possible: BTreeSet<&ObjectRef> = targets(cluster, message).into_iter().collect();
-    possible.first().copied().filter(|_| possible.len() == 1)
-}
-
 /// The Services beside a pod whose image an error names, as the class `redis.exceptions.AuthenticationError` does.
 fn services_of_product<'a>(cluster: &'a Cluster, caller: &ObjectRef, error: &str) -> Vec<&'a ObjectRef> {
     let class = error.split(':').find(|it| it.contains('.') && (it.ends_with("Error") || it.ends_with("Exception")));

@@ -10,7 +10,7 @@ use crate::diagnose::read::standing::{MIN_REPEATS, RECENT_SECS};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
 use crate::model::provenance::Series;
-use crate::model::traffic::{Answered, Flow, has_recovered};
+use crate::model::traffic::{Flow, start_of_recovery};
 
 /// Something has stopped when it has failed to appear this many times in a row, and for at least this long.
 const MISSED_REPEATS: u32 = 3;
@@ -86,9 +86,8 @@ pub(super) fn of_error(cluster: &Cluster, fact: &LogFact, series: &Series) -> Co
 /// Whether an error was last logged during an outage in its own log that is over.
 fn ended_with_outage(cluster: &Cluster, fact: &LogFact) -> bool {
     let backends = flows_of(cluster, fact.name.as_deref().unwrap_or_default()).filter(|flow| flow.route.is_none());
-    backends.map(Flow::since_failures).filter(|requests| has_recovered(requests.iter())).any(|requests| {
-        let first_success = requests.rsplit(Answered::has_failed).next().and_then(<[Answered]>::first);
-        requests.first().zip(first_success).is_some_and(|(began, ended)| (began.line..ended.line).contains(&fact.last_span))
+    backends.filter_map(Flow::past_outage).any(|requests| {
+        requests.first().zip(start_of_recovery(&requests)).is_some_and(|(began, ended)| (began.line..ended.line).contains(&fact.last_span))
     })
 }
 

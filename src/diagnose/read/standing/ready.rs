@@ -8,7 +8,7 @@ use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};
-use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, only_target, targets};
+use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
 use crate::diagnose::read::standing::logs::is_steady;
 use crate::diagnose::read::standing::requests::{Outage, recovered_at, serving};
@@ -61,9 +61,12 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
         } else if outage.is_none() && has_callers_recovered(cluster, &recovered, object, series) {
             message.standing = Standing::Resolved(Resolution::Succeeded);
         } else if course == Course::Continues && is_steady(fact, series) {
-            let is_inside = is_call(cluster, message) && !targets(cluster, message).is_empty();
-            message.harm = (is_inside || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
-            failing.extend(only_target(cluster, message).filter(|_| is_inside));
+            let possible = BTreeSet::from_iter(if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() });
+            message.harm = (!possible.is_empty() || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
+            // A call that may have gone to several targets blames none of them.
+            if possible.len() == 1 {
+                failing.extend(possible);
+            }
             if message.harm.is_none() && is_background(outages, object, fact, series) {
                 message.standing = Standing::Resolved(Resolution::Background);
             } else {

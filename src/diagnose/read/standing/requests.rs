@@ -15,7 +15,7 @@ use crate::model::graph::{Link, RouteNames};
 use crate::model::health::Health;
 use crate::model::identity::{role_of, whole_of};
 use crate::model::object_ref::ObjectRef;
-use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered};
+use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered, start_of_recovery};
 
 /// The requests of one workload to one backend, since they began to fail.
 pub(crate) struct Outage<'a> {
@@ -40,6 +40,10 @@ impl Outage<'_> {
 
     pub(crate) fn failed(&self) -> usize {
         failures(self.by_pod.values().flatten())
+    }
+
+    pub(crate) fn have_most_failed(&self) -> bool {
+        2 * self.failed() > self.total()
     }
 
     /// The time of the first failure that was counted.
@@ -175,8 +179,8 @@ fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, 
 
 /// The number of the first request with which a failing route of a backend last recovered.
 pub(super) fn recovered_at(traffic: &Traffic, backend: &Flow) -> Option<usize> {
-    let outages = traffic.routes(backend).map(Flow::since_failures).filter(|requests| has_recovered(requests.iter()));
-    outages.filter_map(|requests| Some(requests.rsplit(Answered::has_failed).next()?.first()?.number)).max()
+    let outages = traffic.routes(backend).filter_map(Flow::past_outage);
+    outages.filter_map(|requests| Some(start_of_recovery(&requests)?.number)).max()
 }
 
 /// Whether a failed or slow request still counts.

@@ -56,6 +56,9 @@ fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
     let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
     let workload = part.logged_pod().and_then(|target| target.split_once('/')).map(|(_, name)| name);
     let labels = selector_in(&context.typed.text).and_then(|typed| printed_selector("selector", typed, part.first));
+    if workload.is_none() && labels.is_none() {
+        return None;
+    }
     let is_selected = |pod: &&Pod| match &labels {
         None => workload == Some(group_name(pod)),
         // A table shows no labels, but one of them is usually the workload's name.

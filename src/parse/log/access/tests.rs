@@ -30,6 +30,10 @@ fn a_request_is_read_in_any_order() {
         ("10.0.0.7:574 [500]: GET /cart", "GET /cart 500"),
         ("[INFO][10.0.0.7:574]: GET http://a.test/cart 500 21", "GET /cart 500"),
         ("[info] GET /cart\n[info] Sent 500 in 3ms", "GET /cart 500 3ms"),
+        (
+            r#""GET /cart HTTP/1.1" 503 UH - "-" 0 19 0 - "-" "curl" "7" "cart" "-" outbound|80||cart.shop -"#,
+            "GET /cart 503 outbound|80||cart.shop",
+        ),
         ("served /cart 502 in 4ms", "/cart 502 4ms"),
         ("[a1] Started GET \"/cart\"\n[b2] Started GET \"/\"\n[a1] Completed 500 Internal Server Error in 3ms", "GET /cart 500 3ms"),
         (r#"{"DownstreamStatus":503,"Duration":9000000,"RequestMethod":"GET","RequestPath":"/cart/7"}"#, "GET /cart/* 503 9ms"),

@@ -85,12 +85,12 @@ fn duration(line: &str) -> Option<u32> {
         return millis(total, "ms");
     }
     let unquoted = |parts: usize| line.split('"').step_by(2).skip(parts).flat_map(words_of);
-    let with_unit = unquoted(0).zip(unquoted(0).skip(1).chain([""])).find_map(|(amount, unit)| millis(amount, unit));
     // Envoy begins with the time. After the status it writes flags, the bytes received and sent, and the duration.
     let is_of_envoy = line.contains("Z] \"") && unquoted(1).nth(1).is_some_and(|flags| flags.parse::<u64>().is_err());
     if is_of_envoy {
         return millis(unquoted(1).filter(|word| word.parse::<u64>().is_ok()).nth(3)?, "ms");
     }
+    let with_unit = unquoted(0).zip(unquoted(0).skip(1).chain([""])).find_map(|(amount, unit)| millis(amount, unit));
     // nginx and Rack write seconds.
     with_unit.or_else(|| unquoted(1).filter(|word| word.contains('.')).find_map(|amount| millis(amount, "s")))
 }
