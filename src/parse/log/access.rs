@@ -140,13 +140,18 @@ pub(crate) fn is_id(segment: &str) -> bool {
         && (segment.len() > MAX_SEGMENT_LEN || !segment.bytes().all(|byte| byte.is_ascii_alphabetic() || b"-_.".contains(&byte)))
 }
 
-/// Whether a line only repeats the status of a request in words, as in `Internal Server Error: /cart`.
-pub(super) fn is_bare_status(message: &str) -> bool {
-    let phrases =
-        ["Internal Server Error", "Bad Gateway", "Service Unavailable", "Gateway Timeout", "Not Found", "Bad Request", "Forbidden"];
-    phrases
-        .iter()
-        .any(|phrase| message.strip_prefix(phrase).and_then(|rest| rest.strip_prefix(": /")).is_some_and(|path| !path.contains(' ')))
+/// The status that a line only gives in words, as in `Internal Server Error: /cart`.
+pub(super) fn bare_status(message: &str) -> Option<u16> {
+    let phrases = [
+        (500, "Internal Server Error"),
+        (502, "Bad Gateway"),
+        (503, "Service Unavailable"),
+        (504, "Gateway Timeout"),
+        (404, "Not Found"),
+        (400, "Bad Request"),
+        (403, "Forbidden"),
+    ];
+    phrases.into_iter().find_map(|(code, phrase)| (!message.strip_prefix(phrase)?.strip_prefix(": /")?.contains(' ')).then_some(code))
 }
 
 /// The registered codes, and those of common proxies.

@@ -79,6 +79,7 @@ pub struct LogReading {
     /// Whether a Python traceback has begun. Its next unindented line is the error.
     is_in_traceback: bool,
     requests: OpenRequests,
+    has_served: bool,
     units: UnitReader,
     /// The previous line of a journal, if it has no level, produced no record, and may be why its program exits.
     unmarked_line: Option<(String, Span)>,
@@ -111,6 +112,7 @@ impl LogReading {
             awaits_time: false,
             is_in_traceback: false,
             requests: OpenRequests::default(),
+            has_served: false,
             units: UnitReader::default(),
             unmarked_line: None,
             follows_systemd: true,

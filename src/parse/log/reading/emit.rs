@@ -8,7 +8,7 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::schema::{Role, Tag};
 use crate::parse::format::Sink;
 use crate::parse::formats::health::ENDS;
-use crate::parse::log::access::{Request, is_bare_status};
+use crate::parse::log::access::{Request, bare_status};
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::event::warning;
 use crate::parse::log::level::level_of_message;
@@ -52,17 +52,21 @@ impl LogReading {
         }
         let request = Request::read(text, line.body);
         if let Some(served) = request.and_then(|request| self.requests.complete(request, span.line)) {
+            self.has_served = true;
             sink.request(self.owner.owner_of(line), served, clock_of(text, line), span);
         }
-        if line.level == Level::Debug || describes_option(line.rest) || is_bare_status(line.rest) {
+        // Without access lines, a server error in words is the only sign that requests fail.
+        let in_words = bare_status(line.rest);
+        if line.level == Level::Debug || describes_option(line.rest) || in_words.is_some_and(|status| self.has_served || status < 500) {
             return;
         }
-        let level = self.level_of(text, line);
+        let level = if in_words.is_some() { Level::Error } else { self.level_of(text, line) };
         self.emit_mentions(line, level, span, sink);
         let of = self.owner.owner_of(line);
         // The status of a pod's request is counted, so only its flags and its error text are messages.
         let counted = request.filter(|request| request.status > 0 && !request.is_probe && of.name.is_some());
-        let signature = signature(text, level, &of).filter(|id| counted.is_none_or(|request| !is_about_status(id, request.status, text)));
+        let signature = signature(text, level, &of)
+            .filter(|id| in_words.is_none() && counted.is_none_or(|request| !is_about_status(id, request.status, text)));
         let error = counted.filter(|_| signature.is_none() && level >= Level::Warning).and_then(|request| request.with_error(line));
         if signature.is_none() && counted.is_some() && error.is_none() {
             return;
