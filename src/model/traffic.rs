@@ -262,8 +262,11 @@ mod tests {
     #[test]
     fn distinct_paths_neither_grow_the_summary_nor_hide_a_route() {
         let word = |n: u32| n.to_string().bytes().map(|digit| char::from(digit - b'0' + b'a')).collect::<String>();
-        let traffic = traffic((0..5_000).map(|n| if n % 100 == 0 { ("/pay".to_owned(), 500) } else { (format!("/{}", word(n)), 200) }));
-        assert!(traffic.flows.len() <= MAX_FLOWS + 1);
-        assert_eq!(traffic.flows.values().flat_map(Flow::since_failures).count(), 50);
+        for (paths, failures) in [(5_000, 50), (50_000, MAX_REQUESTS)] {
+            let traffic = traffic((0..paths).map(|n| if n % 100 == 0 { ("/pay".to_owned(), 500) } else { (format!("/{}", word(n)), 200) }));
+            assert!(traffic.flows.len() <= MAX_FLOWS + 1);
+            assert!(traffic.flows.values().all(|flow| flow.requests.len() <= MAX_REQUESTS));
+            assert_eq!(traffic.flows.values().flat_map(Flow::since_failures).count(), failures);
+        }
     }
 }

@@ -144,3 +144,33 @@ fn only_the_component_status_of_etcd_counts() {
     assert_eq!(found("scheduler"), 0);
     assert_eq!(found("etcd-0"), 1);
 }
+
+#[test]
+fn a_small_archive_with_a_folder_for_each_node_is_a_bundle() {
+    let nodes = "NAME     STATUS   ROLES    AGE   VERSION\npier-1   Ready    <none>   9d    v1.36.2\n";
+    let line = "W0908 07:12:03.402113       1 main.go:58] write /srv/cargo: no space left on device\n";
+    let log = "I0908 07:12:03.402113       1 main.go:58] listening\n";
+    for (folder, expected) in [("pier-1", 0), ("10.0.0.11", 0), ("notes", 1)] {
+        let files = [file("nodes.txt", nodes), file(&format!("{folder}/agent.log"), &log.repeat(3)), file("host.txt", line)];
+        assert_eq!(incidents(&files).len(), expected, "{folder}");
+    }
+}
+
+#[test]
+fn a_sandbox_error_is_over_once_a_container_of_its_pod_has_started() {
+    let log = "2026-09-08T07:12:00Z ERROR Failed to create sandbox for pod: failed to setup network for sandbox: \
+        no IP addresses available in range set: 10.244.1.1-10.244.1.254 pod=\"quay/crane\"\n";
+    for (started, is_over) in [("07:13", true), ("07:02", false)] {
+        let pod = format!(
+            "apiVersion: v1\nkind: Pod\nmetadata: {{name: crane, namespace: quay, creationTimestamp: '2026-09-08T07:00:00Z'}}\n\
+             spec: {{containers: [{{name: crane, image: crane}}]}}\nstatus:\n  phase: Running\n  containerStatuses:\n  \
+             - {{name: crane, ready: false, restartCount: 0, state: {{running: {{startedAt: '2026-09-08T{started}:00Z'}}}}}}\n"
+        );
+        let mut session = Session::default();
+        session.add("pod.yaml", pod.into_bytes());
+        session.add("kubelet.log", log.repeat(3).into_bytes());
+        let diagnosis = session.analyze().diagnosis;
+        let quotes_log = diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter()).any(|line| line.span.source.0 == 1);
+        assert_eq!((quotes_log, diagnosis.history.len()), (!is_over, usize::from(is_over)), "started at {started}");
+    }
+}

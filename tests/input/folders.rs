@@ -164,3 +164,12 @@ fn the_headline_names_skipped_manifests_beside_sound_ones() {
         assert!(headline.title.en.contains("chart"), "{headline:?}");
     }
 }
+
+#[test]
+fn the_headline_names_skipped_manifests_after_an_incident() {
+    let crashing = "NAME    READY   STATUS             RESTARTS     AGE\nweb-0   0/1     CrashLoopBackOff   9 (1m ago)   2h\n";
+    for (path, is_skipped) in [("chart/Chart.yaml", true), ("chart/notes.txt", false)] {
+        let title = read(&[(path, "name: ferry\n"), ("pods.txt", crashing)]).diagnosis.headline().title.en;
+        assert!(title.starts_with("web-0 is crash-looping") && title.contains("chart") == is_skipped, "{title}");
+    }
+}

@@ -194,3 +194,19 @@ fn walk(folder: &Path) -> Vec<std::path::PathBuf> {
     let entries = std::fs::read_dir(folder).expect("the folder").map(|it| it.expect("an entry").path());
     entries.flat_map(|path| if path.is_dir() { walk(&path) } else { vec![path] }).collect()
 }
+
+#[test]
+fn the_value_of_a_secret_option_is_masked_where_it_recurs_in_a_large_input() {
+    let padding = format!("# {}\n", "-".repeat(998)).repeat(2_100);
+    for (list, option, is_masked) in [("args", "--db-password", true), ("command", "--api-token", true), ("args", "--region", false)] {
+        let text = format!(
+            "$ kubectl logs -n quay till\n/start.sh: line 4: zqorchard: command not found\n$ kubectl get pod till -n quay -o yaml\n\
+             apiVersion: v1\nkind: Pod\nmetadata: {{name: till, namespace: quay}}\n\
+             spec: {{containers: [{{name: till, image: till, {list}: ['{option}=zqorchard']}}]}}\n{padding}"
+        );
+        let mut session = Session::default();
+        session.add("paste", text.into_bytes());
+        session.analyze();
+        assert_eq!(session.lines(0, 2, 3).concat().contains("zqorchard"), !is_masked, "{option}");
+    }
+}
