@@ -20,6 +20,8 @@ use crate::parse::log::said::message_of_line;
 use crate::parse::record::Level;
 
 pub(crate) const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
+/// These are also ordinary verbs, so in a text they count only beside a target and a status.
+const LOWER_CASE_METHODS: [&str; 7] = ["get", "post", "put", "patch", "delete", "head", "options"];
 /// Path segments that probes and monitoring request.
 const PROBE_PATHS: [&str; 12] =
     ["health", "healthz", "healthy", "healthcheck", "live", "livez", "liveness", "ready", "readyz", "readiness", "ping", "metrics"];
@@ -198,6 +200,17 @@ fn reports_call(message: &str) -> bool {
 fn names_method(line: &str) -> bool {
     let follows_capital = |at: usize| at.checked_sub(1).and_then(|before| line.as_bytes().get(before)).is_some_and(u8::is_ascii_uppercase);
     memchr::memchr2_iter(b'T', b'D', line.as_bytes()).any(follows_capital) && METHODS.iter().any(|method| line.contains(method))
+        || names_lower_case_method(line)
+}
+
+fn names_lower_case_method(line: &str) -> bool {
+    let has_words = line.contains('/') && LOWER_CASE_METHODS.iter().any(|method| line.contains(method));
+    has_words && line.split(|c: char| !c.is_ascii_alphanumeric()).any(|word| LOWER_CASE_METHODS.contains(&word))
+}
+
+/// The method that a word names in upper or in lower case.
+fn method_named(word: &str) -> Option<&'static str> {
+    METHODS.into_iter().zip(LOWER_CASE_METHODS).find(|(upper, lower)| word == *upper || word == *lower).map(|(upper, _)| upper)
 }
 
 fn has_millis(line: &str) -> bool {

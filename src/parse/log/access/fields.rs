@@ -1,6 +1,6 @@
 //! A request in the fields of JSON or logfmt, at any depth. Keys count by their endings, whatever their case and separators.
 
-use crate::parse::log::access::{METHODS, Request, client, is_backend, millis, path_of, reports_call, status, words};
+use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status, words};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::logfmt::Fields;
 
@@ -44,10 +44,15 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
     (has_more && !is_outgoing).then_some(request)
 }
 
-/// Takes `GET /cart` from a text.
+/// Takes `GET /cart` or `/cart get` from a text. In lower case, `get /cart` may be part of a sentence.
 fn found_in_text<'a>(text: &'a str, request: &mut Request<'a>) {
     let mut words = text.split([' ', '"']).skip_while(|word| !METHODS.contains(word));
     if let Some((method, path)) = words.next().zip(words.next()).filter(|(_, path)| path.starts_with('/')) {
+        (request.method, request.path) = (method, path);
+        return;
+    }
+    let mut words = text.split([' ', '"']).skip_while(|word| !word.starts_with('/'));
+    if let Some((path, method)) = words.next().zip(words.next().and_then(method_named)) {
         (request.method, request.path) = (method, path);
     }
 }
@@ -76,7 +81,13 @@ impl<'a> Found<'a> {
             _ if is(&BACKEND_KEYS) && is_backend(value) => request.backend = value,
             _ if key.starts_with("upstream") || key.starts_with("origin") && !is(&PATH_KEYS) => {}
             _ if is(&STATUS_KEYS) && request.status == 0 => request.status = value.split(' ').next().and_then(status).unwrap_or_default(),
-            _ if is(&["method", "verb"]) && METHODS.contains(&value) => request.method = value,
+            _ if is(&["method"])
+                && let Some(method) = method_named(value) =>
+            {
+                request.method = method
+            }
+            // In lower case, it is a verb of the Kubernetes API in an audit log.
+            _ if is(&["verb"]) && METHODS.contains(&value) => request.method = value,
             _ if is(&PATH_KEYS) && request.path.is_empty() && (value.starts_with('/') || value.contains("://")) => {
                 (request.path, self.has_url) = (path_of(value).unwrap_or("/"), !value.starts_with('/'));
             }

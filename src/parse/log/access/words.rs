@@ -4,22 +4,27 @@ use core::net::SocketAddr;
 
 use crate::base::strings::contains_word;
 use crate::catalogue::complaint::tells_of_failure;
-use crate::parse::log::access::{METHODS, Request, client, is_backend, millis, path_of, reports_call, status};
+use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status};
 
 const MAX_WORDS: usize = 48;
+/// After one of these, `get` and `delete` are verbs in a sentence.
+const BEFORE_VERBS: [&str; 8] = ["to", "not", "cannot", "can't", "couldn't", "failed", "will", "kubectl"];
+/// A protocol, a client or a duration may come between a request and its status.
+const MAX_WORDS_TO_STATUS: usize = 3;
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
     let words: Vec<&str> = words_of(line).take(MAX_WORDS).collect();
     let word = |at: usize| words.get(at).copied().unwrap_or_default();
-    let method = words.iter().position(|word| METHODS.contains(word));
+    let method = words.iter().position(|word| METHODS.contains(word)).or_else(|| lower_case_method(line, &words));
     let protocol = words.iter().position(|word| word.starts_with("HTTP/"));
     let after_method = method.map(|at| at + 1).filter(|at| word(*at).contains('/') && Some(*at) != protocol);
-    let target = after_method.or_else(|| words.iter().position(|word| word.starts_with('/')));
-    if target.is_some_and(|at| is_outgoing(line, &words, at)) || protocol.is_none() && reports_call(line) {
+    let before_method = method.and_then(|at| at.checked_sub(1)).filter(|at| after_method.is_none() && is_target(word(*at)));
+    let target = after_method.or(before_method).or_else(|| words.iter().position(|word| word.starts_with('/')));
+    if before_method.is_none() && target.is_some_and(|at| is_outgoing(line, &words, at)) || protocol.is_none() && reports_call(line) {
         return None;
     }
     let mut request = Request {
-        method: method.map_or("", word),
+        method: method.and_then(|at| method_named(word(at))).unwrap_or_default(),
         path: target.and_then(|at| path_of(word(at))).unwrap_or_default(),
         id: line
             .split(['[', ']'])
@@ -45,6 +50,27 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
     let is_beside_target = target.is_some_and(|target| method.is_some() || target.abs_diff(at) <= 2);
     let signs = [method.is_some(), is_beside_target, request.millis.is_some(), protocol.is_some(), is_result];
     (signs.into_iter().filter(|sign| *sign).count() > 1).then_some(request)
+}
+
+fn is_target(word: &str) -> bool {
+    let is_host = |host: &str| host.contains('.') && host.starts_with(char::is_alphabetic) && !host.contains('=');
+    word.split_once('/').is_some_and(|(start, _)| matches!(start, "" | "http:" | "https:") || is_host(start))
+}
+
+/// The place of a method in lower case that has a target beside it, and a status beside the two.
+fn lower_case_method(line: &str, words: &[&str]) -> Option<usize> {
+    let word = |at: usize| words.get(at).copied().unwrap_or_default();
+    let method = words.iter().position(|word| method_named(word).is_some())?;
+    let target = [method + 1, method.checked_sub(1).unwrap_or(method)].into_iter().find(|at| is_target(word(*at)))?;
+    let (first, after) = (method.min(target), method.max(target) + 1);
+    // `cannot get /prices: 503`
+    if first.checked_sub(1).is_some_and(|at| BEFORE_VERBS.contains(&word(at))) || line.contains(&format!("{}: ", word(target))) {
+        return None;
+    }
+    // `delete /tmp/cache 500 files`
+    let is_count = |at: usize| word(at + 1).ends_with('s') && word(at + 1).bytes().all(|byte| byte.is_ascii_lowercase());
+    let mut near = (after..after + MAX_WORDS_TO_STATUS).chain(first.saturating_sub(MAX_WORDS_TO_STATUS)..first);
+    near.any(|at| status(word(at)).is_some() && !is_count(at)).then_some(method)
 }
 
 fn words_of(text: &str) -> impl Iterator<Item = &str> {
