@@ -39,6 +39,7 @@ pub mod quantity;
 pub mod query;
 pub mod recognise;
 pub(crate) mod records;
+pub(crate) mod remarks;
 pub(crate) mod replaced;
 mod rewrite;
 pub(crate) mod rollout;

@@ -31,5 +31,12 @@ pub(crate) fn parcel_of(report: &Report, notes: &Notes, detail: Detail, extent: 
     if evidence.any(|line| report.cluster.provenance.is_left_behind(line.span)) {
         excerpt.texts.push(Named { name: "switch".to_owned(), text: "$ kubectl config use-context $ANOTHER\n".to_owned() });
     }
+    // The recipient must see how much was checked, although the lines that show no fault stay behind.
+    let provenance = &report.cluster.provenance;
+    let has_cut_logs = extent != Extent::All && !report.cluster.log_texts.is_empty();
+    let counts_requests = !report.cluster.pods.is_empty() || !provenance.traffic.is_empty();
+    if has_cut_logs && counts_requests && report.others.is_empty() && provenance.remarks.sender_requests.is_none() {
+        excerpt.texts.push(Named { name: "checked".to_owned(), text: provenance.request_count().remark() });
+    }
     Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }
 }

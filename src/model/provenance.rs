@@ -6,6 +6,7 @@ use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::{Clock, Stamp};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
+use crate::model::remarks::{Remarks, RequestCount};
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 
@@ -35,6 +36,7 @@ pub struct Provenance {
     pub(crate) unread_lines: usize,
     /// For the link of one incident, the number of pods in the sender's text.
     pub(crate) pods_of_sender: Option<usize>,
+    pub(crate) remarks: Remarks,
     /// The messages that only the second pass over a small paste has found.
     pub(crate) recovered: Vec<Seen<String>>,
     /// The charts and overlays in the input, which were not read.
@@ -174,6 +176,13 @@ impl Origin {
 impl Provenance {
     pub(crate) fn is_of_predecessor(&self, event: Span) -> bool {
         self.events_of_predecessors.binary_search(&event).is_ok()
+    }
+
+    pub(crate) fn request_count(&self) -> RequestCount {
+        RequestCount {
+            total: self.traffic.iter().map(|log| log.total).sum(),
+            server_errors: self.traffic.iter().map(|log| log.server_errors).sum(),
+        }
     }
 
     /// The origin of a line.

@@ -9,6 +9,8 @@ pub use crate::compat::f09e732::parse_message::*;
 
 /// Begins the line that a collection has in place of the output of a command that was stopped or skipped.
 pub(crate) const NOT_COLLECTED: &str = "porthole: not collected: ";
+/// Begins a line in which Porthole records a fact about the text that it has written.
+pub(crate) const REMARK: &str = "porthole: note: ";
 
 /// Beginnings of error messages.
 const ERRORS: &[&str] = &[
@@ -107,7 +109,7 @@ pub fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
         let namespace = rest.strip_prefix(" in ").and_then(|it| it.strip_suffix(" namespace.").or_else(|| it.strip_suffix(" namespace")));
         return Some((MessageClass::Empty, namespace));
     }
-    if line.starts_with(NOT_COLLECTED) {
+    if line.starts_with(NOT_COLLECTED) || line.starts_with(REMARK) {
         return Some((MessageClass::Other, None));
     }
     // Code in a Markdown text.

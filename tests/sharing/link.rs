@@ -332,3 +332,22 @@ fn hiding_hosts_replaces_those_in_variables() {
     let text = format!("{:?}", shared.parcel.texts);
     assert!(text.contains("host-1.example:6379") && text.contains("image: redis:7") && !text.contains("acme-corp"), "{text}");
 }
+
+#[test]
+fn a_link_says_what_was_checked_in_the_logs_that_it_leaves_out() {
+    let pods = "$ kubectl get pods -n quay\nNAME     READY   STATUS    RESTARTS   AGE\ndock-0   1/1     Running   0          9d\n";
+    let log = |line: &str| format!("$ kubectl logs -n quay dock-0\n{}", line.repeat(30));
+    for (log, expected) in [
+        (log("GET /pay 200 2ms\n"), "30 requests in the sender's logs, 0 with a server error"),
+        (log("INFO crate weighed\n"), "no requests in the sender's logs"),
+        (String::new(), "no logs"),
+    ] {
+        let (mut session, mut report) = read(&vec![("paste".to_owned(), format!("{pods}{log}").into_bytes())]);
+        let headline = report.diagnosis.headline();
+        for _ in 0..2 {
+            (session, report) = opened(&for_link(&session, &report, &Notes::default(), HideOptions::default()));
+            assert!(report.diagnosis.looked_at.en.ends_with(expected), "{}", report.diagnosis.looked_at.en);
+            assert_eq!(report.diagnosis.headline(), headline);
+        }
+    }
+}

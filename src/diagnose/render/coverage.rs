@@ -7,6 +7,7 @@ use crate::base::kind::Kind;
 use crate::catalogue::PEOPLE;
 use crate::diagnose::render::checked_links;
 use crate::model::cluster::Cluster;
+use crate::model::remarks::RequestCount;
 use crate::phrase;
 
 /// How many kinds are counted by name; the others are counted together.
@@ -40,12 +41,19 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
 
 /// What the logs add to the state of ready pods, or that there are none.
 fn of_logs(cluster: &Cluster) -> Option<Phrase> {
-    let traffic = &cluster.provenance.traffic;
-    let (n, failed) = traffic.iter().fold((0, 0), |(n, failed), log| (n + log.total, failed + log.server_errors));
+    let of_sender = cluster.provenance.remarks.sender_requests;
+    let RequestCount { total: n, server_errors: failed } = of_sender.unwrap_or_else(|| cluster.provenance.request_count());
     match n {
         0 if cluster.pods.is_empty() => None,
+        0 if of_sender.is_some() => Some(phrase!("no requests in the sender's logs", "发送方的日志中没有请求记录")),
         0 if cluster.log_texts.is_empty() => Some(phrase!("no logs", "没有日志")),
         0 => Some(phrase!("no requests in the logs", "日志中没有请求记录")),
+        _ if of_sender.is_some() => Some(phrase!(
+            "{n} ‹request|requests› in the sender's logs, {failed} with a server error",
+            "发送方的日志中有 {n} 个请求，其中 {failed} 个服务端错误",
+            n = n,
+            failed = failed
+        )),
         _ => Some(phrase!(
             "{n} ‹request|requests›, {failed} with a server error",
             "{n} 个请求，其中 {failed} 个服务端错误",

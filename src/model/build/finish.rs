@@ -147,6 +147,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: u
             Observation::Log(it) => cluster.logs.push(*it),
         }
     }
+    cluster.messages.retain(|message| !cluster.provenance.remarks.read(&message.text));
     cluster.access = access(parts, at);
     let uids: Vec<_> = parts.all.iter().filter(|part| part.cluster == at).map(|part| &part.uids).collect();
     cluster.provenance.events_of_predecessors = events_of_predecessors(&uids);

@@ -9,7 +9,7 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::{emit_sentence, join_wrapped_sentence, sentence_meaning};
-use crate::parse::message::{classify, describe_message, is_notice};
+use crate::parse::message::{REMARK, classify, describe_message, is_notice};
 use crate::parse::record::{Message, MessageClass, Record};
 use crate::phrase;
 
@@ -34,6 +34,7 @@ impl Format for ServerMessage {
             noticed: false,
             patch: false,
             conflict: false,
+            is_remark: false,
         }))
     }
 }
@@ -54,6 +55,7 @@ struct Messages {
     /// Whether the rejected patch is still being printed.
     patch: bool,
     conflict: bool,
+    is_remark: bool,
 }
 
 impl Reading for Messages {
@@ -81,6 +83,7 @@ impl Reading for Messages {
         (self.class, self.open) = (Some(class), true);
         self.patch = text.ends_with("error when applying patch:");
         self.conflict = text.contains("Apply failed with ");
+        self.is_remark = text.starts_with(REMARK);
         self.namespace = namespace.map(str::to_owned);
         // A message is one line, which a terminal or a chat may have wrapped.
         let whole = Some(look)
@@ -95,6 +98,9 @@ impl Reading for Messages {
         let Some(class) = self.class else {
             return Part::new("server-error", 0, phrase!("a notice from kubectl", "kubectl 的提示"));
         };
+        if self.is_remark {
+            return Part::new("server-error", 0, phrase!("a note from Porthole", "Porthole 的备注"));
+        }
         let command = &self.context.asked;
         let namespace = self
             .namespace

@@ -1,0 +1,40 @@
+//! What Porthole records about a text that it has written, and the text itself cannot show. Each fact is one line.
+
+use crate::parse::message::REMARK;
+
+const SENDER_LOGS: &str = "the sender's logs had ";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Remarks {
+    /// A shared text keeps only the log lines that its findings need.
+    pub sender_requests: Option<RequestCount>,
+}
+
+/// The requests in all logs of a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct RequestCount {
+    pub total: usize,
+    pub server_errors: usize,
+}
+
+impl Remarks {
+    /// Returns whether the line is a remark.
+    pub(crate) fn read(&mut self, line: &str) -> bool {
+        let Some(remark) = line.strip_prefix(REMARK) else { return false };
+        if let Some(counts) = remark.strip_prefix(SENDER_LOGS) {
+            self.sender_requests = RequestCount::read(counts);
+        }
+        true
+    }
+}
+
+impl RequestCount {
+    pub(crate) fn remark(self) -> String {
+        format!("{REMARK}{SENDER_LOGS}{} requests, {} with 5xx\n", self.total, self.server_errors)
+    }
+
+    fn read(counts: &str) -> Option<Self> {
+        let (total, server_errors) = counts.strip_suffix(" with 5xx")?.split_once(" requests, ")?;
+        Some(Self { total: total.parse().ok()?, server_errors: server_errors.parse().ok()? })
+    }
+}
