@@ -74,7 +74,7 @@ pub(super) fn guessed_edges(faults: &Faults<'_>) -> Vec<Edge> {
             for (id, cause) in named(word).filter(|(id, _)| id.name == *word && *id != own) {
                 let has_kind = before.iter().any(|word| stem_of(word) == stem_of(id.kind.name()));
                 let has_namespace = id.namespace.is_some() && before.last().copied() == id.namespace.as_deref();
-                if has_kind && (has_namespace || is_beside(id)) || has_namespace && id.kind == own.kind {
+                if has_kind && (has_namespace || is_beside(id) || is_cluster_scoped(id)) || has_namespace && id.kind == own.kind {
                     add(*cause, say!(waits_for, kind = id.kind.name(), name = id.name));
                 }
             }
@@ -82,6 +82,14 @@ pub(super) fn guessed_edges(faults: &Faults<'_>) -> Vec<Edge> {
     }
     edges.retain(|edge| edge.cause != edge.effect);
     edges
+}
+
+/// Whether a custom resource belongs to no namespace, although its events are in `default`. Only the name of its kind shows that.
+fn is_cluster_scoped(id: &ObjectRef) -> bool {
+    let kind = id.kind.name().split('.').next().unwrap_or_default().to_ascii_lowercase();
+    // `Cluster` and `clusters` are usually databases.
+    let has_global_kind = kind.strip_prefix("cluster").is_some_and(|rest| rest.len() > 1) || kind.ends_with("class");
+    id.kind.is_custom() && id.namespace.as_deref() == Some("default") && has_global_kind
 }
 
 /// The beginnings of a name that end in a generated part, and for a custom resource, those that one follows.
