@@ -1,6 +1,8 @@
 //! Harmless lines in a dump or bundle that look like faults. Each test also has a similar input that is a real fault.
 
+use porthole::Verdict::{Fault, Healthy, NothingJudged};
 use porthole::session::Session;
+use serde_json::{Value, json};
 
 /// The ids of the incidents' roots.
 fn incidents(files: &[(String, String)]) -> Vec<String> {
@@ -173,4 +175,64 @@ fn a_sandbox_error_is_over_once_a_container_of_its_pod_has_started() {
         let quotes_log = diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter()).any(|line| line.span.source.0 == 1);
         assert_eq!((quotes_log, diagnosis.history.len()), (!is_over, usize::from(is_over)), "started at {started}");
     }
+}
+
+fn object(kind: &str, name: &str, spec: &Value) -> Value {
+    let metadata = json!({"name": name, "namespace": "quay", "uid": name, "creationTimestamp": "2026-09-01T07:00:00Z"});
+    json!({"apiVersion": "v1", "kind": kind, "metadata": metadata, "spec": spec})
+}
+
+/// A ready pod, and the Service `tally` without pods. Each edit sets a field of one of them, or adds an object.
+fn with_idle_service(command: &str, edits: &[(&str, Value)]) -> String {
+    let mut pod = object("Pod", "crane", &json!({"containers": [{"name": "crane", "image": "crane", "env": []}]}));
+    pod["metadata"]["labels"] = json!({"app": "crane"});
+    let state = json!({"name": "crane", "ready": true, "restartCount": 0, "state": {"running": {"startedAt": "2026-09-08T07:00:00Z"}}});
+    pod["status"] = json!({"phase": "Running", "startTime": "2026-09-08T07:00:00Z", "containerStatuses": [state]});
+    pod["metadata"]["creationTimestamp"] = json!("2026-09-08T07:00:00Z");
+    let service = |name: &str, address: &str| {
+        object("Service", name, &json!({"type": "ClusterIP", "clusterIP": address, "selector": {"app": name}, "ports": [{"port": 80}]}))
+    };
+    let mut lists = json!({"Pod": [pod], "Service": [service("tally", "10.96.0.7"), service("crane", "10.96.0.8")]});
+    for (path, value) in edits {
+        match lists.pointer_mut(path) {
+            Some(field) => *field = value.clone(),
+            None => lists[path.trim_start_matches('/')] = value.clone(),
+        }
+    }
+    let list =
+        |(kind, items): (&String, &Value)| format!("{:#}\n", json!({"kind": format!("{kind}List"), "apiVersion": "v1", "items": items}));
+    format!("$ kubectl {command}\n{}", lists.as_object().unwrap().iter().map(list).collect::<Vec<_>>().concat())
+}
+
+#[test]
+fn an_old_service_that_nothing_uses_is_a_note_in_a_dump() {
+    let template = json!({"metadata": {"labels": {"app": "tally"}}, "spec": {"containers": [{"name": "old", "image": "old"}]}});
+    let mut revision = object("ReplicaSet", "weigher-5d8f7c6b94", &json!({"replicas": 0, "template": template}));
+    revision["metadata"]["ownerReferences"] = json!([{"kind": "Deployment", "name": "weigher", "controller": true}]);
+    let event = |name: &str, message: &str| {
+        let mut event = object("Event", "recent", &Value::Null);
+        event["involvedObject"] = json!({"kind": "Pod", "namespace": "quay", "name": name});
+        (event["type"], event["reason"], event["message"]) = (json!("Normal"), json!("Killing"), json!(message));
+        event["lastTimestamp"] = json!("2026-09-08T07:00:00Z");
+        json!([event])
+    };
+    let route = |service: &str| json!([object("Ingress", "gate", &json!({"defaultBackend": {"service": {"name": service}}}))]);
+    for (edit, verdict) in [
+        (None, NothingJudged),
+        (Some(("/Event", event("hoist-5d8f7c6b94-x2x4z", "Stopping container hoist"))), NothingJudged),
+        (Some(("/Ingress", json!([]))), Healthy),
+        (Some(("/Ingress", route("tally"))), Fault),
+        (Some(("/Service/0/spec/type", json!("NodePort"))), Fault),
+        (Some(("/Service/0/metadata/creationTimestamp", json!("2026-09-08T01:00:00Z"))), Fault),
+        (Some(("/Service/0/spec/selector", json!({"app": "crane", "tier": "back"}))), Fault),
+        (Some(("/Pod/0/spec/containers/0/env", json!([{"name": "TALLY_URL", "value": "http://tally:80"}]))), Fault),
+        (Some(("/Event", event("tally-5d8f7c6b94-x2x4z", "Stopping container main"))), Fault),
+        (Some(("/ReplicaSet", json!([revision]))), Fault),
+    ] {
+        let text = with_idle_service("cluster-info dump -n quay", edit.as_slice());
+        let headline = crate::support::read(text).diagnosis.headline();
+        assert!(headline.verdict == verdict && headline.title.en.contains("tally") == (verdict != Healthy), "{edit:?}: {headline:?}");
+    }
+    let chosen = crate::support::read(with_idle_service("get pods,services -n quay -o json", &[]));
+    assert_eq!(chosen.diagnosis.headline().verdict, Fault);
 }

@@ -6,6 +6,7 @@ use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::diagnosis::Limit;
+use crate::diagnose::families::leftover_services::{LeftoverServices, is_for_scraping, shows_routes};
 use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::errors::continuing;
@@ -78,6 +79,19 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
         .or_else(|| last_requests_failed(ranked))
         .or_else(|| vanished(ranked))
         .or_else(|| just_restarted(ranked.input))
+        .or_else(|| leftover_service(ranked))
+}
+
+/// The note about a Service without pods that seems unused, if the input lacks the routes that could use it.
+fn leftover_service(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let (cluster, leftovers) = (ranked.input.cluster, LeftoverServices::new(ranked.input));
+    let may_be_routed_to = |id: &ObjectRef| {
+        // A support bundle may have left out the pods.
+        let has_no_pods = !cluster.scope.dumps.is_empty() || cluster.graph.is_down(cluster, id);
+        leftovers.contains(id) && has_no_pods && !shows_routes(cluster, id) && !cluster.graph.spec(id).is_some_and(is_for_scraping)
+    };
+    let is_about_pods = |note: &Candidate| note.subject.kind == Kind::Service && note.site() == [Site::Service, Site::Pod];
+    ranked.candidates.iter().position(|note| is_about_pods(note) && may_be_routed_to(&note.subject)).map(Doubt::Note)
 }
 
 pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::families::last_run::back_off_secs;
 use crate::diagnose::families::name_list::name_list;
+use crate::diagnose::families::reboot::reboot;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, recovered_secs};
@@ -67,7 +68,10 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         let mut workloads = BTreeSet::new();
         !together.any(|(_, pod)| workloads.insert(workload_name(pod)) && workloads.len() >= MIN_WORKLOADS)
     };
-    let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
+    let rebooted = explained_by_reboots(input, &restarted.iter().filter_map(|(_, pod)| node_of(pod)).collect());
+    let often = |pod: &&Pod| {
+        !rebooted.contains(&pod.id) && recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)))
+    };
     let by_rate = groups_by(input.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
     let mut found: Vec<Candidate> =
         groups_by(input.noteworthy_pods().filter(often).collect(), any_status).iter().filter_map(|group| finding(input, group)).collect();
@@ -79,12 +83,31 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             .one_or_several(say!(title_keeps_restarting, name, count, days), |n, workload| say!(title_pods_keep, n, workload, count, days));
         Some(restart_finding(group, title))
     }));
-    let shared = restarted.iter().filter(|(ago, pod)| restarts_daily(input, pod) && !alone(*ago, node_of(pod)));
+    let shared =
+        restarted.iter().filter(|(ago, pod)| !rebooted.contains(&pod.id) && restarts_daily(input, pod) && !alone(*ago, node_of(pod)));
     found.extend(together(&shared.map(|(_, pod)| *pod).collect::<Vec<_>>()));
     if found.is_empty() {
         found.extend(asked_about(input));
     }
     found
+}
+
+/// The pods whose last restart is in the note about a reboot. One reboot explains neither a pod that restarts every hour, nor a node
+/// on which most pods restart several times a day.
+fn explained_by_reboots<'a>(cluster: &'a Cluster, nodes: &BTreeSet<&str>) -> BTreeSet<&'a ObjectRef> {
+    let mut explained = BTreeSet::new();
+    for reboot in nodes.iter().filter_map(|node| reboot(cluster, node)) {
+        let frequent = reboot.pods.iter().filter(|pod| restarts_daily(cluster, pod)).count();
+        if 2 * frequent <= reboot.pods.len() {
+            explained.extend(reboot.pods.into_iter().filter(|pod| !restarts_hourly(pod)).map(|pod| &pod.id));
+        }
+    }
+    explained
+}
+
+fn restarts_hourly(pod: &Pod) -> bool {
+    let Some((restarts, age)) = pod.restarts.as_ref().zip(pod.age_secs.as_ref()) else { return false };
+    i64::try_from(restarts.value.count).is_ok_and(|count| count >= age.value / HOUR_SECS)
 }
 
 /// Whether a pod has restarted several times a day, which neither reboots nor a slow first start explain.
