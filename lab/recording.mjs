@@ -38,7 +38,7 @@ export function save(folder, name, { text, report }) {
 
 /** @param {string} output a command with its output */
 function trim(output) {
-  return output.replace(/(?<=^\$ kubectl get .* -o json\n)\{\n[\s\S]*\n\}$/m, (list) =>
+  return output.replace(/(?<=^\$ kubectl get .* -o json.*\n)\{\n[\s\S]*\n\}$/m, (list) =>
     JSON.stringify(JSON.parse(list), (key, value) => (UNUSED_FIELDS.has(key) ? undefined : value), 1),
   );
 }

@@ -1,6 +1,6 @@
 //! The kubectl commands that a collection can run. All of them only read.
 
-use crate::collect::resources::Resource;
+use crate::collect::resources::{Resource, SHOW_MANAGED_FIELDS};
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// Lines that are fetched from the end of a log.
@@ -90,7 +90,11 @@ impl Query {
             Self::ClusterInfo => words(&["cluster-info"]),
             Self::Readiness => words(&["get", READYZ]),
             Self::ApiResources => words(&["api-resources", "--verbs=list", "-o", "name"]),
-            Self::List(resource, namespaces) => list(resource, namespaces, "json"),
+            Self::List(resource, namespaces) => {
+                let mut all = list(resource, namespaces, "json");
+                all.extend(resource.needs_managed_fields().then(|| SHOW_MANAGED_FIELDS.to_owned()));
+                all
+            }
             Self::Detail(detail) => detail.arguments(),
         }
     }

@@ -20,6 +20,13 @@ pub(super) const CUSTOM: &str = "controllerrevisions gatewayclasses gateways htt
 /// Every resource whose name ends like this is listed too, because any of them can block a connection.
 pub(super) const POLICIES: &str = "networkpolicies";
 
+/// The built-in resources whose `managedFields` are collected, because nothing else dates their edits. In lists of pods, those fields
+/// would double the size.
+pub(super) const WITH_EDIT_TIMES: &str = "cm svc ing netpol";
+/// The same for every resource whose name ends like this.
+pub(super) const GATEWAY_ROUTES: &str = "routes.gateway.networking.k8s.io";
+pub(super) const SHOW_MANAGED_FIELDS: &str = "--show-managed-fields";
+
 /// A resource that may be listed or described. It is in the lists above or is a custom resource, so it is never `secrets`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Resource {
@@ -66,6 +73,10 @@ impl Resource {
 
     pub(super) fn kind(&self) -> &Kind {
         &self.kind
+    }
+
+    pub(super) fn needs_managed_fields(&self) -> bool {
+        WITH_EDIT_TIMES.split(' ').any(|short| Kind::parse(short).plural() == self.name) || self.name.ends_with(GATEWAY_ROUTES)
     }
 
     /// Custom resources count as namespaced: kubectl ignores the namespace for those that are not.

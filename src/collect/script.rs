@@ -7,7 +7,7 @@
 use crate::collect::kuberc::{NO_LABELS, ONE_NAMESPACE, RAW};
 use crate::collect::logs::MAX_SAMPLED_WORKLOADS;
 use crate::collect::query::{LOG_LINES, READYZ};
-use crate::collect::resources::{BUILT_IN, CUSTOM, POLICIES, is_name};
+use crate::collect::resources::{BUILT_IN, CUSTOM, GATEWAY_ROUTES, POLICIES, SHOW_MANAGED_FIELDS, WITH_EDIT_TIMES, is_name};
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// The file that the scripts write.
@@ -46,6 +46,7 @@ impl Shell {
     pub(crate) fn script_for(self, namespace: Option<&str>) -> String {
         let scope = namespace.filter(|name| is_name(name)).map_or_else(|| "-A".to_owned(), |name| format!("-n '{name}' {ONE_NAMESPACE}"));
         let custom = format!("^([a-z]*{POLICIES}|{})[.]", CUSTOM.replace(' ', "|"));
+        let edited = WITH_EDIT_TIMES.replace(' ', "|");
         let logs = format!("--all-containers --prefix --ignore-errors {COLLECTOR_LOG_OPTIONS}");
         let (whole, recent) = (format!("--tail={LOG_LINES}"), RECENT_LOG_OPTIONS.join(" "));
         let statements: &[&str] = match self {
@@ -53,7 +54,8 @@ impl Shell {
                 // A sign-in prompt must reach the terminal, not the file.
                 "(kubectl version >&2",
                 r#"ph() { echo "kubectl $*" >&2; echo "\$ kubectl $*"; kubectl "$@" 2>&1; }"#,
-                &format!("ph_list() {{ ph get $1 {scope} -o json {NO_LABELS} || ph get $1 -o json {NO_LABELS} {ONE_NAMESPACE}; }}"),
+                &format!("ph_list() {{ case $1 in {edited}|*{GATEWAY_ROUTES}) m={SHOW_MANAGED_FIELDS};; *) m=;; esac"),
+                &format!("ph get $1 {scope} -o json $m {NO_LABELS} || ph get $1 -o json $m {NO_LABELS} {ONE_NAMESPACE}; }}"),
                 &format!("ph_pods() {{ kubectl get pods \"$@\" {PODS} {NO_LABELS} 2>/dev/null; }}"),
                 &format!("ph_logs() {{ ph logs -n $n $p {logs} \"$@\"; }}"),
                 "kubectl config current-context >/dev/null 2>&1 && ph config current-context",
@@ -75,8 +77,9 @@ impl Shell {
                 r#"function ph { Write-Host "kubectl $args"; "`$ kubectl $args""#,
                 // PowerShell can deliver an error in the middle of the output, which would break the JSON.
                 r#"$out, $err = @(kubectl @args 2>&1).Where({ $_ -is [string] }, 'Split'); $out; $err | ForEach-Object { "$_" } }"#,
+                &format!("function ph_list($r) {{ $m = @(if ($r -match '^({edited}|.*{GATEWAY_ROUTES})$') {{ '{SHOW_MANAGED_FIELDS}' }})"),
                 &format!(
-                    "function ph_list($r) {{ ph get $r {scope} -o json {NO_LABELS}; if ($LASTEXITCODE) {{ ph get $r -o json {NO_LABELS} {ONE_NAMESPACE} }} }}"
+                    "ph get $r {scope} -o json @m {NO_LABELS}; if ($LASTEXITCODE) {{ ph get $r -o json @m {NO_LABELS} {ONE_NAMESPACE} }} }}"
                 ),
                 &format!("function ph_pods {{ kubectl get pods @args {PODS} {NO_LABELS} 2>$null }}"),
                 &format!("function ph_logs {{ ph logs -n $n $p {logs} @args }}"),

@@ -6,6 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
+use porthole::collect::script::Shell;
 use porthole::ingest::link_format::Payload;
 
 use crate::support::program::{err, out, porthole, scratch};
@@ -308,5 +309,29 @@ fn a_chain_is_followed_without_keeping_specs() {
         assert!(output.status.success() && report["incidents"].as_array().unwrap().len() == 1, "{report}");
         assert!(report["headline"].as_str().unwrap().starts_with(cause), "{report}");
         assert!(!cluster.read("a.txt").contains("swordfish") && !cluster.read("calls").contains("get secrets "));
+    }
+}
+
+#[test]
+fn managed_fields_are_collected_only_for_settings_services_routes_and_policies() {
+    let cases = r#"
+      *' api-resources '*) printf '%s\n' pods services configmaps deployments.apps ingresses.networking.k8s.io networkpolicies.networking.k8s.io \
+        networkpolicies.crd.projectcalico.org httproutes.gateway.networking.k8s.io gateways.gateway.networking.k8s.io ;;
+      *' get configmaps '*|*' get cm '*) echo '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "fares", "namespace": "shop",
+        "managedFields": [{"manager": "kubectl-edit", "operation": "Update", "time": "2026-03-04T09:00:00Z"}]}}' ;;"#;
+    for (is_plugin, expected) in
+        [(true, "configmaps httproutes ingresses networkpolicies services"), (false, "cm httproutes ing netpol svc")]
+    {
+        let cluster = Cluster::new("collect-managed-fields", cases);
+        cluster.script("line", &format!("#!/bin/bash\n{}\n", Shell::Bash.script()));
+        let mut line = Command::new("./line");
+        line.current_dir(&cluster.folder).env("PATH", format!("{}:/usr/bin:/bin", cluster.folder.display()));
+        let output = if is_plugin { cluster.collect(&["--save", "porthole.txt"]) } else { line.output().unwrap() };
+        let calls = cluster.read("calls");
+        let with_option = calls.lines().filter(|call| call.contains(" --show-managed-fields "));
+        let mut kinds: Vec<&str> = with_option.filter_map(|call| call.split_once("get ")?.1.split([' ', '.']).next()).collect();
+        kinds.sort_unstable();
+        assert_eq!(kinds.join(" "), expected, "{}", err(&output));
+        assert!(cluster.read("porthole.txt").contains("kubectl-edit"));
     }
 }
