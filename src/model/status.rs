@@ -16,8 +16,14 @@ use crate::base::time::Stamp;
 use crate::model::cluster::Other;
 
 /// Settings with which a user stops an object, and their values.
-pub(crate) const SWITCHES: [(&str, &str); 5] =
-    [("spec.suspend", "true"), ("spec.paused", "true"), ("spec.running", "false"), ("spec.runStrategy", "Halted"), ("spec.replicas", "0")];
+pub(crate) const SWITCHES: [(&str, &str); 6] = [
+    ("spec.suspend", "true"),
+    ("spec.paused", "true"),
+    ("spec.shutdown", "true"),
+    ("spec.running", "false"),
+    ("spec.runStrategy", "Halted"),
+    ("spec.replicas", "0"),
+];
 
 /// Of two signs, the later state wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,6 +73,20 @@ pub(crate) struct Status<'a> {
 }
 
 impl Other {
+    fn is_switched_off(&self) -> bool {
+        SWITCHES.iter().any(|(path, off)| self.text_at(path).eq_ignore_ascii_case(off))
+    }
+
+    /// The generation that its newest condition describes, and that of its spec, if the first is behind.
+    pub(crate) fn outdated_conditions(&self) -> Option<(u64, u64)> {
+        let current = self.number_at("metadata.generation")?;
+        let observed = self.below("status").filter(|(path, _)| path.ends_with("observedGeneration"));
+        let (path, newest) =
+            observed.filter_map(|(path, seen)| Some((path, seen.value.parse::<u64>().ok()?))).max_by_key(|(_, number)| *number)?;
+        // Some controllers write 0 instead of leaving the field out.
+        (path.contains("onditions.") && (1..current).contains(&newest)).then_some((newest, current))
+    }
+
     pub(crate) fn status(&self) -> Status<'_> {
         let mut signs = fields::signs(self);
         // A finished task is no longer ready, and keeps the errors of the attempts that it has repeated.
@@ -77,8 +97,7 @@ impl Other {
         } else {
             signs.extend(conditions::signs(self));
         }
-        let is_switched_off = SWITCHES.iter().any(|(path, off)| self.text_at(path).eq_ignore_ascii_case(off));
-        let is_idle = is_switched_off && !signs.is_empty() || signs.iter().any(|sign| sign.is_whole(State::Idle));
+        let is_idle = self.is_switched_off() && !signs.is_empty() || signs.iter().any(|sign| sign.is_whole(State::Idle));
         if is_idle {
             signs.retain(|sign| sign.state != State::Bad || sign.names_failure());
         }
@@ -137,6 +156,7 @@ impl<'a> Sign<'a> {
 fn is_changing(object: &Other) -> bool {
     let generations = object.number_at("status.observedGeneration").zip(object.number_at("metadata.generation"));
     generations.is_some_and(|(observed, current)| observed < current)
+        || object.outdated_conditions().is_some()
         || counts::of(object).is_some_and(|count| count.ready < count.wanted)
         || object.at("metadata.deletionTimestamp").is_some()
 }

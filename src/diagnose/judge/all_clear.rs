@@ -158,12 +158,15 @@ fn has_failed_condition(object: &Other) -> bool {
     status.state == State::Bad && status.signs.iter().any(Sign::names_failure)
 }
 
-/// One that the user has pasted. Every large cluster has some, so those of a bundle are only counted.
+/// One that the user has pasted. Every large cluster has some, so those of a bundle are only counted, unless they cannot be serving.
 fn unsettled_resource(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
     let cluster = ranked.input.cluster;
     let collections = cluster.provenance.collections();
     let dismissed: BTreeSet<&ObjectRef> = ranked.dismissed.iter().flat_map(|(candidate, _)| candidate.objects()).collect();
     unconfirmed.iter().filter(|object| !dismissed.contains(&object.id)).find_map(|resource| {
+        if let Some(words) = not_serving(resource) {
+            return Some(Doubt::Object(resource.id.clone(), words));
+        }
         resource.sightings.iter().find(|line| !cluster.provenance.is_collected(**line) && !collections.contains(&line.source))?;
         if let Some(note) = ranked.candidates.iter().position(|note| note.subject == resource.id && note.reading.is_some()) {
             return Some(Doubt::Note(note));
@@ -175,6 +178,17 @@ fn unsettled_resource(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option
         };
         Some(Doubt::Object(resource.id.clone(), words))
     })
+}
+
+/// A resource without a ready replica, or a route whose controller has not seen its spec.
+fn not_serving(resource: &Other) -> Option<Wording> {
+    let (object, status) = (described(&resource.id), resource.status());
+    if status.shortage.is_some_and(|count| count.ready == 0) {
+        return Some(say!(no_ready_replica, object));
+    }
+    let is_route = resource.below("status.parents").next().is_some();
+    let (observed, current) = resource.outdated_conditions().filter(|_| is_route)?;
+    Some(say!(status_outdated, object, observed, current))
 }
 
 /// Counts the objects that have a state which is neither known to be good nor known to be bad.

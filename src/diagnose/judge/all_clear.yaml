@@ -14,7 +14,11 @@ en:
   just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
   repaired: 'No fault found any more: {what}'
   last_requests_failed: The last requests to {object} failed with HTTP {status}
+  no_ready_replica: '{object} has no ready replica'
+  status_outdated: 'The status of {object} is outdated: it describes generation {observed}, and the spec is at generation {current}'
 zh:
+  no_ready_replica: '{object} 没有就绪的副本'
+  status_outdated: '{object} 的状态已过时：它描述的是第 {observed} 代，而 spec 已是第 {current} 代'
   last_requests_failed: 发往 {object} 的最后几个请求失败（HTTP {status}）
   repaired: '现在没有发现故障：{what}'
   just_restarted: '{object} 已重启 {count} 次，本次运行时间还不足以认定已恢复'
