@@ -8,6 +8,8 @@ pub(crate) mod chain;
 pub mod follow_up;
 pub(crate) mod kuberc;
 pub(crate) mod logs;
+#[cfg(feature = "internal")]
+pub(crate) mod other_kinds;
 pub mod query;
 pub mod resources;
 pub mod script;

@@ -8,6 +8,7 @@ pub use crate::collect::kuberc::kuberc_overrides;
 pub use crate::collect::logs::{
     MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, is_absent, lines_about_routes, longer_logs, unread_logs,
 };
+pub use crate::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
 pub use crate::collect::table::table_of;
 pub use crate::export::compose::assistant::{ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
 pub use crate::export::compose::headlines::{closing_line, headlines};
@@ -22,6 +23,7 @@ pub use crate::link::outgoing::Outgoing;
 pub use crate::link::page_url::page_url;
 pub use crate::link::scope::{Scope, shareable_session};
 pub use crate::model::calls::{calls, references};
+pub use crate::model::remarks::unread_kinds_remark;
 pub use crate::ui::diagram::poster::Poster;
 pub use crate::ui::diagram::simulated::simulated;
 pub use crate::ui::diagram::steps::markdown_map;

@@ -1,7 +1,7 @@
 //! The kubectl commands that a collection can run. All of them only read.
 
 use crate::collect::resources::{Resource, SHOW_MANAGED_FIELDS};
-use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
+use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// Lines that are fetched from the end of a log.
 pub(super) const LOG_LINES: usize = 200;
@@ -52,6 +52,8 @@ pub(super) enum Subject {
     Table(Resource, Namespaces),
     /// One custom resource, or all of a namespace. Only a part of the output is kept.
     Relative(Resource, Option<String>),
+    /// All objects of a custom kind. Only their states are kept.
+    States(Resource, Namespaces),
 }
 
 /// Which part of a container's log is fetched.
@@ -116,6 +118,11 @@ impl Detail {
             Subject::Relative(resource, name) => {
                 let mut all = list(resource, &self.namespace.clone().map_or(Namespaces::Default, Namespaces::One), "json");
                 all.splice(2..2, name.clone());
+                return all;
+            }
+            Subject::States(resource, namespaces) => {
+                let mut all = list(resource, namespaces, "json");
+                all.extend(COLLECTOR_LIST_OPTIONS.split(' ').map(str::to_owned));
                 return all;
             }
             Subject::Table(resource, namespaces) => return list(resource, namespaces, "wide"),

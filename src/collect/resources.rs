@@ -9,7 +9,7 @@ pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj sv
     hpa pdb quota limits rc leases ingressclasses volumeattachments csidrivers roles rolebindings clusterroles clusterrolebindings \
     apiservices validatingwebhookconfigurations mutatingwebhookconfigurations csr priorityclasses runtimeclasses";
 
-/// The further resources that are listed if the cluster has them, in any API group. Others are left out,
+/// The further resources that are listed if the cluster has them, in any API group. Others are never kept whole,
 /// because they can be huge or hold credentials. An OpenShift Route, for example, can contain a private key.
 pub(super) const CUSTOM: &str = "controllerrevisions gatewayclasses gateways httproutes grpcroutes tcproutes tlsroutes udproutes referencegrants \
     virtualservices destinationrules authorizationpolicies peerauthentications ingressroutes ipaddresspools l2advertisements \
@@ -60,6 +60,23 @@ impl Resource {
         let served =
             api_resources.lines().map(str::trim).filter(|name| is_name(name) && name.contains('.') && Kind::parse(name).is_custom());
         served.filter(|name| stem_of(name) == stem_of(kind)).map(|name| Self { name: name.to_owned(), kind: Kind::parse(name) }).collect()
+    }
+
+    /// The custom resources that [`Self::wanted`] leaves out.
+    #[cfg(feature = "internal")]
+    pub(super) fn unlisted(api_resources: &str) -> Vec<Self> {
+        /// The first words of the API groups in `k8s.io` that every API server has. Others, such as the Gateway API, are installed.
+        const OWN_GROUPS: &str = "admissionregistration apiextensions apiregistration authentication authorization certificates \
+            coordination discovery events flowcontrol internal networking node rbac resource scheduling storage storagemigration";
+        let is_installed = |group: &str| {
+            let is_own = group.ends_with(".k8s.io") && OWN_GROUPS.split(' ').any(|own| group.split('.').next() == Some(own));
+            group.contains('.') && !is_own && !group.ends_with("metrics.k8s.io")
+        };
+        let listed = Self::wanted(api_resources);
+        let mut names: Vec<&str> = api_resources.lines().map(str::trim).filter(|name| is_name(name)).collect();
+        names.retain(|name| name.split_once('.').is_some_and(|(_, group)| is_installed(group)));
+        names.retain(|name| listed.iter().all(|known| known.name != *name));
+        names.into_iter().map(|name| Self { name: name.to_owned(), kind: Kind::Other(name.to_owned()) }).collect()
     }
 
     fn of_kind(kind: Kind) -> Self {

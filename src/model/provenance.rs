@@ -163,6 +163,8 @@ pub(crate) struct Series {
 /// The options with which Porthole's collectors fetch every log. The limit is needed because a single line can have any length, and
 /// the times because many programs print none.
 pub(crate) const COLLECTOR_LOG_OPTIONS: &str = "--timestamps --limit-bytes=1000000";
+/// The options with which the plugin lists the other custom kinds. Their objects are large, so it requests smaller pages.
+pub(crate) const COLLECTOR_LIST_OPTIONS: &str = "--chunk-size=250 --show-managed-fields=false";
 /// The further options for the log of a ready container: enough for three stack traces, and nothing that is over.
 pub(crate) const RECENT_LOG_OPTIONS: [&str; 2] = ["--since=10m", "--tail=100"];
 

@@ -1,13 +1,17 @@
 //! What Porthole records about a text that it has written, and the text itself cannot show. Each fact is one line.
 
+use crate::parse::cell::is_name;
 use crate::parse::message::REMARK;
 
 const SENDER_LOGS: &str = "the sender's logs had ";
+const UNREAD_KINDS: &str = "custom kinds not read: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Remarks {
     /// A shared text keeps only the log lines that its findings need.
     pub sender_requests: Option<RequestCount>,
+    /// The custom kinds that the cluster serves, and that a collection has not listed.
+    pub unread_kinds: Vec<String>,
 }
 
 /// The requests in all logs of a cluster.
@@ -23,6 +27,8 @@ impl Remarks {
         let Some(remark) = line.strip_prefix(REMARK) else { return false };
         if let Some(counts) = remark.strip_prefix(SENDER_LOGS) {
             self.sender_requests = RequestCount::read(counts);
+        } else if let Some(kinds) = remark.strip_prefix(UNREAD_KINDS) {
+            self.unread_kinds.extend(kinds.split(", ").filter(|kind| is_name(kind)).map(str::to_owned));
         }
         true
     }
@@ -37,4 +43,11 @@ impl RequestCount {
         let (total, server_errors) = counts.strip_suffix(" with 5xx")?.split_once(" requests, ")?;
         Some(Self { total: total.parse().ok()?, server_errors: server_errors.parse().ok()? })
     }
+}
+
+/// The lines that name these kinds in the text of a collection.
+#[cfg(feature = "internal")]
+pub fn unread_kinds_remark(kinds: &[String]) -> String {
+    const KINDS_PER_LINE: usize = 8;
+    kinds.chunks(KINDS_PER_LINE).map(|some| [REMARK, UNREAD_KINDS, &some.join(", "), "\n"].concat()).collect()
 }

@@ -335,3 +335,33 @@ fn managed_fields_are_collected_only_for_settings_services_routes_and_policies()
         assert!(cluster.read("porthole.txt").contains("kubectl-edit"));
     }
 }
+
+#[test]
+fn other_custom_kinds_are_listed_without_their_specs_or_else_named() {
+    let cranes = |status: &str| {
+        format!(
+            r#"echo '{{"apiVersion": "v1", "kind": "List", "items": [{{"apiVersion": "example.com/v1", "kind": "Crane", "metadata": {{"name": "east",
+            "namespace": "shop", "generation": 5, "labels": {{"door": "swordfish"}}}}, "spec": {{"door": "swordfish"}}, "status": {{"door": "swordfish", {status}}}}}]}}'"#
+        )
+    };
+    let stale = r#""parents": [{"conditions": [{"type": "Accepted", "status": "True", "observedGeneration": 1}]}]"#;
+    for (answer, code, expected) in [
+        (cranes(r#""phase": "Ready""#), 0, "not read: accesstokens.example.com"),
+        (cranes(r#""phase": "Ready", "hull": {"health": "HEALTH_ERR"}"#), 3, "HEALTH_ERR"),
+        (cranes(r#""instances": [{"name": "a", "replicas": 2, "updatedReplicas": 2}]"#), 0, "Crane east has no ready replica"),
+        (cranes(stale), 0, "The status of Crane east is outdated"),
+        ("forbidden cranes".to_owned(), 0, "not read: cranes.example.com"),
+        ("exec sleep 600".to_owned(), 0, "not read: cranes.example.com"),
+    ] {
+        let served = r"*' api-resources '*) printf '%s\n' pods pods.metrics.k8s.io cranes.example.com accesstokens.example.com ;;";
+        let cases = format!("{served}\n*' get cranes.example.com -A '*) {answer} ;;\n*' logs '*) echo started ;;\n{HEALTHY}");
+        let cluster = Cluster::new("collect-other-kinds", &cases);
+        let output = cluster.collect(&["--timeout", "5", "--fail-on", "warning", "--save", "a.txt"]);
+        let report = out(&output).split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(output.status.code() == Some(code) && report.contains(expected), "{answer}\n{}{report}", err(&output));
+        assert_eq!(report.contains("No fault found"), expected.starts_with("not read"), "{report}");
+        let calls = cluster.read("calls");
+        assert!(!cluster.read("a.txt").contains("swordfish") && !calls.contains("tokens") && !calls.contains("metrics"), "{calls}");
+        assert_eq!(calls.contains("get cranes.example.com east -n shop"), code == 3, "a failing one is fetched with its references");
+    }
+}

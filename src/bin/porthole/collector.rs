@@ -3,6 +3,7 @@
 mod client;
 pub mod flags;
 mod kubectl;
+mod other_kinds;
 mod process;
 
 use std::collections::BTreeSet;
@@ -99,6 +100,9 @@ fn gather(kubectl: &mut Kubectl<'_>, options: &Options) -> Result<bool, Phrase> 
     let outcomes = list(kubectl, &queries)?;
     let lists: Vec<(&Resource, Outcome)> = others.into_iter().zip(outcomes).collect();
 
+    if kubectl.stop.is_none() {
+        other_kinds::list_states(kubectl, &served, &namespaces)?;
+    }
     follow_up(kubectl, &served, &namespaces, options)?;
     if namespaces != Namespaces::All && kubectl.stop.is_none() {
         follow_routes(kubectl, options)?;

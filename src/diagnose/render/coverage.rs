@@ -7,6 +7,7 @@ use crate::base::kind::Kind;
 use crate::catalogue::PEOPLE;
 use crate::diagnose::render::checked_links;
 use crate::model::cluster::Cluster;
+use crate::model::query::pods::list_names;
 use crate::model::remarks::RequestCount;
 use crate::phrase;
 
@@ -35,6 +36,10 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     }
     all.extend(of_logs(cluster));
     all.extend(checked_links::checked(cluster));
+    let unread = &cluster.provenance.remarks.unread_kinds;
+    if !unread.is_empty() {
+        all.push(phrase!("not read: {kinds}", "未读取：{kinds}", kinds = list_names(unread.iter().map(String::as_str))));
+    }
     let join = |say: fn(&Phrase) -> &String| all.iter().map(|it| say(it).as_str()).collect::<Vec<_>>().join(" · ");
     Phrase { en: join(|it| &it.en), zh: join(|it| &it.zh) }
 }

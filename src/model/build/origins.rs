@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::order::SharedSort;
 use crate::base::strings::folders_of;
 use crate::model::build::part::{Part, Parts};
-use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
+use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, Origin};
 use crate::redact;
 
 /// Nobody picks more files than this by hand.
@@ -66,6 +66,7 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
     let context = &part.context;
     let file = context.path.rsplit('/').next().unwrap_or_default();
     let has_flag = context.typed.text.split_whitespace().any(|word| matches!(word, "-p" | "--previous" | "--previous=true"));
+    let is_of_collector = [COLLECTOR_LOG_OPTIONS, COLLECTOR_LIST_OPTIONS].iter().any(|options| context.typed.text.contains(options));
     Origin {
         start: part.first,
         program: context.asked.program.clone(),
@@ -76,7 +77,7 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
         ssh_host: if context.typed.text.starts_with("ssh ") { context.typed.target_host().map(str::to_owned) } else { None },
         lacks_context: context.command_seen && context.asked.context.is_none(),
         previous_run: has_flag && context.asked.verb == "logs" || file.contains("previous") || file.contains("-prev."),
-        collected: part.is_of_dump() || is_collected || context.typed.text.contains(COLLECTOR_LOG_OPTIONS),
+        collected: part.is_of_dump() || is_collected || is_of_collector,
     }
 }
 

@@ -128,8 +128,9 @@ impl<'a> Kubectl<'a> {
     /// The outputs of queries that the collection can do without; empty for one that fails. Nothing is recorded.
     pub fn peek(&mut self, queries: &[Query]) -> Result<Vec<String>, Phrase> {
         self.expect(queries.len());
-        let stop = self.stop;
+        let (stop, timeouts) = (self.stop, self.timeouts_in_a_row);
         let results = self.execute(queries)?;
+        self.timeouts_in_a_row = timeouts;
         if self.stop != Some(Stop::Interrupted) {
             self.stop = stop;
         }
