@@ -9,7 +9,7 @@ use crate::base::order::SharedSort;
 use crate::collect::chain::{is_copy, reduce};
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::Resource;
-use crate::model::status::SWITCHES;
+use crate::model::status::{END_TIMES, SWITCHES};
 
 /// The most kinds that are listed.
 const MAX_KINDS: usize = 100;
@@ -87,7 +87,7 @@ fn is_kept(path: &str, value: &Value) -> bool {
         Some("status") if path.contains("onditions.") => CONDITION_KEYS.contains(&key),
         Some("status") => {
             let is_state = ends_in(&STATES) && value.as_str().is_some_and(|state| state.len() <= MAX_STATE_LEN);
-            is_state || is_count || path == "status.instances.name"
+            is_state || is_count || END_TIMES.contains(&path) || path == "status.instances.name"
         }
         // Without these, an object that was stopped on purpose would seem to fail.
         Some("spec") => is_count && value.is_number() || SWITCHES.iter().any(|(switch, _)| *switch == path),

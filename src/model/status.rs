@@ -25,6 +25,9 @@ pub(crate) const SWITCHES: [(&str, &str); 6] = [
     ("spec.replicas", "0"),
 ];
 
+/// When a task that runs once, such as a backup, has ended.
+pub(crate) const END_TIMES: [&str; 4] = ["status.completionTime", "status.completionTimestamp", "status.finishedAt", "status.stoppedAt"];
+
 /// Of two signs, the later state wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum State {

@@ -236,3 +236,16 @@ fn an_old_service_that_nothing_uses_is_a_note_in_a_dump() {
     let chosen = crate::support::read(with_idle_service("get pods,services -n quay -o json", &[]));
     assert_eq!(chosen.diagnosis.headline().verdict, Fault);
 }
+
+#[test]
+fn a_task_with_only_a_phase_is_dated_by_its_end() {
+    let clock = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: tide\n  creationTimestamp: \"2026-09-08T07:00:00Z\"\n";
+    for (ended, expected) in [("02:00", 0), ("06:50", 1)] {
+        let task = format!(
+            "apiVersion: quay.example/v1\nkind: Stocktake\nmetadata: {{name: spring, creationTimestamp: '2026-09-08T01:00:00Z'}}\n\
+             status: {{phase: Failed, completionTimestamp: '2026-09-08T{ended}:00Z'}}\n"
+        );
+        let files = [file("cluster/pods.txt", PODS), file("cluster/task.yaml", &task), file("cluster/tide.yaml", clock)];
+        assert_eq!(incidents(&files).len(), expected, "{ended}");
+    }
+}

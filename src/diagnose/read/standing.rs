@@ -36,6 +36,7 @@ use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::replaced::family_of;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
+use crate::model::status::END_TIMES;
 use crate::model::status::conditions::is_summary;
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
@@ -241,21 +242,22 @@ pub(crate) fn is_leftover_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
     is_collected && runs_once && ended_ago(cluster, pod).or(pod.age_secs.as_ref().map(|it| it.value)) > Some(RECENT_SECS)
 }
 
-/// Whether a statement is the `Failed` condition of a custom resource in a bundle that ran once and failed long ago.
+/// Whether a statement is the state of a custom resource in a bundle that ran once and failed long ago.
 /// A resource that is meant to keep running also has a condition `Ready` or `Available`.
 pub(crate) fn is_leftover_task(cluster: &Cluster, statement: &Statement<'_>) -> bool {
-    let is_failure = statement.state == Some(("Failed", "True")) && cluster.provenance.is_collected(statement.span);
+    let is_failure = statement.state.is_some() && cluster.provenance.is_collected(statement.span);
     let id = statement.object.as_ref().filter(|id| is_failure && matches!(id.kind, Kind::Other(_)));
     let Some(task) = id.and_then(|id| cluster.others.get(id)) else { return false };
     let condition = |name: &str| {
         let mut types = task.fields.iter().filter(|(path, field)| path.contains("onditions.") && field.value == name);
         types.find_map(|(path, _)| path.strip_suffix("type"))
     };
-    let failed_ago = condition("Failed").and_then(|path| {
+    let failed_ago = condition("Failed").filter(|_| statement.state == Some(("Failed", "True"))).and_then(|path| {
         let time = ["lastUpdateTime", "lastTransitionTime"].into_iter().find_map(|key| task.fields.get(&[path, key].concat()))?;
         cluster.since(task, Stamp::parse(&time.value)?)
     });
-    failed_ago > Some(OLD_SECS) && condition("Ready").is_none() && condition("Available").is_none()
+    let ended_ago = END_TIMES.iter().find_map(|path| cluster.since(task, Stamp::parse(task.text_at(path))?));
+    failed_ago.or(ended_ago) > Some(OLD_SECS) && condition("Ready").is_none() && condition("Available").is_none()
 }
 
 fn state_of(cluster: &Cluster, id: &ObjectRef) -> State {
