@@ -102,6 +102,12 @@ pub fn reports_failure(text: &str) -> bool {
     (text.contains("Error") || text.contains("Exception")) && names_exception(text)
 }
 
+/// Whether a message begins as those do that programs write about an action that has failed.
+pub(super) fn begins_with_failure(message: &str) -> bool {
+    let starts_with = |words: &&str| message.get(..words.len()).is_some_and(|start| start.eq_ignore_ascii_case(words));
+    ["failed to ", "unable to ", "could not ", "cannot "].iter().any(starts_with)
+}
+
 /// Whether the class of an exception introduces a message, or follows it in parentheses.
 fn names_exception(text: &str) -> bool {
     let is_class = |word: &str| {

@@ -22,13 +22,26 @@ struct Found<'a> {
     code: Option<u16>,
 }
 
-pub(super) fn read(line: &str) -> Option<Request<'_>> {
+fn fields_of(line: &str) -> Found<'_> {
     let mut found = Found::default();
     match line.find("{\"").and_then(|at| line.get(at..)) {
         Some(json) => found.read(line, &mut Pairs::new(json), 0),
         None => found.read(line, &mut Fields(line), 0),
     }
-    let Found { mut request, message, has_url, code, .. } = found;
+    found
+}
+
+/// Whether a line has a whole URL and a server error. It may be a request or a call, so it is not counted, but it is a failure.
+pub(in crate::parse::log) fn has_failed_url(line: &str) -> bool {
+    if !line.contains("://") || !line.contains("tatus") {
+        return false;
+    }
+    let found = fields_of(line);
+    found.has_url && found.request.status >= 500
+}
+
+pub(super) fn read(line: &str) -> Option<Request<'_>> {
+    let Found { mut request, message, has_url, code, .. } = fields_of(line);
     if request.status == 0 && !request.method.is_empty() {
         request.status = code.unwrap_or_default();
     }
@@ -84,7 +97,7 @@ impl<'a> Found<'a> {
             _ if is(&["method"])
                 && let Some(method) = method_named(value) =>
             {
-                request.method = method
+                request.method = method;
             }
             // In lower case, it is a verb of the Kubernetes API in an audit log.
             _ if is(&["verb"]) && METHODS.contains(&value) => request.method = value,

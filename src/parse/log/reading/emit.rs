@@ -8,10 +8,10 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::schema::{Role, Tag};
 use crate::parse::format::Sink;
 use crate::parse::formats::health::ENDS;
-use crate::parse::log::access::{Request, bare_status};
+use crate::parse::log::access::{Request, bare_status, has_failed_url};
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::event::warning;
-use crate::parse::log::level::level_of_message;
+use crate::parse::log::level::{begins_with_failure, level_of_message};
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::listener::listener;
 use crate::parse::log::meaning::{describes_option, left_out, repeated, signature};
@@ -61,6 +61,13 @@ impl LogReading {
             return;
         }
         let level = if in_words.is_some() { Level::Error } else { self.level_of(text, line) };
+        // Where requests are logged, their statuses say whether a message without a level matters.
+        let is_unmarked_error = level < Level::Warning
+            && request.is_none()
+            && self.owner.owner_of(line).name.is_some()
+            && (level == Level::Unknown && !self.has_served && !is_indented(text, line) && begins_with_failure(line.rest)
+                || has_failed_url(text));
+        let level = if is_unmarked_error { Level::Error } else { level };
         self.emit_mentions(line, level, span, sink);
         let of = self.owner.owner_of(line);
         // The status of a pod's request is counted, so only its flags and its error text are messages.
