@@ -15,8 +15,15 @@ use crate::model::pod::Pod;
 /// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
 /// Fields that the runs of one series share.
-const SERIES_FIELDS: [&str; 4] =
-    ["metadata.labels.tekton.dev/pipeline", "spec.pipelineRef.name", "spec.workflowTemplateRef.name", "metadata.ownerReferences.0.name"];
+const SERIES_FIELDS: [&str; 5] = [
+    "metadata.labels.tekton.dev/pipeline",
+    "spec.pipelineRef.name",
+    "spec.workflowTemplateRef.name",
+    "metadata.ownerReferences.0.name",
+    "metadata.generateName",
+];
+/// A number with this many digits at the end of a name is a date or a time. A shorter one may tell two tasks apart.
+const MIN_STAMP_DIGITS: usize = 8;
 
 impl Pod {
     /// Whether its containers have stopped and have never been restarted.
@@ -43,15 +50,15 @@ impl Cluster {
         pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
     }
 
-    /// The custom resources that ran once and failed, before a run of the same owner or pipeline succeeded.
+    /// The custom resources that ran once and failed, before a run of the same owner, pipeline or schedule succeeded.
     pub(crate) fn superseded_runs(&self) -> BTreeSet<&ObjectRef> {
         let mut series: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for run in self.others.values().filter(|object| object.id.kind.is_custom()) {
             if let Some((has_succeeded, created)) = outcome_of_run(run).zip(Stamp::parse(run.text_at("metadata.creationTimestamp")))
-                && let Some(parent) = SERIES_FIELDS.iter().find_map(|path| run.at(path))
+                && let Some(parent) = series_of(run)
             {
                 let task = run.text_at("metadata.labels.tekton.dev/pipelineTask");
-                series.entry((&run.id.kind, &run.id.namespace, &parent.value, task)).or_default().push((created, has_succeeded, &run.id));
+                series.entry((&run.id.kind, &run.id.namespace, parent, task)).or_default().push((created, has_succeeded, &run.id));
             }
         }
         let mut superseded = BTreeSet::new();
@@ -98,11 +105,20 @@ pub(crate) fn family_of(id: &ObjectRef) -> &str {
     without_minute(name).filter(|_| name != id.name).unwrap_or(name)
 }
 
+/// What the runs of one pipeline or schedule have in common.
+fn series_of(run: &Other) -> Option<&str> {
+    if let Some(field) = SERIES_FIELDS.iter().find_map(|path| run.at(path)) {
+        return Some(&field.value);
+    }
+    let (stem, stamp) = run.id.name.rsplit_once('-')?;
+    (stamp.len() >= MIN_STAMP_DIGITS && stamp.bytes().all(|byte| byte.is_ascii_digit())).then_some(stem)
+}
+
 /// Whether a resource that runs once has succeeded; `None` if it still runs, or is of another sort.
 fn outcome_of_run(run: &Other) -> Option<bool> {
     match run.condition("Succeeded").map_or_else(|| run.text_at("status.phase"), |condition| condition.status) {
-        "True" | "Succeeded" | "Completed" => Some(true),
-        "False" | "Failed" | "Error" => Some(false),
+        "True" | "Succeeded" | "Successful" | "Completed" | "Complete" => Some(true),
+        "False" | "Failed" | "PartiallyFailed" | "Error" => Some(false),
         _ => None,
     }
 }
