@@ -163,6 +163,9 @@ pub fn masked<'a>(piece: &'a str, from: usize, found: &[Found]) -> Cow<'a, str> 
         let begins = (it.from as usize).saturating_sub(from);
         out.push_str(piece.get(done..begins).unwrap_or_default());
         out.push_str(MASK);
+        if it.number > 0 {
+            out.push_str(&it.number.to_string());
+        }
         done = (it.to as usize - from).min(piece.len());
     }
     if done == 0 {

@@ -2,6 +2,7 @@
 
 mod kustomize;
 mod masked;
+mod numbering;
 pub(crate) mod preview;
 mod progress;
 mod quote;
@@ -178,6 +179,9 @@ impl Session {
         let mut clusters = builder.clusters(&digests);
         self.recurring = self.recurring_secrets(secret_values, &clusters);
         self.mask_recurring(&mut clusters, &mut sources);
+        for cluster in &clusters {
+            self.number_masks(cluster);
+        }
         let diagnose = self.diagnoser(&sources);
         let has_roots = clusters.iter().any(|cluster| cluster.provenance.is_kustomization);
         if has_roots && unrendered.is_empty() {

@@ -17,6 +17,12 @@ pub(crate) fn mention<'a>(message: &'a str, resource: &str) -> Option<Mention<'a
     })
 }
 
+/// The resource and the name of the first object that a message says does not exist.
+pub(crate) fn missing(message: &str) -> Option<(&str, &str)> {
+    let (before, name) = message.split_once("\" not found")?.0.rsplit_once(" \"")?;
+    Some((before.rsplit([' ', '[']).next()?, name))
+}
+
 #[cfg(test)]
 mod tests {
     use super::{Mention, mention};

@@ -19,7 +19,7 @@ pub(crate) enum Said {
     AttachedElsewhere,
     /// The node lacks the CSI driver of a volume.
     DriverMissing,
-    /// The kubelet timed out waiting for the volumes of a pod.
+    /// The kubelet timed out waiting for the volumes of a pod, or for their driver.
     MountTimedOut,
     BgpDown,
     /// An autoscaler has no resource request to compute a utilization from.
@@ -53,7 +53,7 @@ impl Said {
             Self::NoClass => &["claim-no-class"],
             Self::AttachedElsewhere => &["attach-still-in-use", "attach-held-by-old-node"],
             Self::DriverMissing => &["mount-driver-not-registered"],
-            Self::MountTimedOut => &["mount-timed-out"],
+            Self::MountTimedOut => &["mount-timed-out", "mount-storage-silent"],
             Self::BgpDown => &["calico-no-bgp"],
             Self::RequestMissing => &["hpa-request-missing"],
             Self::ProbeUnanswered => &["probe-refused", "probe-timeout"],

@@ -3,7 +3,8 @@
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, asked_by, follow_up, steps_of};
+use crate::diagnose::follow_up::{Answer, Outcome, Round, acknowledged, answered_by_hand, asked_by, follow_up, steps_of};
+use crate::diagnose::read_back::is_read;
 use crate::phrase;
 use crate::report::outputs::Outputs;
 use crate::report::{ANSWER, Report, SourceReport};
@@ -26,6 +27,9 @@ impl Conversation {
                 let first_new = u32::try_from(self.texts.len()).unwrap_or(u32::MAX);
                 let mut answers = follow_up(previous, &report.cluster, &report.diagnosis, first_new);
                 answers.extend(typed_answer(previous, &report.sources, self.texts.len(), &self.rounds));
+                if answers.is_empty() {
+                    answers.extend(checked_output(previous, report, self.texts.len()));
+                }
                 self.rounds.push(Round { source: first_new, answers });
             }
             Some(_) if texts == self.texts => {}
@@ -55,6 +59,20 @@ pub fn as_output_of(command: &str, text: &str) -> String {
         return text.to_owned();
     }
     format!("$ {command}\n{text}")
+}
+
+/// The answer to a suggested command whose output is among the sources from `first_new` on, and was understood.
+fn checked_output(previous: &Diagnosis, report: &Report, first_new: usize) -> Option<Answer> {
+    let new = report.sources.get(first_new..)?;
+    let source = SourceId(u32::try_from(first_new).ok()?);
+    let has_unread_lines = new.iter().flat_map(|text| &text.blocks).any(|block| block.format == "unknown" || !block.issues.is_empty());
+    if has_unread_lines || report.diagnosis.unexplained.iter().any(|error| error.evidence.span.source >= source) {
+        return None;
+    }
+    let (line, last) = new.first()?.blocks.first()?.lines;
+    let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("the checked output", "已检查的输出") };
+    let outputs = Outputs::new(new);
+    acknowledged(previous, &report.diagnosis, &|command| is_read(command) && outputs.was_run(command), line)
 }
 
 /// The user's typed answer, if one of the sources from `first_new` on contains one.

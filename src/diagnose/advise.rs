@@ -3,20 +3,29 @@
 pub(crate) mod causes;
 mod chain;
 pub(crate) mod change;
+mod comparison;
+mod edits;
 mod entry;
+mod failing_path;
 mod fix_commands;
 mod kubeadm;
+mod lookup;
 mod mentioned;
 mod other_products;
 mod owner;
 mod rollback;
 mod safety;
+mod settled;
 mod steps;
+
+use std::cell::LazyCell;
 
 pub(super) use self::steps::ask_speaker;
 use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::catalogue::schema::Speaker;
+use crate::diagnose::advise::failing_path::FailingPath;
+use crate::diagnose::advise::lookup::Lookup;
 use crate::diagnose::command::Call;
 use crate::diagnose::judge::Judgement;
 use crate::diagnose::link::Causes;
@@ -25,6 +34,8 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::speaker::container_of;
 use crate::diagnose::texts::advise as texts;
+use crate::model::comparison::Comparer;
+use crate::model::query::pods::pod_status;
 
 /// Maximum length of a probe's response in a title.
 const MAX_ANSWER_CHARS: usize = 120;
@@ -41,17 +52,24 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
             first.title = title_of_group(&first.title, group);
         }
     }
-    defer_to_causes(candidates, causes);
+    let (lookup, comparer) = (Lookup::new(input), LazyCell::new(|| Comparer::new(input.cluster, &input.rollouts)));
     for (_, root) in
         candidates.iter_mut().enumerate().filter(|(at, it)| (it.is_alarm() || it.fix_commands.is_some()) && !causes.of.contains_key(at))
     {
+        lookup.settle(root);
+        if root.subject.kind == Kind::Pod && root.is_alarm() {
+            comparison::add(input, &comparer, root);
+        }
         if root.subject.kind == Kind::Pod && root.evidence.iter().any(|line| input.provenance.guessed.contains(&line.span)) {
             root.why = root.why.then(&say!(pod_inferred));
         }
-        change::add(input, root);
+        let path = FailingPath::of(input, root);
+        change::add(input, root, &path);
+        edits::add(input, root, &path);
         chain::add(input, root);
-        fix_commands::add(input, root);
+        fix_commands::add(input, root, &path);
     }
+    defer_to_causes(candidates, causes);
 }
 
 /// The part that does not depend on other candidates.
@@ -66,6 +84,8 @@ pub(super) fn complete(input: &Input<'_>, candidate: &mut Candidate) {
     }
     causes::fit(input, candidate);
     name_container(input, candidate);
+    edits::name_who_stopped(input, candidate);
+    candidate.next.retain(|step| can_run(input, &step.command));
     ask_for_whole_line(input, candidate);
     kubeadm::guard(input, candidate);
     safety::settle(input, candidate);
@@ -86,6 +106,15 @@ fn name_container(input: &Input<'_>, candidate: &mut Candidate) {
     for step in &mut candidate.next {
         step.command.choose_container(&pod.name, container);
     }
+}
+
+/// Whether the pod that a command enters is running, as far as the text shows.
+fn can_run(cluster: &Cluster, command: &Command) -> bool {
+    if !matches!(command.first().and_then(Call::verb), Some("exec" | "cp" | "port-forward" | "attach")) {
+        return true;
+    }
+    let pod = command.words().take_while(|word| *word != "--").skip(2).find_map(|word| cluster.pod_named(command.namespace(), word));
+    pod.is_none_or(|pod| matches!(pod_status(pod), "" | "Running" | "NotReady") || pod_status(pod).starts_with("Terminating"))
 }
 
 /// The pager of `journalctl` and `systemctl` cuts long lines and marks them with `>`. The reason of an error is at its end.

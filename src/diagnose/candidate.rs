@@ -48,6 +48,8 @@ pub(crate) struct Candidate {
     pub messages: Vec<usize>,
     /// The call that fails, if it is about one.
     pub call: Option<FailingCall>,
+    /// Whether another part of the text has settled why it happens.
+    pub is_settled: bool,
 }
 
 /// Commands that fix a fault, in order, and the object that they change.

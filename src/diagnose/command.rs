@@ -126,6 +126,11 @@ impl Command {
         self.calls.first()
     }
 
+    /// The value of `-n` in its first call.
+    pub(crate) fn namespace(&self) -> Option<&str> {
+        self.first()?.value_of("-n").or_else(|| self.first()?.value_of("--namespace"))
+    }
+
     /// Whether it calls a program anywhere.
     pub(crate) fn runs(&self, program: Program) -> bool {
         self.calls.iter().any(|call| call.program() == program)

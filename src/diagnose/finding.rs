@@ -101,6 +101,14 @@ impl<Note> Proof<Note> {
         }
     }
 
+    /// Adds a line directly after the first, unless the proof has it.
+    pub(crate) fn add_second(&mut self, span: Span, note: Note) {
+        let count = self.rest.len();
+        self.add(span, note);
+        let added = self.rest.len() - count;
+        self.rest.rotate_right(added);
+    }
+
     /// Moves a line that the proof already has to the front.
     #[must_use]
     pub fn led_by(mut self, span: Span) -> Self {

@@ -40,6 +40,10 @@ pub enum Outcome {
     Seen,
     /// The user found nothing wrong in that output.
     Unseen,
+    /// The output changes the fix, or rules out some of the possible causes.
+    Narrowed,
+    /// A suggested command has printed nothing that changes the answer.
+    Checked,
 }
 
 /// An earlier finding and its outcome, with the evidence for both.
@@ -93,6 +97,18 @@ pub fn answered_by_hand(
     Some(Answer { outcome, was, now, before: line.clone(), after: line })
 }
 
+/// What the output of a suggested command has done to its incident, if it neither proves nor contradicts a finding.
+pub(crate) fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, line: Evidence) -> Option<Answer> {
+    let (incident, _) = asked_by(before, is_suggested)?;
+    let was = before.findings.get(incident.root)?;
+    let same = |other: &&Incident| after.findings.get(other.root).is_some_and(|now| now.rule == was.rule && now.subject == was.subject);
+    let remaining = after.incidents.iter().find(same)?;
+    let fix = &after.findings.get(remaining.root)?.fix;
+    let is_narrowed = *fix != was.fix || remaining.alternatives.len() < incident.alternatives.len();
+    let (outcome, now) = if is_narrowed { (Outcome::Narrowed, Some(fix.clone())) } else { (Outcome::Checked, None) };
+    Some(Answer { outcome, was: was.title.clone(), now, before: line.clone(), after: line })
+}
+
 /// The first incident that suggests a command, with that step.
 pub(crate) fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str) -> bool) -> Option<(&'a Incident, &'a Step)> {
     diagnosis
@@ -137,7 +153,11 @@ fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_
         let is_new_kind = |line: &Evidence| new(&line.span) && was.evidence.iter().all(|old| old.note != line.note);
         let is_more_exact = now.title != was.title && (now.fix != was.fix || now.evidence.iter().any(is_new_kind));
         let has_same_objects = now.subject == was.subject && now.also == was.also;
-        return (has_same_objects && is_more_exact).then(|| make_answer(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
+        if has_same_objects && is_more_exact {
+            return make_answer(Outcome::Explained, Some(now.title.clone()), fresh(now)?);
+        }
+        let reason = now.evidence.iter().find(|line| is_new_kind(line)).filter(|_| has_same_objects && now.why != was.why)?;
+        return make_answer(Outcome::Confirmed, None, reason.clone());
     }
     let health: Vec<Health> = was.objects().map(|id| health_now(cluster, id)).collect();
     let alarms = |id: &ObjectRef| after.about(id).filter(|(_, it)| it.severity >= Severity::Warning);

@@ -1,6 +1,7 @@
 //! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
 
 mod answers;
+mod checks;
 mod declared;
 mod dependants;
 mod faults;
@@ -146,9 +147,15 @@ fn edges(faults: &Faults<'_>, candidates: &[Candidate]) -> Vec<Edge> {
         let pair = candidates.get(edge.cause).zip(candidates.get(edge.effect));
         pair.is_some_and(|(cause, effect)| cause.reading.is_some() && cause.depth > effect.depth.max(Depth::Failure))
     };
-    for general in
-        [dependants::edges, resources::edges, owners::edges, resources::guessed_edges, same_object::edges, same_object::edges_of_lines]
-    {
+    for general in [
+        checks::edges,
+        dependants::edges,
+        resources::edges,
+        owners::edges,
+        resources::guessed_edges,
+        same_object::edges,
+        same_object::edges_of_lines,
+    ] {
         let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
         edges.extend(general(faults).into_iter().filter(|edge| !known.contains(&(edge.effect, edge.cause)) || can_reverse(edge)));
     }

@@ -52,6 +52,8 @@ pub(crate) struct Rank {
     pub effects: usize,
     pub is_specific: bool,
     pub depth: Depth,
+    /// Of two bare states, the one with a message says more.
+    pub quotes_error: bool,
     pub pods_down: usize,
     pub confidence: Confidence,
 }
@@ -143,7 +145,8 @@ fn is_ownerless_log(cluster: &Cluster, root: &Candidate) -> bool {
         .evidence
         .iter()
         .all(|line| !cluster.provenance.is_collected(line.span) && of_kubectl().all(|answer| !answer.span.has_line(line.span)));
-    (root.subject.kind == Kind::Cluster || root.subject.is_stand_in()) && !root.messages.is_empty() && is_chosen
+    let is_variable = root.subject.name.starts_with('$');
+    (root.subject.kind == Kind::Cluster || root.subject.is_stand_in() || is_variable) && !root.messages.is_empty() && is_chosen
 }
 
 fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
@@ -192,6 +195,7 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, ca
         effects: cascade.effects.len(),
         is_specific: !root.is_vague() && root.confidence > Confidence::Possible,
         depth: root.depth,
+        quotes_error: root.depth == Depth::State && !root.messages.is_empty(),
         pods_down: down.len(),
         confidence: root.confidence,
     })

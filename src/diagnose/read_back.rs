@@ -5,6 +5,7 @@ use crate::diagnose::command::{Call, Command};
 /// Prefixes of the commands whose output is always understood. `tests/diagnosis/answers` has sample outputs for each.
 const READ: &[&str] = &[
     "crictl logs ",
+    "crictl ps ",
     "df -",
     "journalctl ",
     "kubectl cluster-info",
@@ -12,6 +13,7 @@ const READ: &[&str] = &[
     "kubectl events",
     "kubectl get ",
     "kubectl logs ",
+    "kubectl top ",
     "kubectl version",
     "ls -l /etc/kubernetes/manifests",
     "oc describe ",
@@ -21,16 +23,7 @@ const READ: &[&str] = &[
 ];
 
 /// Words that make these commands print something else: single values, or a selection that only a person can assess.
-const UNREAD: &[&str] = &[
-    "jsonpath",
-    "custom-columns",
-    "--raw",
-    "--list-boots",
-    "--show-managed-fields",
-    "configmap",
-    "--show-labels",
-    "webhookconfigurations",
-];
+const UNREAD: &[&str] = &["jsonpath", "custom-columns", "--raw", "--list-boots", "--show-labels", "webhookconfigurations"];
 
 /// Whether Porthole can evaluate every output that the command may print.
 pub fn is_read(command: &str) -> bool {

@@ -152,13 +152,13 @@ impl<'a> Writer<'a> {
             "objects" if line.len() > LONG_LINE_LEN && begins_json() || self.text.spread.is_open() => {
                 let Text { spread, needless, objects, written, lines, .. } = &mut self.text;
                 spread.push(line, &mut |line| {
-                    if needless.keeps(line) {
+                    if needless.keeps(line, false) {
                         objects.push(&short(line), false, &mut |line| push(written, lines, line));
                     }
                 });
             }
             "objects" | "describe" => {
-                if self.text.needless.keeps(line) || cited {
+                if self.text.needless.keeps(line, cited) || cited {
                     let plain = self.plain.names(source, number);
                     let Text { objects, written, lines, .. } = &mut self.text;
                     objects.push(&short(line), plain, &mut |line| push(written, lines, line));

@@ -7,7 +7,7 @@ use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::reduce::outline::Outline;
 use crate::link::{opened, same};
-use crate::model::rollout::Rollouts;
+use crate::model::comparison::stated_differences;
 use crate::report::Report;
 
 /// New lines by their index in an outline.
@@ -28,8 +28,8 @@ pub(super) fn with_details_withheld(payload: Payload, report: Report) -> (Payloa
 fn changed_text(payload: &Payload, report: &Report) -> Replacements {
     let mut all = Replacements::new();
     let outline = LazyCell::new(|| Outline::new(payload, report));
-    let rollouts = report.clusters().into_iter().flat_map(|(cluster, _)| Rollouts::new(cluster).recent);
-    for difference in rollouts.flat_map(|rollout| rollout.differences).filter(|difference| difference.is_free_text) {
+    let differences = report.clusters().into_iter().flat_map(|(cluster, _)| stated_differences(cluster));
+    for difference in differences.filter(|difference| difference.is_free_text) {
         for (values, placeholder) in [(difference.before, "old value withheld"), (difference.after, "new value withheld")] {
             for at in values.iter().filter_map(|seen| outline.line_of(seen.span)) {
                 all.extend((at..).zip(with_value(outline.lines.get(at..).unwrap_or_default(), placeholder)));

@@ -22,6 +22,7 @@ mod footprint;
 mod hide;
 mod logs;
 mod loose_conditions;
+mod managed_fields;
 mod namespace;
 mod node_described;
 mod node_object;

@@ -25,6 +25,7 @@ use std::collections::BTreeMap;
 pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
 pub(crate) use self::logged::{Listener, LoggedAddress};
+pub(crate) use self::names::LooseEnds;
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::routes::RouteNames;
 pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
@@ -103,6 +104,11 @@ impl Graph {
     /// Every object, except pods that only a table shows or that a sibling represents.
     pub(crate) fn specs(&self) -> &[Spec] {
         &self.specs
+    }
+
+    /// For masking values. Kinds, names and namespaces must stay.
+    pub(super) fn specs_mut(&mut self) -> impl Iterator<Item = &mut Spec> {
+        self.specs.iter_mut()
     }
 
     /// The objects of a kind such as `Service` or `HTTPRoute`.

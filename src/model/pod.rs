@@ -142,13 +142,24 @@ pub(crate) const ENDED: &str = "phaseIsFinal";
 pub(crate) const GATES_MET: &str = "readinessGatesMet";
 
 impl Container {
+    pub(crate) fn has_run(&self) -> bool {
+        self.exit_code.is_some() || self.state.as_ref().is_some_and(|state| state.value != "Waiting")
+    }
+
     /// How many seconds its previous run lasted.
     pub(crate) fn last_run_secs(&self) -> Option<i64> {
         Some(self.last_finished.as_ref()?.value.0 - Stamp::parse(&self.fields.get(LAST_STARTED)?.value)?.0)
     }
 }
 
+/// The owner of a pod, and the hash with which a StatefulSet or DaemonSet labels its revision. Such pods declare the same.
+pub(crate) type PodRevision = (ObjectRef, Option<String>);
+
 impl Pod {
+    pub(crate) fn revision(&self) -> Option<PodRevision> {
+        Some((self.owner.as_ref()?.value.clone(), self.labels.get("controller-revision-hash").cloned()))
+    }
+
     /// Whether all containers are ready; `None` if unknown.
     pub fn is_ready(&self) -> Option<bool> {
         let ready = self.ready.as_ref()?;

@@ -7,6 +7,7 @@ use crate::base::time::{Clock, Stamp};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::remarks::{Remarks, RequestCount};
+use crate::model::spec::Spec;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 
@@ -22,6 +23,9 @@ pub struct Provenance {
     /// The newest time in each output, sorted by place.
     pub(crate) times: Vec<Seen<Stamp>>,
     pub(crate) stalls: Vec<Stall>,
+    pub(crate) directories: Vec<Directory>,
+    /// The revisions that `rollout history` has printed, with their numbers, sorted by workload and number.
+    pub(crate) revisions: Vec<(i64, Spec)>,
     pub(crate) cautions: Cautions,
     pub(crate) past_faults: Vec<PastFault>,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
@@ -55,6 +59,16 @@ pub(crate) struct Stall {
     pub finished: Vec<Span>,
     /// The last starts.
     pub unfinished: Vec<Span>,
+}
+
+/// What `ls` has printed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Directory {
+    /// `None` on a host.
+    pub pod: Option<ObjectRef>,
+    /// Absolute, without a slash at the end.
+    pub path: String,
+    pub files: Vec<Seen<String>>,
 }
 
 /// A bad state that a newer output no longer shows.

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
+use crate::model::spec::{Content, Node};
 
 /// Gives the new text of a message or a value on a line; borrowed if it stays.
 type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
@@ -32,6 +33,13 @@ impl Cluster {
             texts.extend(series.values.iter_mut().flatten().map(|(_, value)| (series.first, value)));
         }
         let fields = self.others.values_mut().flat_map(|object| object.fields.values_mut().map(located));
+        for spec in self.graph.specs_mut().chain(self.provenance.revisions.iter_mut().map(|(_, spec)| spec)) {
+            let has_pods = spec.pod_spec().is_some();
+            spec.stored_template.iter_mut().chain(Some(&mut spec.root).filter(|_| has_pods)).for_each(|node| add_texts(node, &mut texts));
+        }
+        if let Some((intended, _)) = self.provenance.intended.as_deref_mut() {
+            intended.rewrite(rewrite);
+        }
         for (line, text) in texts.into_iter().chain(fields).chain(self.pods.values_mut().flat_map(texts_of_pod)) {
             if let Cow::Owned(new) = rewrite(line, text) {
                 *text = new;
@@ -43,6 +51,14 @@ impl Cluster {
                 *route = rewrite(traffic.first_line, &format!("GET {route}")).trim_start_matches("GET ").to_owned();
             }
         }
+    }
+}
+
+fn add_texts<'a>(node: &'a mut Node, texts: &mut Vec<(Span, &'a mut String)>) {
+    match &mut node.content {
+        Content::Null => {}
+        Content::Text(text) | Content::Plain(text) => texts.push((node.span, text)),
+        Content::Map(children) | Content::List(children) => children.iter_mut().for_each(|child| add_texts(child, texts)),
     }
 }
 

@@ -1,5 +1,6 @@
 //! The revisions of workloads, and what the newest one has changed.
 
+mod settings;
 pub(crate) mod template;
 
 use std::collections::BTreeMap;
@@ -9,10 +10,13 @@ use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
-use crate::model::rollout::template::{Difference, differences};
+use crate::model::pod::{Container, Pod};
+use crate::model::rollout::template::{Difference, Template, differences};
 
 /// A revision that has been in place for longer has probably worked, and the one before it may be long obsolete.
 pub(crate) const MAX_AGE_SECS: i64 = 86_400;
+/// A younger revision that was restarted may never have worked.
+const UNPROVED_SECS: i64 = 3_600;
 /// How long the first new pod may take to serve.
 const START_SECS: i64 = 120;
 
@@ -25,10 +29,14 @@ pub(crate) struct Rollout<'a> {
     pub revision: i64,
     pub began: Stamp,
     pub age_secs: i64,
-    /// Never empty.
+    /// The revision that it is compared with, if that is not the one before it.
+    pub earlier: Option<i64>,
+    /// Empty if the text shows none.
     pub differences: Vec<Difference<'a>>,
-    /// Whether the previous revision has ready pods, and this one has none.
+    /// Whether the compared revision has ready pods, and this one has none.
     pub only_previous_works: bool,
+    /// Whether it has pods, and none of them has ever run.
+    pub has_never_run: bool,
 }
 
 pub(crate) struct Rollouts<'a> {
@@ -67,25 +75,67 @@ impl<'a> Rollouts<'a> {
 }
 
 impl<'a> Rollout<'a> {
-    fn new(cluster: &Cluster, workload: &ObjectRef, history: &[Revision<'a>]) -> Option<Self> {
-        let [(_, old), (revision, new)] = *history.last_chunk()?;
-        let created = |object: &Other| Stamp::parse(object.text_at("metadata.creationTimestamp"));
+    fn new(cluster: &'a Cluster, workload: &ObjectRef, history: &[Revision<'a>]) -> Option<Self> {
+        let (&(revision, new), earlier) = history.split_last()?;
+        let &(previous, last) = earlier.last()?;
         // A rollback reuses an older revision, whose age is not that of the change.
-        let began = created(new).filter(|began| Some(*began) >= created(old))?;
+        let began = created(new).filter(|began| Some(*began) >= created(last))?;
         let age_secs = cluster.age_of(new).filter(|age| *age <= MAX_AGE_SECS)?;
-        let ready = |set: &Other| set.replicas().map(|count| count.ready);
-        let only_previous_works = ready(old) > Some(0) && ready(new) == Some(0);
-        let differences = Some(differences(old, new)).filter(|found| !found.is_empty())?;
-        Some(Self { workload: workload.clone(), revision, began, age_secs, differences, only_previous_works })
+        let (number, old) = last_working(cluster, earlier, new)?;
+        let mut pods = cluster.pods_starting(new.id.namespace.as_deref(), &new.id.name).peekable();
+        let is_waiting = |pod: &Pod| !pod.containers.is_empty() && !pod.containers.iter().any(Container::has_run);
+        Some(Self {
+            workload: workload.clone(),
+            revision,
+            began,
+            age_secs,
+            earlier: Some(number).filter(|number| *number != previous),
+            differences: differences(template_of(cluster, old)?, template_of(cluster, new)?),
+            only_previous_works: ready_pods(old) > Some(0) && ready_pods(new) == Some(0),
+            has_never_run: pods.peek().is_some() && pods.all(is_waiting),
+        })
     }
 
     /// Whether the first new pods started at about this time.
     pub(crate) fn just_precedes(&self, time: Stamp) -> bool {
-        (0..=START_SECS).contains(&(time.0 - self.began.0))
+        just_precedes(self.began, time)
     }
+}
+
+/// Whether a change can have taken effect at about this time.
+pub(crate) fn just_precedes(change: Stamp, time: Stamp) -> bool {
+    (0..=START_SECS).contains(&(time.0 - change.0))
+}
+
+pub(crate) fn template_of<'a>(cluster: &'a Cluster, revision: &Other) -> Option<Template<'a>> {
+    Template::of(cluster.graph.spec(&revision.id)?)
+}
+
+pub(super) fn ready_pods(revision: &Other) -> Option<u64> {
+    revision.replicas().map(|count| count.ready)
+}
+
+pub(super) fn created(object: &Other) -> Option<Stamp> {
+    Stamp::parse(object.text_at("metadata.creationTimestamp"))
+}
+
+/// The newest earlier revision with ready pods. Else the last one, skipping recent ones that differ from `new` only by a restart.
+fn last_working<'a>(cluster: &Cluster, earlier: &[Revision<'a>], new: &Other) -> Option<Revision<'a>> {
+    if let Some(serving) = earlier.iter().rfind(|(_, revision)| ready_pods(revision) > Some(0)) {
+        return Some(*serving);
+    }
+    let was_restarted = |revision: &Other| {
+        let templates = template_of(cluster, revision).zip(template_of(cluster, new));
+        cluster.age_of(revision).is_some_and(|age| age <= UNPROVED_SECS)
+            && templates.is_some_and(|(old, new)| differences(old, new).iter().all(Difference::is_restart))
+    };
+    earlier.iter().rfind(|(_, revision)| !was_restarted(revision)).or(earlier.last()).copied()
 }
 
 /// The revision that a Deployment has, or that an object stores.
 pub(crate) fn revision_of(object: &Other) -> Option<i64> {
-    object.at("metadata.annotations.deployment.kubernetes.io/revision").or_else(|| object.at("revision"))?.value.parse().ok()
+    let stored = object.at("metadata.annotations.deployment.kubernetes.io/revision").or_else(|| object.at("revision"));
+    let described =
+        || object.field(&["Annotations"])?.value.lines().find_map(|line| line.strip_prefix("deployment.kubernetes.io/revision: "));
+    stored.map(|seen| seen.value.as_str()).or_else(described)?.trim().parse().ok()
 }

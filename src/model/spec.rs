@@ -11,6 +11,7 @@ pub(crate) use self::pod::ContainerPort;
 pub(crate) use self::selector::Selector;
 pub(crate) use self::service::ServicePort;
 use crate::base::span::Span;
+use crate::base::strings::{MASK, hash_of};
 use crate::model::object_ref::ObjectRef;
 pub(crate) use crate::redact::NOT_BASE64;
 
@@ -29,6 +30,28 @@ pub(crate) struct Spec {
     pub is_cut: bool,
     /// The variables that refer to others, resolved. The key is the name.
     pub expanded: Vec<Node>,
+    /// The pod template of a revision. It is not in `root`, because it repeats that of the workload.
+    pub stored_template: Option<Node>,
+    /// The values in its pod template that were masked, sorted by place.
+    pub masked: Vec<(Span, Fingerprint)>,
+}
+
+/// Tells masked values apart. It must never be printed or stored, because a short value can be guessed from its hash.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Fingerprint(u64);
+
+impl Fingerprint {
+    /// `None` if the text was pasted with a mask that has no number, so that its value is unknown.
+    pub(crate) fn of(text: &str) -> Option<Self> {
+        let is_known = text.split(MASK).skip(1).all(|rest| rest.starts_with(|c: char| c.is_ascii_digit()));
+        is_known.then(|| Self(hash_of([text].into_iter())))
+    }
+}
+
+impl std::fmt::Debug for Fingerprint {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(MASK)
+    }
 }
 
 /// How an object was pasted, the least informative first.
@@ -62,6 +85,14 @@ pub(crate) struct ManifestNotes {
 }
 
 impl Spec {
+    pub(crate) fn new(id: ObjectRef, form: Form, root: Node, span: Span) -> Self {
+        Self { id, form, root, span, is_partial: false, is_cut: false, expanded: Vec::new(), stored_template: None, masked: Vec::new() }
+    }
+
+    pub(crate) fn fingerprint(&self, value: &Node) -> Option<Fingerprint> {
+        Some(self.masked.get(self.masked.binary_search_by_key(&value.span, |(span, _)| *span).ok()?)?.1)
+    }
+
     /// `Deployment`, `HTTPRoute`.
     pub(crate) fn kind(&self) -> &str {
         self.id.kind.name()

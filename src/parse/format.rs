@@ -60,7 +60,8 @@ impl Typed {
 impl Context {
     /// The resource, from the user's correction or the command.
     pub fn resource(&self) -> Option<&str> {
-        self.told.as_ref().and_then(|it| it.resource.as_deref()).or_else(|| self.asked.resource())
+        let of_verb = (self.asked.verb == "events").then_some("events");
+        self.told.as_ref().and_then(|it| it.resource.as_deref()).or(of_verb).or_else(|| self.asked.resource())
     }
 
     /// The namespace, from the same places.

@@ -36,6 +36,7 @@ formats! {
     pub health,
     pub(crate) custom_columns,
     pub can_i,
+    pub(crate) revision,
     pub rollout,
     pub names,
     pub table,

@@ -3,7 +3,7 @@
 
 use crate::base::tree::{Place, Value};
 
-use crate::base::span::Span;
+use crate::base::span::{Seen, Span};
 pub use crate::catalogue::level::Level;
 use crate::parse::outline::Field;
 
@@ -51,6 +51,10 @@ pub enum Record<'a> {
     ContextSwitch(Span),
     /// The part is a section of a generated report, such as `minikube logs`.
     ReportSection,
+    /// The pod template of a workload's revision with this number.
+    Revision(&'a Described, i64),
+    /// `ls` has printed these names for a directory, in a pod if one is named.
+    Directory(LogOf<'a>, &'a str, &'a [Seen<String>]),
 }
 
 /// A list as a whole.

@@ -122,6 +122,8 @@ pub struct Found {
     /// Its line, 1-based.
     pub line: u32,
     pub kind: Secret,
+    /// Follows the mask unless it is 0, so that different values of one field stay different.
+    pub(crate) number: u16,
 }
 
 /// Collects the secrets of a line and converts their offsets to those of the whole text.
@@ -139,7 +141,7 @@ impl Finds<'_> {
     pub fn push(&mut self, from: usize, to: usize, kind: Secret) {
         let short = |at: usize| u32::try_from(self.base + at).unwrap_or(u32::MAX);
         if from < to {
-            self.all.push(Found { from: short(from), to: short(to), line: self.line, kind });
+            self.all.push(Found { from: short(from), to: short(to), line: self.line, kind, number: 0 });
         }
     }
 

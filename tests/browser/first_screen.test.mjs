@@ -238,7 +238,7 @@ test('each further output adds a line to the trail, and a command that was run i
 
   const trail = page.locator('.trail-line');
   await paste(page, `$ ${first}\nstarting\n`);
-  await trail.getByText('no new findings').waitFor();
+  await trail.getByText('changes the advice').waitFor();
   assert.notEqual(await next.innerText(), first);
 
   await paste(page, running);

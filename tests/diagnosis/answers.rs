@@ -1,5 +1,6 @@
 //! The output of suggested commands. In `answers/*.txt`, a case with a title is a first paste. Each `### answer` below it is the
-//! output of a command that Porthole then suggests, and expects an `Outcome` for the earlier finding, or `Nothing`.
+//! output of a command that Porthole then suggests, and expects an `Outcome` for the earlier finding, or `Nothing`. A command that an
+//! incident asks for always has one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -100,7 +101,9 @@ fn commonly_suggested_commands_have_sample_output() {
 fn every_answer_is_parsed_and_has_the_expected_outcome() {
     let mut wrong = String::new();
     for it in exchanges() {
-        let offered = commands(&diagnosis(it.first.clone()));
+        let before = diagnosis(it.first.clone());
+        let offered = commands(&before);
+        let asked: BTreeSet<&str> = before.incidents.iter().flat_map(|it| &it.settle).map(|it| it.command.as_str()).collect();
         for (wanted, text) in &it.answers {
             let typed = text.lines().next().and_then(|it| it.strip_prefix("$ ")).unwrap();
             // Repeating the first command is allowed too: it shows whether the fault is over.
@@ -117,7 +120,9 @@ fn every_answer_is_parsed_and_has_the_expected_outcome() {
             }
             let outcomes: Vec<_> = result.rounds.last().unwrap().answers.iter().collect();
             let first = outcomes.first().map_or("Nothing".to_owned(), |it| format!("{:?}", it.outcome));
-            if first != *wanted {
+            if first == "Nothing" && asked.contains(typed) {
+                writeln!(wrong, "{}, {typed}: an incident asks for this output, and does not use it", it.title).unwrap();
+            } else if first != *wanted {
                 let details: Vec<_> = outcomes.iter().map(|it| (it.outcome, &it.was.en, it.now.as_ref().map(|it| &it.en))).collect();
                 writeln!(wrong, "{}, {typed}\n  wants {wanted}, is {first}: {details:#?}", it.title).unwrap();
             }

@@ -98,9 +98,9 @@ fn a_missing_secret_mentions_objects_of_the_same_name() {
         diagnosis(&text).findings.iter().find(|it| it.rule == "config-error").unwrap().why.en.clone()
     };
     let row = |namespace: &str, name: &str| format!("{namespace:<12}{name:<22}1      9d\n");
-    assert!(why(&row("shop", "configmap/tea-login")).ends_with("A ConfigMap with that name exists in namespace shop."));
-    assert!(why(&row("test", "secret/tea-login")).ends_with("A Secret with that name exists in namespace test."));
-    assert!(!why(&row("test", "configmap/tea-login")).contains("with that name"));
+    assert!(why(&row("shop", "configmap/tea-login")).starts_with("tea-login is a ConfigMap, but the pod refers to a Secret."));
+    assert!(why(&row("test", "secret/tea-login")).contains("is in namespace test, but was looked up in shop."));
+    assert!(!why(&row("test", "configmap/tea-login")).contains("is a ConfigMap"));
 }
 
 #[test]

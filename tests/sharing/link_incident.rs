@@ -10,6 +10,7 @@ use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 
 use super::link::{opened, read};
+use crate::support::fixture::Cases;
 
 const CHAT_LENGTH: usize = 4_000;
 
@@ -53,6 +54,24 @@ fn each_incident_reads_the_same_in_its_link() {
         }
     }
     assert!(excerpts >= INPUTS.len(), "{excerpts}");
+}
+
+#[test]
+fn a_link_keeps_what_was_looked_up_or_compared() {
+    let explanation =
+        |report: &Report| report.diagnosis.incidents.first().map(|first| report.diagnosis.findings[first.root].why.en.clone());
+    let mut wrong = Vec::new();
+    for path in ["tests/terminal/pastes/lookups.txt", "tests/terminal/pastes/comparisons.txt"] {
+        for case in Cases::read(path).cases {
+            let (session, report) = read(&vec![("paste".to_owned(), case.paste().as_bytes().to_vec())]);
+            let Some(sent) = explanation(&report) else { continue };
+            let (_, received) = opened(&Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default()));
+            if explanation(&received).as_ref() != Some(&sent) {
+                wrong.push(format!("{}\n  sent: {sent}\n  received: {:?}\n", case.name, explanation(&received)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.concat());
 }
 
 /// 600 nodes, of which one is lost, with a pod of kube-proxy and of an application on each. In another namespace, one workload crashes.

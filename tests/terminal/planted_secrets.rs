@@ -46,12 +46,16 @@ enum Site {
     LastWords,
     Argument,
     ChangedArgument,
+    /// The pod has it, and its template has another value.
+    AdmittedArgument,
+    /// A variable without a secret's name, which the rollout has changed.
+    ChangedVariable,
     /// In a log, and in a variable with a secret's name.
     Recurring,
 }
 
 /// Where a value goes, the text around it, and its pattern.
-const PLANTS: [(Site, &str, &str); 20] = [
+const PLANTS: [(Site, &str, &str); 23] = [
     (Site::Log, r#"198.51.100.2 - § [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 500 5 "-" "curl""#, WORD),
     (Site::Log, r#"§ - - [04/May/2026:09:05:00 +0000] "GET /pay HTTP/1.1" 502 5"#, r"198\.51\.100\.[1-9]{2}"),
     (Site::Log, r#"10.0.0.2 - - [04/May/2026:09:05:00 +0000] "GET /users/§?q=§ HTTP/1.1" 500 5 "https://a.example/u/§" "curl""#, WORD),
@@ -75,6 +79,9 @@ const PLANTS: [(Site, &str, &str); 20] = [
     (Site::ChangedArgument, "--bindpw=§", PASSWORD),
     (Site::ChangedArgument, "--community=§", WORD),
     (Site::ChangedArgument, "login § && serve", PASSWORD),
+    (Site::AdmittedArgument, "--community=§", WORD),
+    (Site::AdmittedArgument, "login § && serve", PASSWORD),
+    (Site::ChangedVariable, "§", WORD),
     (Site::Recurring, "/start.sh: line 4: §: command not found", WORD),
 ];
 
@@ -83,12 +90,14 @@ fn cluster(site: Site, around: &str, value: &str) -> String {
     let planted = around.replace('§', value);
     let spec = |is_new: bool| {
         let argument = match site {
-            Site::ChangedArgument if !is_new => around.replace('§', "earlier"),
-            Site::Argument | Site::ChangedArgument => planted.clone(),
+            Site::ChangedArgument | Site::AdmittedArgument if !is_new => around.replace('§', "earlier"),
+            Site::Argument | Site::ChangedArgument | Site::AdmittedArgument => planted.clone(),
             _ => "serve".to_owned(),
         };
         let password = if matches!(site, Site::Recurring) { value } else { "" };
-        json!({"containers": [{"name": "till", "image": "till:1", "args": [argument], "env": [{"name": "DB_PASSWORD", "value": password}]}]})
+        let tenant = if is_new && matches!(site, Site::ChangedVariable) { value } else { "earlier" };
+        let env = json!([{"name": "DB_PASSWORD", "value": password}, {"name": "TENANT", "value": tenant}]);
+        json!({"containers": [{"name": "till", "image": "till:1", "args": [argument], "env": env}]})
     };
     let object = |kind: &str, name: &str, revision: u8, (owner_kind, owner): (&str, &str)| {
         let metadata = json!({
@@ -96,7 +105,7 @@ fn cluster(site: Site, around: &str, value: &str) -> String {
             "annotations": {"deployment.kubernetes.io/revision": revision.to_string()},
             "ownerReferences": [{"kind": owner_kind, "name": owner, "controller": true}],
         });
-        json!({"apiVersion": "apps/v1", "kind": kind, "metadata": metadata, "spec": {"template": {"spec": spec(revision == 9)}}})
+        json!({"apiVersion": "apps/v1", "kind": kind, "metadata": metadata, "spec": {"template": {"spec": spec(revision == 9 && !matches!(site, Site::AdmittedArgument))}}})
     };
     let mut pod = object("Pod", "till-6d8f7b9c54-x2k9p", 9, ("ReplicaSet", "till-6d8f7b9c54"));
     let message = if matches!(site, Site::LastWords) { planted.as_str() } else { "stopped" };
@@ -156,7 +165,11 @@ fn no_shared_form_has_a_planted_value() {
     let leaks = parallel::map(plants.into_iter().enumerate(), |(number, (site, around, value))| {
         let text = cluster(site, around, &value);
         let everything = out(&fed(&["link", "--full", "--review", "-"], text.as_bytes()));
-        assert_eq!(everything.contains(&value), !matches!(site, Site::Recurring), "--full keeps whole lines: {around}");
+        assert_eq!(
+            everything.contains(&value),
+            !matches!(site, Site::Recurring | Site::ChangedVariable),
+            "--full keeps whole lines: {around}"
+        );
         let forms = shared_forms(&text, &format!("planted-{number}"));
         let wrong = forms.iter().filter(|(_, shared)| shared.is_empty() || shared.contains(&value));
         wrong

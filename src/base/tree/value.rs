@@ -1,5 +1,6 @@
 //! Read access to a parsed tree.
 
+use crate::base::tree::json::{self, Filter};
 use crate::base::tree::node::{Node, Slice, Tree};
 use crate::base::tree::place::Place;
 
@@ -100,6 +101,16 @@ impl<'t> Value<'t> {
         let text = self.slice(node.value);
         let place = Place { start: node.value.at as usize, end: node.value.end() as usize, line: node.line as usize };
         text.ends_with('}').then_some((text, place))
+    }
+
+    /// The value with its content. One that the JSON reader has skipped is parsed into `tree` now.
+    pub(crate) fn unskipped<'u>(self, tree: &'u mut Tree) -> Option<Value<'u>>
+    where
+        't: 'u,
+    {
+        let Some(node) = self.node().filter(|node| node.sort == Sort::Skipped) else { return Some(self) };
+        json::read(self.text, node.value.at as usize, node.line as usize, Filter::default(), tree).ok()?;
+        tree.root(self.text)
     }
 
     /// The source position, including the key if there is one.

@@ -174,6 +174,7 @@
     - 'getaddrinfo ENOTFOUND {host}'
     - 'could not translate host name "{host}" to address'
     - 'Could not resolve host: {host}'
+    - 'Couldn''t resolve host ''{host}'''
     - 'Could not resolve host "{host}"'
     - 'unable to resolve host address ''{host}'''
     - 'bad address ''{host}'''

@@ -29,7 +29,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     let caller = message.statement.object.as_ref().filter(|id| candidate.subject.kind == Kind::Service && candidate.also.contains(id));
     let subject = &caller.unwrap_or(&candidate.subject).clone();
     // The wrapper's own advice is better than a generic one if it was written for this cause.
-    let advisor = if chain.outer.entry.covers(chain.cause().entry) || chain.cause().entry.has_tag(Tag::Status) {
+    let advisor = if chain.outer.entry.covers(chain.cause().entry) || chain.cause().entry.has_tag(Tag::Status) || knows_more(chain) {
         &chain.outer
     } else {
         chain.cause()
@@ -92,10 +92,12 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     {
         candidate.why = candidate.why.then(&sentence);
     }
-    if let Some((sentence, span)) = mentioned::namesake(cluster, chain.cause(), subject) {
-        candidate.why = candidate.why.then(&sentence);
-        candidate.evidence.add(span, say!(note_has_name));
-    }
+}
+
+/// Whether the wrapper is about one component of the cluster, and the advice of the cause inside it was written for applications.
+fn knows_more(chain: &Chain) -> bool {
+    let cause = chain.cause().entry;
+    chain.outer.entry.is_about_cluster() && !chain.outer.entry.general && cause.is_generic() && !cause.is_true_for(Some(Speaker::Node))
 }
 
 /// If the name that a pod cannot resolve exists, the lookup is at fault and the name is not.

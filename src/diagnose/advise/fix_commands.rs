@@ -1,5 +1,6 @@
 //! Says how to make the change that a fix needs: through the owner of the object, or else with the exact command.
 
+use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::owner::Owner;
 use crate::diagnose::advise::rollback::rollback;
 use crate::diagnose::candidate::FixCommands;
@@ -8,7 +9,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_fix_commands as texts;
 
 /// `root` is the root cause of an incident. An effect needs no change of its own.
-pub(super) fn add(input: &Input<'_>, root: &mut Candidate) {
+pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_>) {
     let is_sure = root.confidence > Confidence::Possible;
     let change = if is_sure && root.fix_commands.is_none() { of_edits(input, root) } else { root.fix_commands.clone() };
     let mut advice = None;
@@ -20,7 +21,7 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate) {
         advice = owner.map(|owner| owner.how_to_change(&change.object)).or_else(|| how_to_run(input, &change));
     }
     if advice.is_none() && is_sure {
-        advice = how_to_roll_back(input, root);
+        advice = how_to_roll_back(input, root, path);
     }
     if let Some(advice) = advice {
         root.fix = root.fix.then(&advice);
@@ -32,8 +33,8 @@ fn owner<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Owner<'a>> {
     Owner::of(cluster, cluster.graph.spec(id).filter(|spec| spec.id.kind != Kind::Pod && spec.form != Form::Manifest)?)
 }
 
-fn how_to_roll_back(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
-    let (change, what_it_reverts) = rollback(input, root)?;
+fn how_to_roll_back(input: &Input<'_>, root: &Candidate, path: &FailingPath<'_>) -> Option<Wording> {
+    let (change, what_it_reverts) = rollback(input, root, path)?;
     let how = owner(input, &change.object).map(|owner| owner.how_to_roll_back(&change.object)).or_else(|| how_to_run(input, &change))?;
     Some(what_it_reverts.then(&how))
 }

@@ -1,7 +1,6 @@
-//! Objects in the text that a message refers to by address or name.
+//! Objects in the text that a message refers to by address.
 
 use crate::base::span::Span;
-use crate::catalogue::Meaning;
 use crate::catalogue::target::PORTS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_mentioned as texts;
@@ -27,19 +26,4 @@ pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Wording, Span)
     let service = cluster.others.get(cluster.graph.owner_of_ip(host).filter(|id| id.kind == Kind::Service)?)?;
     let sentence = say!(why_service, host, service = service.id.name);
     Some((sentence, *service.sightings.first()?))
-}
-
-/// An object with the name of a missing ConfigMap or Secret: of the other kind, or in another namespace.
-pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef) -> Option<(Wording, Span)> {
-    let kind = |slot: &str| Some(Kind::parse(slot)).filter(|it| matches!(it, Kind::ConfigMap | Kind::Secret));
-    let (kind, name) = meaning.slots.iter().find_map(|(slot, value)| Some((kind(slot)?, value)))?;
-    let namespace = subject.namespace.as_ref()?;
-    let own = |it: &&Other| it.id.namespace.as_ref() == Some(namespace);
-    let named = || [Kind::ConfigMap, Kind::Secret].into_iter().flat_map(|it| cluster.others_of(&it)).filter(|it| it.id.name == *name);
-    if named().any(|it| own(&it) && it.id.kind == kind) {
-        return None;
-    }
-    let other = named().find(own).or_else(|| named().find(|it| it.id.kind == kind))?;
-    let sentence = say!(why_name_exists, kind = other.id.kind.name(), namespace = other.id.namespace.as_deref()?);
-    Some((sentence, *other.sightings.first()?))
 }

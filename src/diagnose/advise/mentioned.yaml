@@ -2,9 +2,7 @@ en:
   why_port_typically: Port {port} is typically used by {server}.
   why_pod_node: '{host} is pod {pod} on node {node}.'
   why_service: '{host} is Service {service}.'
-  why_name_exists: A {kind} with that name exists in namespace {namespace}.
 zh:
   why_port_typically: 端口 {port} 通常属于 {server}。
   why_pod_node: '{host} 是节点 {node} 上的 Pod {pod}。'
   why_service: '{host} 是 Service {service}。'
-  why_name_exists: 命名空间 {namespace} 中有同名的 {kind}。

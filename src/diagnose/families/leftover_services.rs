@@ -84,14 +84,16 @@ fn is_exposed(service: &Spec) -> bool {
     service.root.text_at("spec.type").is_some_and(|kind| kind != "ClusterIP") || !service.root.select("spec.externalIPs.*").is_empty()
 }
 
-/// Whether the Service is over a day old, and its endpoints have not changed since.
+/// Whether the Service is over a day old, and neither it nor its endpoints have changed since.
 fn is_old(cluster: &Cluster, id: &ObjectRef) -> bool {
     let has_changed = |endpoints: &Other| {
         Stamp::parse(endpoints.text_at(LAST_CHANGE)).is_some_and(|time| cluster.since(endpoints, time).is_none_or(|ago| ago <= RECENT_SECS))
     };
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..id.clone() });
-    let age = cluster.others.get(id).and_then(|service| cluster.age_of(service));
-    age.is_some_and(|secs| secs > RECENT_SECS) && !endpoints.into_iter().chain(cluster.slices_of(id)).any(has_changed)
+    let Some(service) = cluster.others.get(id) else { return false };
+    let was_edited = service.last_edit().is_some_and(|(_, time)| cluster.since(service, time).is_none_or(|ago| ago <= RECENT_SECS));
+    let has_aged = cluster.age_of(service).is_some_and(|secs| secs > RECENT_SECS);
+    has_aged && !was_edited && !endpoints.into_iter().chain(cluster.slices_of(id)).any(has_changed)
 }
 
 /// Whether a selector matches a pod or a template, or was evidently meant for one.
@@ -110,12 +112,9 @@ impl<'a> Traces<'a> {
     fn new(input: &'a Input<'a>) -> Self {
         let mut traces = Self::default();
         for spec in input.graph.specs() {
-            let labels = spec.pod_labels().into_iter().flat_map(Node::children);
+            let of_revision = spec.stored_template.as_ref().and_then(|template| template.at("metadata.labels"));
+            let labels = spec.pod_labels().or(of_revision).into_iter().flat_map(Node::children);
             traces.labels.extend(labels.filter_map(|label| Some((spec.namespace(), label.key.as_str(), label.text()?))));
-        }
-        for revision in input.others_of(&Kind::ReplicaSet) {
-            let labels = revision.below("spec.template.metadata.labels");
-            traces.labels.extend(labels.map(|(key, label)| (revision.id.namespace.as_deref(), key, label.value.as_str())));
         }
         for pod in input.pods.values() {
             let namespace = pod.id.namespace.as_deref();

@@ -39,7 +39,8 @@ impl Candidate {
         let has_change = self.fix_commands.is_some() || !self.evidence.edits().is_empty();
         let is_symptom = self.depth < Depth::Cause || self.is_vague() || self.is_symptom();
         let is_certain_cause = self.confidence == Confidence::Certain && !is_symptom;
-        !self.fix.is_empty() && (is_certain_cause || has_change && self.confidence > Confidence::Possible)
+        !self.fix.is_empty()
+            && (is_certain_cause || (has_change || self.is_settled && self.next.is_empty()) && self.confidence > Confidence::Possible)
     }
 }
 

@@ -83,5 +83,5 @@ fn earlier_kill(cluster: &Cluster, pod: &Pod) -> Option<Span> {
         return None;
     }
     let last = cluster.changes.iter().rfind(|change| change.object == pod.id && change.field == "STATUS")?;
-    (last.from.value == "OOMKilled").then_some(last.from.span)
+    last.from.value.ends_with("OOMKilled").then_some(last.from.span)
 }

@@ -12,6 +12,7 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::identity::{is_same_host, node_of_host};
 use crate::model::traffic::{Answered, Flow};
+use crate::model::writes::writes;
 use crate::report::Report;
 
 /// Lines by source and number.
@@ -38,6 +39,10 @@ impl Kept {
                 cited.extend(finding.evidence.iter().map(|it| place(it.span)));
                 cited.extend(finding.edits().iter().map(|it| place(it.span)));
             }
+            let quoted: BTreeSet<_> = cited.iter().copied().collect();
+            let fields = cluster.others.values().map(|object| &object.fields).chain(cluster.nodes.values().map(|node| &node.fields));
+            let quoted_writes = fields.flat_map(writes).filter(|write| quoted.contains(&place(write.manager.span)));
+            cited.extend(quoted_writes.map(|write| place(write.list_line())));
             cited.extend(cluster.provenance.cautions.migrations.values().map(|line| place(*line)));
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
             let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));

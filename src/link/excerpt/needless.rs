@@ -39,8 +39,8 @@ pub struct Needless {
 }
 
 impl Needless {
-    /// Whether the next line is to be kept.
-    pub fn keeps(&mut self, line: &str) -> bool {
+    /// Whether the next line is to be kept. A key that is cited keeps what is below it.
+    pub fn keeps(&mut self, line: &str, is_cited: bool) -> bool {
         let text = scan::trim_start(line);
         let indent = line.len() - text.len();
         if let Some(below) = self.below {
@@ -51,7 +51,7 @@ impl Needless {
             self.below = None;
         }
         let (key, value) = text.split_once(':').unwrap_or_default();
-        if KEYS.contains(&key.trim_matches('"')) || key == "Type" && value.trim_start().starts_with("HostPath") {
+        if !is_cited && (KEYS.contains(&key.trim_matches('"')) || key == "Type" && value.trim_start().starts_with("HostPath")) {
             self.below = Some(indent);
             return false;
         }

@@ -7,8 +7,8 @@ use std::ops::Range;
 use crate::base::span::{Seen, Span};
 use crate::link::outgoing::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
+use crate::model::comparison::stated_differences;
 use crate::model::log_fact::{LogFact, entries_of};
-use crate::model::rollout::Rollouts;
 use crate::redact::literals::Literals;
 use crate::redact::personal::{client_addresses, personal_fields, private_values};
 use crate::redact::{MASK, replace_ranges};
@@ -146,11 +146,16 @@ impl Reduction {
         let arguments = arguments(cluster);
         let mut texts: BTreeSet<&str> = arguments.iter().map(|seen| seen.value.as_str()).chain(errors_in_objects(cluster)).collect();
         let mut changed = BTreeSet::new();
-        for difference in Rollouts::new(cluster).recent.iter().flat_map(|rollout| &rollout.differences) {
+        for difference in stated_differences(cluster) {
             if difference.is_free_text && !difference.is_checksum() {
                 texts.extend(difference.before.iter().chain(&difference.after).map(|seen| seen.value));
             }
-            changed.extend(difference.private_values().filter(|value| !value.contains(MASK) && !value.starts_with('-')));
+            let private: Vec<&str> = difference.private_values().filter(|value| !value.contains(MASK) && !value.starts_with('-')).collect();
+            for seen in difference.before.iter().chain(&difference.after).filter(|seen| private.contains(&seen.value)) {
+                let (place, mask) = (self.place(seen.span), self.numbered_mask(seen.value));
+                self.changed.entry(place).or_default().insert(seen.value, &mask);
+            }
+            changed.extend(private);
         }
         for text in texts.into_iter().chain(changed.iter().copied()) {
             for word in private_values(text).into_iter().map(|range| part(text, range)).filter(|word| !self.public.contains(*word)) {

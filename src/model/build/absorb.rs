@@ -6,6 +6,7 @@ use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::{Condition, Container, Pod};
+use crate::model::query::pods::pod_status;
 
 /// Uses the newer value of a field, if there is one.
 fn take<T>(have: &mut Option<Seen<T>>, new: Option<Seen<T>>) {
@@ -42,10 +43,23 @@ impl Container {
 }
 
 impl Pod {
+    /// The phase that goes with a STATUS which names a failure or a wait.
+    fn failing_phase(&self) -> Option<&'static str> {
+        match pod_status(self) {
+            "CrashLoopBackOff" => Some("Running"),
+            "ContainerCreating" | "ErrImagePull" | "ImagePullBackOff" | "CreateContainerConfigError" => Some("Pending"),
+            status => status.starts_with("Init:").then_some("Pending"),
+        }
+    }
+
     /// Merges a newer observation and records what it changes.
     pub(super) fn absorb(&mut self, mut new: Self, changes: &mut Vec<Change>) {
-        changes.extend(pod_changes(self, &new));
         let has_states = |pod: &Self| pod.containers.iter().any(|container| container.state.is_some());
+        // A description that ends before its containers has only the phase, which says less than the STATUS of a row.
+        if new.ready.is_none() && new.conditions.is_empty() && !has_states(&new) && self.failing_phase() == Some(pod_status(&new)) {
+            new.status = None;
+        }
+        changes.extend(pod_changes(self, &new));
         // A manifest says nothing about what runs.
         if new.status.is_none() && !has_states(&new) && has_states(self) {
             new.containers.clear();

@@ -26,6 +26,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Provenance;
 use crate::model::recognise::recognise_pod;
+use crate::model::spec::Spec;
 use crate::model::unit::units;
 
 /// Builds the clusters, the one with most objects first.
@@ -38,6 +39,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let calls = std::mem::take(&mut logs.calls);
     let mut traffic = std::mem::take(&mut logs.traffic);
     let mut stalls = std::mem::take(&mut logs.stalls);
+    let mut directories = std::mem::take(&mut logs.directories);
     let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
@@ -71,6 +73,8 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             units: units(builder.units.iter().filter(|(part, _)| is_own(part)).map(|(_, report)| report.clone()).collect()),
             traffic: traffic.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
             stalls: stalls.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
+            directories: directories.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
+            revisions: take_revisions(&mut specs, &parts, at),
             cautions: builder.cautions.clone(),
             past_faults: superseded.faults,
             ..Provenance::default()
@@ -89,6 +93,17 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     // The sort is stable, so the order of equal clusters depends only on the texts.
     clusters.order_by_key(|cluster| std::cmp::Reverse(size(cluster)));
     clusters
+}
+
+fn take_revisions(specs: &mut Specs, parts: &Parts, at: usize) -> Vec<(i64, Spec)> {
+    if specs.revisions.is_empty() {
+        return Vec::new();
+    }
+    let starts: BTreeSet<_> = parts.all.iter().filter(|part| part.cluster == at).map(|part| (part.first.source, part.first.line)).collect();
+    let mut own: Vec<_> = specs.revisions.extract_if(.., |(_, spec)| starts.contains(&(spec.span.source, spec.span.line))).collect();
+    own.order_by(|(one, a), (other, b)| (&a.id.namespace, &a.id.name, one).cmp(&(&b.id.namespace, &b.id.name, other)));
+    own.dedup_by(|(one, a), (other, b)| a.id == b.id && one == other);
+    own
 }
 
 /// Sources that repeat an earlier one, which are ignored.

@@ -47,7 +47,7 @@ fn smallest_first(map: Value<'_>) -> impl Iterator<Item = Value<'_>> {
 }
 
 fn walk(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool, fields: &mut Vec<(String, Seen<String>)>) {
-    if fields.len() >= MAX_FIELDS {
+    if fields.len() >= MAX_FIELDS || value.key() == "managedFields" {
         return;
     }
     let length = path.len();

@@ -41,7 +41,7 @@ pub(super) fn of_observation(what: &Observation) -> usize {
 }
 
 pub(super) fn of_spec(spec: &Spec) -> usize {
-    of_node(&spec.root) + if spec.pod_spec().is_some() { WORKLOAD } else { OBJECT }
+    of_node(&spec.root) + spec.stored_template.as_ref().map_or(0, of_node) + if spec.pod_spec().is_some() { WORKLOAD } else { OBJECT }
 }
 
 fn of_node(node: &Node) -> usize {

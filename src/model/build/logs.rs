@@ -13,7 +13,7 @@ use self::group::{Group, Moment};
 use self::routines::Routines;
 use self::work::Work;
 use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use crate::base::span::{Seen, Span};
 use crate::base::time::Clock;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
@@ -22,7 +22,7 @@ use crate::model::log_fact::LogText;
 use crate::model::masking;
 use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod_in::{pod_in, reconciled_in};
-use crate::model::provenance::{Series, Stall};
+use crate::model::provenance::{Directory, Series, Stall};
 use crate::model::traffic::Traffic;
 use crate::parse::log::access::Request;
 use crate::parse::log::timing::Mark;
@@ -30,6 +30,7 @@ use crate::parse::record::{LogLine, LogOf, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
 const MAX_FACTS: usize = 5_000;
+const MAX_DIRECTORIES: usize = 50;
 /// How many recent facts are checked first, because logs repeat themselves.
 const RECENT_FACTS: usize = 64;
 
@@ -53,6 +54,8 @@ pub(super) struct Logs {
     pub texts: Vec<(u32, LogText)>,
     /// The addresses that logs call or listen on, each with its part.
     pub calls: Vec<(u32, LoggedAddress)>,
+    /// What `ls` has printed, each with its part.
+    pub directories: Vec<(u32, Directory)>,
     /// The requests in each log, with its part.
     pub traffic: Vec<(u32, Traffic)>,
     /// The time of the next line, and whether it is from a journal.
@@ -110,7 +113,15 @@ impl Logs {
         self.calls.extend(pod.map(|pod| (part, LoggedAddress::listener(pod, ip, port, span))));
     }
 
-    /// The same for a request that it has answered.
+    /// Adds what `ls` has printed in the last part.
+    pub fn add_directory(&mut self, of: LogOf<'_>, path: &str, files: &[Seen<String>], parts: usize) {
+        if self.directories.len() < MAX_DIRECTORIES {
+            let pod = of.name.map(|pod| ObjectRef::pod(of.namespace, pod));
+            self.directories.push((last_index(parts), Directory { pod, path: path.to_owned(), files: files.to_vec() }));
+        }
+    }
+
+    /// Adds a request that it has answered.
     pub fn add_request(&mut self, of: LogOf<'_>, request: Request<'_>, time: Option<Clock>, line: Span, parts: usize) {
         let (part, pod) = (last_index(parts), of.name.unwrap_or(POD));
         self.mark(Mark::Progress((request.status < 400).into()));
@@ -187,6 +198,8 @@ impl Logs {
         let traffic = next.traffic.into_iter().take(MAX_FACTS.saturating_sub(self.traffic.len()));
         self.traffic.extend(traffic.map(|(part, traffic)| (part.saturating_add(first_part), traffic)));
         self.stalls.extend(next.stalls.into_iter().map(|(part, stall)| (part.saturating_add(first_part), stall)));
+        let directories = next.directories.into_iter().take(MAX_DIRECTORIES.saturating_sub(self.directories.len()));
+        self.directories.extend(directories.map(|(part, directory)| (part.saturating_add(first_part), directory)));
         let calls = next.calls.into_iter().take(MAX_FACTS.saturating_sub(self.calls.len()));
         self.calls.extend(calls.map(|(part, call)| (part.saturating_add(first_part), call)));
     }

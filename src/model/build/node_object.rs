@@ -5,6 +5,7 @@ use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
 use crate::model::build::flatten::flatten_at;
+use crate::model::build::managed_fields;
 use crate::model::build::part::Part;
 use crate::model::build::pod_object::metadata_map;
 use crate::model::node::Node;
@@ -67,6 +68,9 @@ pub(super) fn read(node: &mut Node, it: Object<'_>, part: &mut Part) {
         for (key, value) in flatten_at(value, it.places, &["taints"]) {
             node.fields.insert(format!("{path}.{key}"), value);
         }
+    }
+    if cordoned.is_some() {
+        managed_fields::read(it, &mut node.fields, part);
     }
     if let (Some(created), Some(now)) = (&node.created, part.newest.as_ref()) {
         node.age_secs = Some(Seen::new((now.value.0 - created.value.0).max(0), created.span));

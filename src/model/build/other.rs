@@ -6,6 +6,7 @@ use crate::base::span::Seen;
 use crate::base::time::Stamp;
 use crate::model::build::custom;
 use crate::model::build::flatten::flatten;
+use crate::model::build::managed_fields;
 use crate::model::build::part::Part;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
@@ -174,7 +175,13 @@ const OBSERVED: [&str; 4] = ["metadata.creationTimestamp", "spec.renewTime", "st
 
 /// An API object.
 pub(super) fn object(id: ObjectRef, it: Object<'_>, part: &mut Part) -> Other {
-    let fields = flatten(it, &id.kind);
+    let mut fields = flatten(it, &id.kind);
+    // These are the most numerous, and only their controllers write them.
+    if !matches!(id.kind, Kind::ReplicaSet | Kind::Job | Kind::Endpoints | Kind::EndpointSlice) && !id.kind.is_custom()
+        || id.kind.name().ends_with("Route")
+    {
+        managed_fields::read(it, &mut fields, part);
+    }
     let of_condition = |path: &str| path.starts_with("status.conditions.") && path.ends_with("Time");
     for (_, seen) in fields.iter().filter(|(path, _)| OBSERVED.contains(&path.as_str()) || of_condition(path)) {
         part.observed(Stamp::parse(&seen.value), seen.span);

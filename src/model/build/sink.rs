@@ -7,7 +7,7 @@ use crate::base::time::Clock;
 use crate::model::build::budget::Resource;
 use crate::model::build::observed::Observation;
 use crate::model::build::part::Part;
-use crate::model::build::{Builder, endpoint, events, scope};
+use crate::model::build::{Builder, endpoint, events, id, scope};
 use crate::model::cluster::{Check, KubectlMessage};
 use crate::model::spec::SyntaxError;
 use crate::parse::format::{Context, Sink};
@@ -95,6 +95,12 @@ impl Sink for Builder {
             _ if self.ignored() => {}
             Record::LogMigration(of, line) => drop(self.cautions.migrations.insert(of.name.unwrap_or_default().to_owned(), line)),
             Record::ReportSection => self.parts.last_mut().into_iter().for_each(|part| part.is_section = true),
+            Record::Revision(it, number) => {
+                if self.budget.take(Resource::Objects, 1) {
+                    self.specs.add_revision(id(&it.resource, it.namespace.as_deref(), &it.name), number, it);
+                }
+            }
+            Record::Directory(of, path, files) => self.logs.add_directory(of, path, files, self.parts.len()),
             Record::Row(row) => self.row(row),
             Record::Usage(row) => self.usage(row),
             Record::Described(it) => self.described(it),

@@ -18,8 +18,8 @@ use crate::model::build::{footprint, roots};
 use crate::model::cluster::Cluster;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::spec::{Form, ManifestNotes, Spec};
+use crate::model::pod::{Pod, PodRevision};
+use crate::model::spec::{Content, Form, ManifestNotes, Node, Spec};
 use crate::parse::format::Context;
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
@@ -30,9 +30,11 @@ use crate::redact::is_named_secret;
 pub(super) struct Specs {
     /// By the line with the object's name, which stays among its sightings when observations are merged and named.
     by_sighting: BTreeMap<Span, Spec>,
-    /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
-    first_pods: BTreeMap<ObjectRef, String>,
+    /// The alphabetically first pod of each controller and revision so far. Its siblings declare the same, and may number in the thousands.
+    first_pods: BTreeMap<PodRevision, String>,
     pub notes: ManifestNotes,
+    /// What `rollout history --revision` has printed, with the numbers.
+    pub revisions: Vec<(i64, Spec)>,
     /// The manifests of objects whose live declaration differs or is known, and their fields.
     pub intended: Vec<Spec>,
     pub intended_objects: Vec<Other>,
@@ -51,21 +53,23 @@ pub(super) struct Specs {
 impl Specs {
     /// Whether to keep the spec of this pod.
     pub(super) fn wants(&mut self, pod: &Pod) -> bool {
-        let Some(owner) = &pod.owner else { return true };
-        if self.first_pods.get(&owner.value).is_some_and(|first| *first < pod.id.name) {
+        let Some(revision) = pod.revision() else { return true };
+        if self.first_pods.get(&revision).is_some_and(|first| *first < pod.id.name) {
             return false;
         }
-        self.first_pods.insert(owner.value.clone(), pod.id.name.clone());
+        self.first_pods.insert(revision, pod.id.name.clone());
         true
     }
 
     /// Adds the specs of a later text, which shows these pods. Keeps those that [`Self::wants`] would have kept.
     pub(super) fn append<'a>(&mut self, mut next: Self, pods: impl Iterator<Item = &'a Pod>) {
-        let is_sibling = |pod: &&Pod| pod.owner.as_ref().and_then(|it| self.first_pods.get(&it.value)).is_some_and(|it| *it < pod.id.name);
+        let is_sibling =
+            |pod: &&Pod| pod.revision().and_then(|revision| self.first_pods.get(&revision)).is_some_and(|it| *it < pod.id.name);
         for sighting in pods.filter(is_sibling).flat_map(|pod| &pod.sightings) {
             next.by_sighting.remove(sighting);
         }
         self.secret_values.extend(next.secret_values);
+        self.revisions.extend(next.revisions);
         self.by_sighting.extend(next.by_sighting);
         for (owner, name) in next.first_pods {
             if self.first_pods.get(&owner).is_none_or(|first| name < *first) {
@@ -96,21 +100,31 @@ impl Specs {
             // Labels come first in a description, so without them its beginning is lost. A policy that is cut seems to deny everything.
             let has = |key: &str| find(&it.fields, key).is_some();
             let is_cut = id.kind == Kind::NetworkPolicy && root.at("spec.policyTypes").is_none() || id.kind == Kind::Pod && !has("Labels");
-            self.add(Spec {
-                id: id.clone(),
-                form: Form::Described,
-                root,
-                span: it.span,
-                is_partial: is_cut,
-                is_cut: false,
-                expanded: Vec::new(),
-            });
+            let is_revision = id.kind == Kind::ReplicaSet && root.get("spec").is_none();
+            let stored_template = described::template(&it.fields).filter(|_| is_revision);
+            self.add(Spec { is_partial: is_cut, stored_template, ..Spec::new(id.clone(), Form::Described, root, it.span) });
         }
+    }
+
+    /// `id` is the workload whose revision `rollout history` has printed.
+    pub(super) fn add_revision(&mut self, id: ObjectRef, number: i64, it: &Described) {
+        let root = Node::new("", it.span, Content::Null);
+        let mut spec = Spec { stored_template: described::template(&it.fields), ..Spec::new(id, Form::Described, root, it.span) };
+        self.mask(&mut spec);
+        self.revisions.push((number, spec));
     }
 
     fn add(&mut self, mut spec: Spec) {
         spec.expanded = expanded::variables(&spec);
-        for container in spec.containers() {
+        self.mask(&mut spec);
+        self.uncharged_bytes += footprint::of_spec(&spec);
+        self.uncharged_manifests += usize::from(spec.form == Form::Manifest);
+        self.by_sighting.insert(spec.span, spec);
+    }
+
+    fn mask(&mut self, spec: &mut Spec) {
+        let of_revision = spec.stored_template.iter().flat_map(|template| template.select("spec.initContainers|containers.*"));
+        for container in spec.containers().into_iter().chain(of_revision) {
             let variables =
                 container.select("env.*").into_iter().filter_map(|variable| variable.text_at("name").zip(variable.text_at("value")));
             let words = ["command.*", "args.*"].into_iter().flat_map(|path| container.select(path));
@@ -118,10 +132,7 @@ impl Specs {
             let secrets = variables.chain(options).filter(|(name, value)| is_named_secret(name, value));
             self.secret_values.extend(secrets.map(|(_, value)| value.to_owned()));
         }
-        mask::mask(&mut spec);
-        self.uncharged_bytes += footprint::of_spec(&spec);
-        self.uncharged_manifests += usize::from(spec.form == Form::Manifest);
-        self.by_sighting.insert(spec.span, spec);
+        mask::mask(spec);
     }
 
     /// The specs of a cluster's objects. Objects other than pods that only a table shows get one from their row.

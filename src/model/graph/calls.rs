@@ -153,11 +153,11 @@ fn variables<'a>(graph: &'a Graph, workload: &Spec, container: &'a Node) -> Vec<
         let source = variable.at("valueFrom.configMapKeyRef")?;
         graph.find("ConfigMap", workload.namespace(), source.text_at("name")?)?.root.get("data")?.get(source.text_at("key")?)
     };
-    container
-        .select("env.*")
-        .into_iter()
-        .filter_map(|it| Some((it.text_at("name")?, it.get("value").or_else(|| referenced(it))?)))
-        .collect()
+    // Of two variables with one name, the last counts.
+    let mut names = BTreeSet::new();
+    let mut all: Vec<_> = container.select("env.*").into_iter().rev().filter(|it| names.insert(it.text_at("name"))).collect();
+    all.reverse();
+    all.into_iter().filter_map(|it| Some((it.text_at("name")?, it.get("value").or_else(|| referenced(it))?))).collect()
 }
 
 /// The addresses that a program calls. A switch such as `CACHE_ENABLED=false` turns off `CACHE_HOST`.

@@ -159,7 +159,7 @@ fn keys_of(spec: &Spec) -> Vec<&str> {
 }
 
 /// Finds the unused counterpart of a name that leads nowhere.
-struct LooseEnds<'a> {
+pub(crate) struct LooseEnds<'a> {
     graph: &'a Graph,
     /// The targets of all links. Services and service accounts are recorded with the relation: a Service that is routed to may still lack its
     /// caller, and an account that a workload uses may lack its binding.
@@ -170,7 +170,7 @@ struct LooseEnds<'a> {
 }
 
 impl<'a> LooseEnds<'a> {
-    fn new(cluster: &'a Cluster, graph: &'a Graph, links: &[Link]) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster, graph: &'a Graph, links: &[Link]) -> Self {
         let used = links.iter().flat_map(|link| link.targets.iter().map(|id| usage(id, link.relation))).collect();
         let mut by_namespace: BTreeMap<_, Vec<&Spec>> = BTreeMap::new();
         for spec in graph.specs() {
@@ -180,6 +180,12 @@ impl<'a> LooseEnds<'a> {
         let unknown = cluster.others.values().filter(|object| object.id.kind.is_custom() && !holders.contains(&object.id));
         let in_resources = unknown.flat_map(|object| object.below("spec")).map(|(_, seen)| seen.value.as_str()).collect();
         Self { graph, used, by_namespace, in_resources }
+    }
+
+    /// Like a reference, for a name that only an error shows.
+    pub(crate) fn look_up(&self, cluster: &Cluster, from: &ObjectRef, wanted: &ObjectRef) -> Option<Break> {
+        let relation = if wanted.kind == Kind::Service { Relation::Calls } else { Relation::Needs };
+        self.explain(cluster, &Link::new(from, relation, &Node::default(), wanted.clone()))
     }
 
     fn explain(&self, cluster: &Cluster, link: &Link) -> Option<Break> {

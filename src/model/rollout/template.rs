@@ -1,19 +1,45 @@
-//! The differences between two pod templates.
+//! The differences between two pod templates, in any forms.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use crate::base::span::Seen;
-use crate::model::cluster::Other;
+use crate::base::span::{Seen, Span};
+use crate::model::quantity::milli;
+use crate::model::rollout::settings::{Setting, is_words, settings};
+use crate::model::spec::{Fingerprint, Form, Node, Spec, is_placeholder};
 use crate::redact::{self, MASK};
 
 /// A longer value does not fit into a sentence.
 const MAX_VALUE_LEN: usize = 160;
-/// The lists whose items have unique names.
-const NAMED_LISTS: [&str; 2] = ["env", "volumes"];
 /// Fields whose keys a driver chooses.
 const FREE_MAPS: [&str; 2] = ["volumeAttributes", "options"];
 /// Fields that hold neither a name, nor a quantity, nor a word of the API.
 const CHOSEN_VALUES: [&str; 6] = ["args", "command", "httpHeaders", "labels", "path", "subPath"];
+
+/// What a pod, a workload or a revision declares for its pods.
+#[derive(Clone, Copy)]
+pub(crate) struct Template<'a> {
+    pub holder: &'a Spec,
+    pub(super) root: &'a Node,
+}
+
+impl<'a> Template<'a> {
+    pub(crate) fn of(holder: &'a Spec) -> Option<Self> {
+        let root = holder.stored_template.as_ref().or_else(|| holder.pod_template())?;
+        root.at("spec.containers").map(|_| Self { holder, root })
+    }
+
+    pub(crate) fn values(self) -> impl Iterator<Item = &'a str> {
+        settings(self).into_values().flatten().map(|setting| setting.text.value)
+    }
+
+    pub(crate) fn has_container(self, name: &str) -> bool {
+        self.root.select("spec.initContainers|containers.*.name").iter().any(|own| own.text() == Some(name))
+    }
+
+    fn is_partial(self) -> bool {
+        if self.holder.stored_template.is_some() { self.holder.is_cut } else { self.holder.is_partial }
+    }
+}
 
 pub(crate) struct Difference<'a> {
     /// Such as `image`, `env.DB_HOST`, `args.--port` or `resources.limits.memory`.
@@ -24,14 +50,17 @@ pub(crate) struct Difference<'a> {
     pub after: Vec<Seen<&'a str>>,
     /// Whether the values are scripts, annotations or arguments without a name. Masking cannot recognise a secret in those.
     pub is_free_text: bool,
+    /// The masked values among those before and after.
+    pub masked: Vec<(Span, Fingerprint)>,
 }
 
 impl<'a> Difference<'a> {
     /// The values before and after, if they can be shown. One of them is `None` if the field was added or removed.
     pub(crate) fn values(&self) -> Option<[Option<&'a str>; 2]> {
         let sides = [&self.before, &self.after];
-        (!self.is_free_text && self.private_values().next().is_none() && sides.iter().map(|values| values.len()).max() == Some(1))
-            .then(|| sides.map(|values| values.first().map(|seen| seen.value)))
+        let [before, after] = sides.map(|values| values.first().map(|seen| seen.value));
+        let is_single = sides.iter().map(|values| values.len()).max() == Some(1);
+        (!self.is_free_text && self.private_values().next().is_none() && is_single && before != after).then_some([before, after])
     }
 
     /// The values that the user chooses freely, and that a variable would not keep readable.
@@ -60,96 +89,54 @@ impl<'a> Difference<'a> {
     }
 }
 
-/// The values of a template, by container and field.
-type Settings<'a> = BTreeMap<(&'a str, String), Vec<Seen<&'a str>>>;
-
-/// Empty if either object has no template.
-pub(crate) fn differences<'a>(old: &'a Other, new: &'a Other) -> Vec<Difference<'a>> {
-    let (old, new) = (settings(old), settings(new));
-    if old.is_empty() || new.is_empty() {
-        return Vec::new();
-    }
-    let keys: BTreeSet<_> = old.keys().chain(new.keys()).collect();
+/// Leaves out what one of the two forms cannot show.
+pub(crate) fn differences<'a>(old: Template<'a>, new: Template<'a>) -> Vec<Difference<'a>> {
+    let is_mixed = (old.holder.form == Form::Described) != (new.holder.form == Form::Described);
+    let (old_settings, new_settings) = (settings(old), settings(new));
+    let keys: BTreeSet<_> = old_settings.keys().chain(new_settings.keys()).collect();
     let mut found = Vec::new();
     for key @ (container, field) in keys {
-        let [before, after] = [&old, &new].map(|settings| settings.get(key).map_or(&[][..], Vec::as_slice));
-        if before.iter().map(|seen| seen.value).eq(after.iter().map(|seen| seen.value)) {
+        let [before, after] = [&old_settings, &new_settings].map(|settings| settings.get(key).map_or(&[][..], Vec::as_slice));
+        let texts = || before.iter().chain(after).map(|setting| setting.text.value);
+        let is_unknown = before.is_empty() && old.is_partial()
+            || after.is_empty() && new.is_partial()
+            || is_mixed && (!is_described_verbatim(field) || texts().any(|text| text.contains('\n')))
+            || old.holder.form == Form::Manifest && texts().any(|text| is_placeholder(text) && !text.contains(MASK));
+        if is_unknown || before.len() == after.len() && before.iter().zip(after).all(|(one, other)| are_equal(field, one, other)) {
             continue;
         }
-        let is_long = before.iter().chain(after).any(|seen| seen.value.len() > MAX_VALUE_LEN || seen.value.contains(['\n', '`']));
+        let is_long = texts().any(|text| text.len() > MAX_VALUE_LEN || text.contains(['\n', '`']));
         let is_free_text =
             is_long || is_words(field) || field.starts_with("annotations.") || field.split('.').any(|key| FREE_MAPS.contains(&key));
-        found.push(Difference {
-            field: field.clone(),
-            container,
-            before: without(before, after),
-            after: without(after, before),
-            is_free_text,
-        });
+        let (before, after) = (without(field, before, after), without(field, after, before));
+        let masked = before.iter().chain(&after).filter_map(|setting| Some((setting.text.span, setting.fingerprint?))).collect();
+        let [before, after] = [before, after].map(|side| side.into_iter().map(|setting| setting.text.clone()).collect());
+        found.push(Difference { field: field.clone(), container, before, after, is_free_text, masked });
     }
     found
 }
 
-fn without<'a>(values: &[Seen<&'a str>], others: &[Seen<&'a str>]) -> Vec<Seen<&'a str>> {
-    values.iter().filter(|seen| others.iter().all(|other| other.value != seen.value)).cloned().collect()
-}
-
-fn is_words(field: &str) -> bool {
-    matches!(field.rsplit('.').next(), Some("command" | "args"))
-}
-
-fn settings(object: &Other) -> Settings<'_> {
-    let root = if object.at("revision").is_some() { "data.spec.template" } else { "spec.template" };
-    let mut settings = Settings::new();
-    for (path, seen) in object.below(root) {
-        let steps: Vec<&str> = path.split('.').collect();
-        let sibling =
-            |depth: usize, key: &str| object.text_at(&format!("{root}.{}.{key}", steps.get(..depth).unwrap_or_default().join(".")));
-        let (container, from) = match steps.as_slice() {
-            ["metadata", "labels", "pod-template-hash"] | [_] => continue,
-            ["spec", "containers" | "initContainers", _, key, ..] if *key != "name" => (sibling(3, "name"), 3),
-            _ => ("", 1),
-        };
-        let mut field = match steps.get(from..).unwrap_or_default() {
-            [list, _, "name"] if NAMED_LISTS.contains(list) => continue,
-            [list, _, rest @ ..] if NAMED_LISTS.contains(list) => joined(&[&[*list, sibling(from + 2, "name")], rest].concat()),
-            keys => joined(keys),
-        };
-        let mut value = seen.value.as_str();
-        if is_words(&field)
-            && let Some(place) = steps.last().and_then(|step| step.parse::<i64>().ok())
-        {
-            let word = |offset: i64| sibling(steps.len() - 1, &(place + offset).to_string());
-            if let Some((flag, own)) = named_argument(word(-1), value) {
-                (field, value) = (format!("{field}.{flag}"), own);
-            } else if is_flag(value) && named_argument(value, word(1)).is_some_and(|(flag, _)| flag == value) {
-                continue;
-            }
-        }
-        settings.entry((container, field)).or_default().push(Seen::new(value, seen.span));
+/// Whether `describe` prints a field as it is declared.
+fn is_described_verbatim(field: &str) -> bool {
+    match field.split('.').next() {
+        Some("env") => !field.contains(".valueFrom."),
+        Some("image" | "command" | "args" | "resources") => true,
+        _ => false,
     }
-    settings
 }
 
-/// Without the places in lists, so that an inserted item does not change those after it.
-fn joined(keys: &[&str]) -> String {
-    keys.iter().copied().filter(|key| *key != "value" && key.parse::<usize>().is_err()).collect::<Vec<_>>().join(".")
+/// Two masks are equal unless both values are known. The API server rewrites quantities: `0.5` becomes `500m`.
+fn are_equal(field: &str, one: &Setting<'_>, other: &Setting<'_>) -> bool {
+    if one.text.value == other.text.value {
+        return one.fingerprint.zip(other.fingerprint).is_none_or(|(one, other)| one == other);
+    }
+    field.starts_with("resources.") && milli(one.text.value).is_some_and(|amount| milli(other.text.value) == Some(amount))
 }
 
-/// The flag and the value of `--port=80`, or of `80` after `--port`.
-fn named_argument<'a>(previous: &'a str, word: &'a str) -> Option<(&'a str, &'a str)> {
-    let (flag, value) = if word.starts_with('-') { word.split_once('=')? } else { (previous, word) };
-    // One letter does not tell masking what the value is: `-p` can be a port or a password.
-    let is_safe = flag.starts_with("--") || value.parse::<u16>().is_ok() || is_plain_path(value);
-    (is_flag(flag) && is_safe && !value.is_empty() && !value.contains(char::is_whitespace)).then_some((flag, value))
+fn without<'s, 'a>(field: &str, values: &'s [Setting<'a>], others: &[Setting<'a>]) -> Vec<&'s Setting<'a>> {
+    values.iter().filter(|value| !others.iter().any(|other| are_equal(field, value, other))).collect()
 }
 
-fn is_plain_path(value: &str) -> bool {
+pub(super) fn is_plain_path(value: &str) -> bool {
     value.starts_with('/') && value.chars().all(|c| c.is_ascii_lowercase() || "/-_.".contains(c))
-}
-
-fn is_flag(word: &str) -> bool {
-    word.strip_prefix("--")
-        .or_else(|| word.strip_prefix('-').filter(|letter| letter.len() == 1))
-        .is_some_and(|name| !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c)))
 }

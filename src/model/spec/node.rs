@@ -37,6 +37,13 @@ impl Node {
         }
     }
 
+    pub(crate) fn children_mut(&mut self) -> &mut [Self] {
+        match &mut self.content {
+            Content::Map(children) | Content::List(children) => children,
+            _ => &mut [],
+        }
+    }
+
     /// The value of a key, which may contain dots; `None` if it is absent or null. Case counts, and the last duplicate wins.
     pub(crate) fn get(&self, key: &str) -> Option<&Self> {
         self.children().iter().rfind(|it| it.key == key).filter(|it| it.content != Content::Null)

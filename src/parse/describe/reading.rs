@@ -60,6 +60,14 @@ impl Data {
         head.then_some(if sizes { Self::Sizes } else { Self::Values })
     }
 
+    /// The key on the first line ahead, if there is one.
+    fn key(self, look: Lookahead<'_>) -> Option<&str> {
+        let (key, rest) = look.text(0).split_once(':')?;
+        let is_key = !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+        let has_value = rest.trim_end().ends_with(" bytes") || self == Self::Values && look.text(1).trim_end() == "----";
+        (is_key && has_value).then_some(key)
+    }
+
     /// Whether the first line ahead is still data. The values of a ConfigMap end at its events.
     fn continues(self, look: Lookahead<'_>) -> bool {
         let text = look.text(0).trim_end();
@@ -202,7 +210,11 @@ impl DescribeReading {
 impl Reading for DescribeReading {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let text = look.text(0);
-        if self.data.is_some_and(|data| data.continues(look)) {
+        if let Some(data) = self.data.filter(|data| data.continues(look)) {
+            if let Some(key) = data.key(look).filter(|_| self.lines.len() <= MAX_LINES) {
+                self.lines.push(format!("  {key}:"));
+                self.spans.push(look.span(0));
+            }
             return 1;
         }
         // A Secret without keys shows no sizes, but its type is above them.

@@ -28,6 +28,7 @@ use crate::phrase;
 pub mod crictl;
 pub(crate) mod etcdctl;
 pub mod helm;
+mod inspection;
 mod lookup;
 pub mod machine;
 pub mod sign;
@@ -36,6 +37,7 @@ mod status;
 use crictl::Containers;
 use etcdctl::Members;
 use helm::Release;
+use inspection::Inspection;
 use lookup::Lookup;
 use machine::Machine;
 use sign::Sign;
@@ -66,7 +68,10 @@ const OTHERS: &[&dyn Format] = &[
 
 impl Format for Foreign {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
-        helm::helm_table_kind(look).is_some() || sign(look, context).is_some() || is_status_table(look, context)
+        helm::helm_table_kind(look).is_some()
+            || sign(look, context).is_some()
+            || is_status_table(look, context)
+            || Inspection::of(context).is_some_and(|inspection| inspection.begins(look.text(0)))
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
@@ -84,6 +89,7 @@ impl Format for Foreign {
             first: None,
             manifest: None,
             containers: Containers::default(),
+            inspection: Inspection::of(context),
             lookup: Lookup::default(),
             machine: Machine::default(),
             members: Members::default(),
@@ -122,6 +128,7 @@ struct Output {
     /// The line of a listing next to which a missing manifest would be.
     manifest: Option<Span>,
     containers: Containers,
+    inspection: Option<Inspection>,
     lookup: Lookup,
     machine: Machine,
     members: Members,
@@ -142,6 +149,9 @@ impl Output {
     /// Emits the meaning of a line, if it has one.
     fn emit_line(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
         let program = self.sign.map_or("", |sign| sign.program);
+        if let Some(inspection) = &mut self.inspection {
+            inspection.read(text, span, &self.context, sink);
+        }
         // etcdctl's last line only sums up the lines above, which name the member.
         if program == "helm" && self.release.is_inert(text) || self.emitted > 0 && text.trim() == "Error: unhealthy cluster" {
             return;
@@ -245,6 +255,9 @@ impl Reading for Output {
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
+        if let Some(inspection) = &self.inspection {
+            inspection.end(&self.context, sink);
+        }
         if let Some((fault, line)) = self.machine.listing_fault().zip(self.manifest) {
             self.emit_fault(fault, "kube-apiserver.yaml", line, sink);
         }
@@ -267,7 +280,7 @@ impl Reading for Output {
             sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(row.trim()), span }));
         }
         std::mem::take(&mut self.units).emit(&self.context, sink);
-        let program = self.program();
+        let program = Some(self.program()).filter(|name| !name.is_empty() || self.inspection.is_none()).unwrap_or("ls");
         let message = phrase!(
             "Skipped: this is output from `{tool}`, not kubectl.",
             "这是 `{tool}` 的输出，不是 kubectl 的输出，因此没有读取。",
@@ -275,7 +288,7 @@ impl Reading for Output {
         );
         let taken_for = phrase!("output from `{tool}`, not kubectl", "`{tool}` 的输出，不是 kubectl 的输出", tool = program);
         let sure = if self.sign.is_some_and(Sign::certain) { MatchCertainty::Certain } else { MatchCertainty::Likely };
-        if self.emitted > 0 || self.sign.is_some_and(|sign| machine::is_read(sign.program)) {
+        if self.emitted > 0 || self.inspection.is_some() || self.sign.is_some_and(|sign| machine::is_read(sign.program)) {
             return Part { sure, ..Part::new("health", self.emitted, taken_for) };
         }
         let issues = self.first.map(|span| Issue { span, message }).into_iter().collect();

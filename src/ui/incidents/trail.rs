@@ -49,6 +49,8 @@ fn sign(outcome: Outcome) -> (&'static str, Glyph, Text) {
         Outcome::Refuted => ("is-ok", Glyph::Close, headline_strings::REFUTED),
         Outcome::Over => ("is-ok", Glyph::Ok, headline_strings::RECOVERED),
         Outcome::Found => ("is-broken", Glyph::Look, headline_strings::FOUND),
+        Outcome::Narrowed => ("is-look", Glyph::Ok, answer_strings::NARROWED),
+        Outcome::Checked => ("is-info", Glyph::Info, answer_strings::CHECKED),
         Outcome::Seen => ("is-info", Glyph::Info, answer_strings::SAID_YES),
         Outcome::Unseen => ("is-info", Glyph::Info, answer_strings::SAID_NO),
     }

@@ -88,16 +88,12 @@ pub(super) fn migration(cluster: &Cluster, deployment: &Spec, current: &Other) -
     {
         return Migration::Shown;
     }
-    let never_ran = |pod: &&Pod| !pod.containers.is_empty() && !pod.containers.iter().any(has_run);
+    let never_ran = |pod: &&Pod| !pod.containers.is_empty() && !pod.containers.iter().any(Container::has_run);
     // A tool that delivers the Deployment may have run a hook and deleted it.
     let has_hooks = deployment.delivered_by().is_some() || !jobs.is_empty() || !job_pods.is_empty();
     if has_hooks || new_pods.is_empty() || !new_pods.iter().all(never_ran) { Migration::Possible } else { Migration::Impossible }
 }
 
 fn has_migrated(container: &Container) -> bool {
-    has_run(container) && (mentions_migration(&container.name) || container.command.iter().any(|word| mentions_migration(&word.value)))
-}
-
-fn has_run(container: &Container) -> bool {
-    container.exit_code.is_some() || container.state.as_ref().is_some_and(|state| state.value != "Waiting")
+    container.has_run() && (mentions_migration(&container.name) || container.command.iter().any(|word| mentions_migration(&word.value)))
 }

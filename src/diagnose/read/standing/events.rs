@@ -11,7 +11,21 @@ use crate::model::query::pods::{on_lost_node, pod_reason};
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.
 const START_FAILURES: &[(&[&str], &[&str])] = &[
-    (&["FailedScheduling", "NotTriggerScaleUp"], &["Scheduled", "Pulling", "Pulled", "Created", "Started"]),
+    (
+        &["FailedScheduling", "NotTriggerScaleUp"],
+        &[
+            "Scheduled",
+            "Pulling",
+            "Pulled",
+            "Created",
+            "Started",
+            "Failed",
+            "BackOff",
+            "FailedMount",
+            "FailedCreatePodSandBox",
+            "Unhealthy",
+        ],
+    ),
     (&["FailedAttachVolume"], &["SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started"]),
     (&["FailedMount", "FailedMapVolume", "FailedCreatePodSandBox", "NetworkNotReady"], &["Pulling", "Pulled", "Created", "Started"]),
     (&["Failed", "ErrImageNeverPull", "InspectFailed"], &["Started"]),

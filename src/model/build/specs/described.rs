@@ -15,14 +15,14 @@ mod tests;
 
 pub(in crate::model::build) use self::labels::{pairs, selector};
 use self::nodes::{copied, group, known, list, map, text};
+pub(super) use self::pod::template;
 use crate::base::kind::Kind;
+use crate::base::strings::MASK;
 use crate::model::spec::Node;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
 
 /// The fields of a described object; `None` if the description shows none.
-///
-/// A ConfigMap or Secret has no `data`, because the reader skips that section with its keys.
 pub(super) fn root(kind: &Kind, it: &Described) -> Option<Node> {
     let fields = it.fields.as_slice();
     // The ReplicaSets and Jobs of a controller repeat its template.
@@ -31,7 +31,8 @@ pub(super) fn root(kind: &Kind, it: &Described) -> Option<Node> {
     match kind {
         Kind::Role | Kind::ClusterRole => entries.push(rbac::rules(fields)),
         Kind::RoleBinding | Kind::ClusterRoleBinding => entries.extend([rbac::role_ref(fields), rbac::subjects(fields)]),
-        Kind::Secret => entries.push(copied(fields, "Type", "type")),
+        Kind::Secret => entries.extend([copied(fields, "Type", "type"), data(fields)]),
+        Kind::ConfigMap => entries.push(data(fields)),
         _ if is_copy => {}
         _ => entries.push(spec(kind, fields).or_else(|| custom::body(kind, fields))),
     }
@@ -56,6 +57,12 @@ pub(super) fn spec(kind: &Kind, fields: &[Field]) -> Option<Node> {
         Kind::ResourceQuota => settings::quota(fields),
         _ => None,
     }
+}
+
+/// The keys of a ConfigMap or Secret. The reader skips their values.
+fn data(fields: &[Field]) -> Option<Node> {
+    let keys = fields.iter().filter(|field| field.key.is_empty() && field.value.starts_with("Data")).flat_map(|field| &field.children);
+    group("data", keys.map(|key| text(key.raw.trim().trim_end_matches(':'), MASK, key.span)))
 }
 
 /// The `metadata` of an object or of a pod template.

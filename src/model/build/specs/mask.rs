@@ -1,27 +1,34 @@
 //! Masks the secrets in a [`Spec`] by the same rules as in every other part of the model.
 
 use crate::base::kind::Kind;
-use crate::model::spec::{Content, Node, Spec};
+use crate::base::order::SharedSort;
+use crate::base::span::Span;
+use crate::model::spec::{Content, Fingerprint, Node, Spec};
 use crate::redact;
 use crate::redact::arguments::Arguments;
 
+type Masked = Vec<(Span, Fingerprint)>;
+
 pub(super) fn mask(spec: &mut Spec) {
     let is_secret = spec.id.kind == Kind::Secret;
-    for field in children_mut(&mut spec.root) {
+    let mut masked = Masked::new();
+    for field in spec.root.children_mut().iter_mut().chain(&mut spec.stored_template) {
         let mut path = field.key.clone();
         if is_secret && path == "data" {
-            children_mut(field).iter_mut().for_each(secret_value);
+            field.children_mut().iter_mut().for_each(secret_value);
         } else {
-            below(field, &mut path);
+            below(field, &mut path, &mut masked);
         }
+    }
+    if spec.pod_spec().is_some() || spec.stored_template.is_some() {
+        masked.order();
+        spec.masked = masked;
     }
 }
 
-fn children_mut(node: &mut Node) -> &mut [Node] {
-    match &mut node.content {
-        Content::Map(children) | Content::List(children) => children,
-        _ => &mut [],
-    }
+fn replace(text: &mut String, mask: String, span: Span, masked: &mut Masked) {
+    masked.extend(Fingerprint::of(text).map(|fingerprint| (span, fingerprint)));
+    *text = mask;
 }
 
 /// All that remains of a Secret's value is whether it is base64.
@@ -33,23 +40,23 @@ fn secret_value(node: &mut Node) {
 }
 
 /// `path` is that of the node, or the key by which its value is judged. It is extended for each child, and then restored.
-fn below(node: &mut Node, path: &mut String) {
+fn below(node: &mut Node, path: &mut String, masked: &mut Masked) {
     let length = path.len();
     let mut name = node.get("name").and_then(Node::text).map(|name| redact::key_of_named_value(path, name));
     match &mut node.content {
         Content::Null => {}
         Content::Text(text) | Content::Plain(text) => {
-            if let Some(masked) = redact::changed(path, text) {
-                *text = masked;
+            if let Some(mask) = redact::changed(path, text) {
+                replace(text, mask, node.span, masked);
             }
         }
         Content::Map(entries) => {
             for entry in entries {
                 if let Some(key) = name.as_mut().filter(|_| entry.key == "value") {
-                    below(entry, key);
+                    below(entry, key, masked);
                 } else {
                     path.extend([".", &entry.key]);
-                    below(entry, path);
+                    below(entry, path, masked);
                     path.truncate(length);
                 }
             }
@@ -58,10 +65,12 @@ fn below(node: &mut Node, path: &mut String) {
             // In a list of arguments, a flag may precede its secret value.
             let mut arguments = Arguments::default();
             for (at, item) in items.iter_mut().enumerate() {
-                match item.text().map(|text| arguments.changed(path, text)) {
-                    Some(Some(masked)) => item.content = Content::Text(masked),
-                    Some(None) => {}
-                    None => below(item, &mut format!("{path}.{at}")),
+                let (Content::Text(text) | Content::Plain(text)) = &mut item.content else {
+                    below(item, &mut format!("{path}.{at}"), masked);
+                    continue;
+                };
+                if let Some(mask) = arguments.changed(path, text) {
+                    replace(text, mask, item.span, masked);
                 }
             }
         }

@@ -21,18 +21,21 @@ pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
     // The ReplicaSets and Jobs of a controller repeat its template.
     let is_copy = matches!(id.kind, Kind::ReplicaSet | Kind::Job) && object.metadata.get("ownerReferences").is_some();
     let mut reader = Reader { places: object.places, left: MAX_NODES, is_cut: false };
-    let fields = object.value.children().filter(|it| it.key() != "status" && !(is_copy && it.key() == "spec"));
+    let (template, holder) = match id.kind.name() {
+        "ReplicaSet" if is_copy => (object.value.at("spec.template"), "spec"),
+        "ControllerRevision" => (object.value.at("data.spec.template"), "data"),
+        _ => (None, if is_copy { "spec" } else { "status" }),
+    };
+    let fields = object.value.children().filter(|it| it.key() != "status" && it.key() != holder);
     let fields = fields.filter_map(|it| reader.node(it, 0)).collect();
     let root = Node::new("", object.span(object.value), Content::Map(fields));
+    let stored_template = template.and_then(|template| reader.node(template, 0));
     let form = if is_live { Form::Live } else { Form::Manifest };
     Spec {
-        id: id.clone(),
-        form,
-        root,
-        span: object.name_span(),
         is_partial: reader.is_cut || is_copy,
         is_cut: reader.is_cut,
-        expanded: Vec::new(),
+        stored_template,
+        ..Spec::new(id.clone(), form, root, object.name_span())
     }
 }
 

@@ -33,7 +33,7 @@ pub(super) fn spec(it: &Other) -> Spec {
     let span = it.sightings.last().copied().unwrap_or_default();
     let labels = cell(it, "metadata.labels").and_then(|field| pairs("labels", &field));
     let root = map("", span, [group("metadata", [labels]), declared(it)]);
-    Spec { id: it.id.clone(), form: Form::Row, root, span, is_partial: false, is_cut: false, expanded: Vec::new() }
+    Spec::new(it.id.clone(), Form::Row, root, span)
 }
 
 fn declared(it: &Other) -> Option<Node> {

@@ -15,6 +15,7 @@ pub(super) fn service(fields: &[Field]) -> Option<Node> {
             copied(fields, "Type", "type"),
             copied(fields, "IP", "clusterIP"),
             copied(fields, "External Name", "externalName"),
+            copied(fields, "Internal Traffic Policy", "internalTrafficPolicy"),
             series("ports", ports),
         ],
     )

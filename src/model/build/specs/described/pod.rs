@@ -43,7 +43,7 @@ pub(super) fn cron_job(fields: &[Field]) -> Option<Node> {
     group("spec", [copied(fields, "Schedule", "schedule"), group("jobTemplate", [group("spec", [template(fields)])])])
 }
 
-fn template(fields: &[Field]) -> Option<Node> {
+pub(in crate::model::build::specs) fn template(fields: &[Field]) -> Option<Node> {
     let inner = below(fields, "Pod Template");
     group("template", [metadata(inner), spec(inner)])
 }

@@ -1,0 +1,60 @@
+//! Says how a failing pod differs from what works. A difference is the cause only if the error points at it.
+
+use crate::diagnose::advise::change::{blamed, list, name_of};
+use crate::diagnose::advise::settled::Settled;
+use crate::diagnose::prelude::*;
+use crate::diagnose::texts::advise_comparison as texts;
+use crate::model::comparison::{Baseline, Comparer, is_suspect};
+use crate::model::rollout::template::Difference;
+
+pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, root: &mut Candidate) {
+    let Some(pod) = input.pods.get(&root.subject).filter(|pod| is_suspect(input, pod)) else { return };
+    for comparison in comparer.compare(pod) {
+        let (baseline, changes) = (name(comparison.baseline), list(&comparison.differences, describe));
+        let fact = say!(differs, baseline, changes);
+        match blamed(input, root, comparison.template, &comparison.differences) {
+            Some(difference) if root.fix_commands.is_none() && root.evidence.edits().is_empty() && !root.is_settled => {
+                settle(root, comparison.baseline, difference, fact);
+            }
+            _ => root.why = root.why.then(&fact),
+        }
+    }
+}
+
+fn settle(root: &mut Candidate, baseline: Baseline<'_>, difference: &Difference<'_>, fact: Wording) {
+    let (field, of) = (name_of(difference), namespace_flag(&root.subject));
+    let admission = command!("kubectl get mutatingwebhookconfigurations,limitranges{of}", of).suggest(say!(shows_admission));
+    let (fix, next) = match baseline {
+        Baseline::OwnTemplate(_) => (say!(fix_admission, field), Some(admission)),
+        Baseline::CurrentTemplate(_) => (say!(fix_template, field), Some(admission)),
+        Baseline::Manifest(_) => (say!(fix_manifest, field), None),
+        Baseline::Sibling(_) | Baseline::Revision(_) => (say!(fix_restore, field, baseline = name(baseline)), None),
+    };
+    let mut settled = Settled::new(root.why.then(&fact), fix);
+    settled.next = next;
+    // The line of a value that cannot be shown would show it.
+    if difference.values().is_some() {
+        settled.lines.extend(difference.after.first().map(|value| (value.span, say!(note_failing))));
+        settled.lines.extend(difference.before.first().map(|value| (value.span, name(baseline))));
+    }
+    settled.apply(root);
+}
+
+fn name(baseline: Baseline<'_>) -> Wording {
+    match baseline {
+        Baseline::Sibling(pod) => say!(sibling, other = pod.id.name),
+        Baseline::Revision(number) => say!(revision, number),
+        Baseline::OwnTemplate(workload) | Baseline::CurrentTemplate(workload) => say!(template, name = workload.name),
+        Baseline::Manifest(workload) => say!(manifest, name = workload.name),
+    }
+}
+
+fn describe(difference: &Difference<'_>) -> Wording {
+    let field = name_of(difference);
+    match difference.values() {
+        Some([Some(before), Some(after)]) => say!(instead, field, before, after),
+        Some([None, Some(after)]) => say!(added, field, after),
+        Some([Some(before), None]) => say!(lacking, field, before),
+        _ => say!(different, field),
+    }
+}

@@ -1,0 +1,4 @@
+en:
+  title: '{title}; {reason}'
+zh:
+  title: '{title}；{reason}'

@@ -1,0 +1,94 @@
+//! What `ls`, `ss` and `netstat` print on a host or through `kubectl exec`: the files of a directory, and the ports that are listened on.
+
+use core::net::IpAddr;
+
+use crate::base::span::{Seen, Span};
+use crate::ingest::command::{Command, is_wrapper, takes_value};
+use crate::parse::format::{Context, Sink};
+use crate::parse::record::{LogOf, Record};
+
+/// A longer listing is not kept.
+const MAX_FILES: usize = 500;
+
+pub(super) struct Inspection {
+    /// `None` on a host.
+    pod: Option<String>,
+    /// The operand of `ls`; `None` for a list of sockets.
+    directory: Option<String>,
+    files: Vec<Seen<String>>,
+}
+
+impl Inspection {
+    /// `None` for other commands, and for a listing that a pipe may have shortened.
+    pub(super) fn of(context: &Context) -> Option<Self> {
+        let is_exec = context.asked.verb == "exec";
+        if !is_exec && !matches!(context.asked.program.as_str(), "ls" | "ll") {
+            return None;
+        }
+        let command = Command::parse(&context.typed.text, Span::default());
+        let mut words = command.words.iter().map(String::as_str).skip_while(|word| is_wrapper(word));
+        let pod = if is_exec { Some(pod_of_exec(&mut words)?.trim_start_matches("pod/").to_owned()) } else { None };
+        let mut words = words.skip_while(|word| !matches!(*word, "ls" | "ll" | "ss" | "netstat"));
+        let directory = match (words.next()?, words.filter(|word| !word.starts_with('-')).collect::<Vec<_>>().as_slice()) {
+            ("ss" | "netstat", []) => None,
+            ("ls" | "ll", [path]) if path.starts_with('/') && !path.contains('*') => Some(path.trim_end_matches('/').to_owned()),
+            _ => return None,
+        };
+        command.pipes.is_empty().then_some(Self { pod, directory, files: Vec::new() })
+    }
+
+    /// Whether the command has printed a listing, and not an error.
+    pub(super) fn begins(&self, line: &str) -> bool {
+        self.directory.is_some() && !line.trim().is_empty() && !line.contains(": ") && !line.starts_with("command terminated")
+    }
+
+    pub(super) fn read(&mut self, line: &str, span: Span, context: &Context, sink: &mut dyn Sink) {
+        if self.directory.is_none() {
+            if let Some((ip, port)) = listener(line) {
+                sink.record(Record::LogListener(self.owner(context), ip, port, span));
+            }
+        } else if self.begins(line) && self.files.len() <= MAX_FILES {
+            self.files.extend(file_names(line).into_iter().map(|name| Seen::new(name.to_owned(), span)));
+        }
+    }
+
+    pub(super) fn end(&self, context: &Context, sink: &mut dyn Sink) {
+        if let Some(path) = self.directory.as_ref().filter(|_| (1..=MAX_FILES).contains(&self.files.len())) {
+            sink.record(Record::Directory(self.owner(context), path, &self.files));
+        }
+    }
+
+    fn owner<'a>(&'a self, context: &'a Context) -> LogOf<'a> {
+        LogOf { namespace: context.namespace(), name: self.pod.as_deref(), program: None }
+    }
+}
+
+/// Consumes the words up to the first operand of `exec`.
+fn pod_of_exec<'a>(words: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
+    while words.next()? != "exec" {}
+    loop {
+        let word = words.next()?;
+        if !word.starts_with('-') {
+            return Some(word);
+        }
+        if takes_value(word, "exec") {
+            words.next();
+        }
+    }
+}
+
+/// The names in a line of `ls` or `ls -l`.
+fn file_names(line: &str) -> Vec<&str> {
+    let words: Vec<&str> = line.split(" -> ").next().unwrap_or_default().split_whitespace().collect();
+    match words.as_slice() {
+        ["total", _] => Vec::new(),
+        [mode, _, _, _, .., name] if mode.len() >= 10 && mode.chars().all(|c| "-dlrwxstcbpST.+@".contains(c)) => vec![name],
+        _ => words,
+    }
+}
+
+/// The local address in a row of `ss` or `netstat` that listens for TCP connections.
+fn listener(line: &str) -> Option<(Option<IpAddr>, u16)> {
+    let (host, port) = line.split_whitespace().find(|word| word.contains(':')).filter(|_| line.contains("LISTEN"))?.rsplit_once(':')?;
+    Some((host.trim_matches(['[', ']']).parse().ok(), port.parse().ok()?))
+}
