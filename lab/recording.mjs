@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 /** No scenario changes these, and they are most of a collection. */
-const UNCHANGED = /^\$ kubectl get (clusterroles|clusterrolebindings|apiservices|certificatesigningrequests|priorityclasses) /;
+const UNCHANGED = /^\$ kubectl get (clusterroles|clusterrolebindings|apiservices|certificatesigningrequests) /;
 const UNUSED_FIELDS = new Set(['resourceVersion', 'containerID', 'imageID', 'images', 'kubectl.kubernetes.io/last-applied-configuration']);
 
 /** @typedef {'fault' | 'dump' | 'repaired'} Moment */

@@ -68,7 +68,7 @@ works() { serves; }
 
 remove() {
   on site rm -f "$visitor"
-  k delete validatingwebhookconfiguration,persistentvolume "$ns" --ignore-not-found --wait=false
+  k delete validatingwebhookconfiguration,mutatingwebhookconfiguration,priorityclass,persistentvolume "$ns" --ignore-not-found --wait=false
   k delete persistentvolumes -l "for=$ns" --wait=false
   k delete deployments,statefulsets,cronjobs --all --wait=false
   k delete namespace "$ns" --wait=false
