@@ -16,6 +16,9 @@ use crate::model::spec::{Form, Spec};
 /// The fields outside containers that a template decides. Each pod gets its own value for the others, such as its node and its host name.
 const SHARED_FIELDS: [&str; 6] = ["dnsPolicy", "hostNetwork", "nodeSelector", "securityContext", "serviceAccountName", "volumes"];
 
+/// The beginnings of the fields that can stop a pod if admission adds them.
+const TELLING_ADDITIONS: [&str; 3] = ["nodeSelector.", "resources.", "securityContext."];
+
 /// What a pod is compared with.
 #[derive(Clone, Copy)]
 pub(crate) enum Baseline<'a> {
@@ -114,11 +117,14 @@ impl<'a, 'r> Comparer<'a, 'r> {
     }
 }
 
-/// Defaults and injected containers only add to a template. Of the additions, only a limit changes how its containers run.
+/// Defaults and injected containers only add to a template. Of the additions, only a few change where or how its containers run.
 fn with_intention<'a>(baseline: Baseline<'a>, template: Template<'a>, actual: Template<'a>) -> Option<Comparison<'a>> {
     let is_changed = |difference: &Difference<'_>| {
-        let is_new_limit = difference.field.starts_with("resources.limits.") && template.has_container(difference.container);
-        is_of_template(difference) && (!difference.before.is_empty() || is_new_limit)
+        let is_own = difference.container.is_empty() || template.has_container(difference.container);
+        let is_telling = TELLING_ADDITIONS.iter().any(|start| difference.field.starts_with(start));
+        // The API server copies a limit to a missing request.
+        let is_default = difference.field.strip_prefix("resources.requests.").is_some_and(|resource| template.has_limit(resource));
+        is_of_template(difference) && (!difference.before.is_empty() || is_own && is_telling && !is_default)
     };
     comparison(baseline, template, actual, &is_changed)
 }

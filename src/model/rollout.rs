@@ -29,6 +29,8 @@ pub(crate) struct Rollout<'a> {
     pub revision: i64,
     pub began: Stamp,
     pub age_secs: i64,
+    /// Whether the rollout itself has left the newest time in the text, so that it may be much older.
+    pub is_age_unknown: bool,
     /// The revision that it is compared with, if that is not the one before it.
     pub earlier: Option<i64>,
     /// Empty if the text shows none.
@@ -89,6 +91,7 @@ impl<'a> Rollout<'a> {
             revision,
             began,
             age_secs,
+            is_age_unknown: age_secs <= START_SECS && !shows_present(cluster),
             earlier: Some(number).filter(|number| *number != previous),
             differences: differences(template_of(cluster, old)?, template_of(cluster, new)?),
             only_previous_works: ready_pods(old) > Some(0) && ready_pods(new) == Some(0),
@@ -100,6 +103,12 @@ impl<'a> Rollout<'a> {
     pub(crate) fn just_precedes(&self, time: Stamp) -> bool {
         just_precedes(self.began, time)
     }
+}
+
+/// Events, logs, heartbeats and printed ages are about the present. The other times of an object stand still while nothing changes.
+fn shows_present(cluster: &Cluster) -> bool {
+    let has_logs = !cluster.logs.is_empty() || !cluster.provenance.traffic.is_empty();
+    has_logs || !cluster.events.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|pod| pod.printed_age_secs().is_some())
 }
 
 /// Whether a change can have taken effect at about this time.

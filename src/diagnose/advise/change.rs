@@ -73,8 +73,16 @@ pub(super) fn blamed<'d, 'a>(
             || difference.after.iter().flat_map(|value| words(value.value)).any(|word| !known.contains(word) && is_said(word))
             || (key.contains(char::is_uppercase) || field.starts_with("resources.")) && is_said(key)
             || field.contains("Probe.") && messages.iter().any(|message| message.statement.reason == Some("Unhealthy"))
+            || field.starts_with("nodeSelector.") && is_said("selector")
             || is_fatal_limit(input, root, difference)
+            || is_unpulled_image(input, root, difference)
     })
+}
+
+fn is_unpulled_image(input: &Input<'_>, root: &Candidate, difference: &Difference<'_>) -> bool {
+    let containers = input.pods.get(&root.subject).into_iter().flat_map(|pod| &pod.containers);
+    let mut reasons = containers.filter(|own| own.name == difference.container).flat_map(|own| &own.reason);
+    difference.field == "image" && reasons.any(|reason| matches!(reason.value.as_str(), "ErrImagePull" | "ImagePullBackOff"))
 }
 
 /// Whether a container has been killed at a memory limit that is lower than before.
@@ -98,12 +106,13 @@ pub(super) fn fails_only_in_new_pods(input: &Input<'_>, root: &Candidate, rollou
 
 /// One sentence with the workload, the age of the change and its values.
 pub(crate) fn describe_rollout(rollout: &Rollout<'_>) -> Wording {
-    let (name, age, revision) = (&rollout.workload.name, duration(rollout.age_secs), rollout.revision);
+    let (name, revision) = (&rollout.workload.name, rollout.revision);
+    let when = if rollout.is_age_unknown { say!(at, time = rollout.began.utc()) } else { say!(ago, age = duration(rollout.age_secs)) };
     let changes = list(&rollout.differences, describe_difference);
     match rollout.earlier {
-        _ if changes.is_empty() => say!(changed_unseen, name, age, revision),
-        Some(earlier) => say!(changed_since, name, age, revision, earlier, changes),
-        None => say!(changed, name, age, revision, changes),
+        _ if changes.is_empty() => say!(changed_unseen, name, when, revision),
+        Some(earlier) => say!(changed_since, name, when, revision, earlier, changes),
+        None => say!(changed, name, when, revision, changes),
     }
 }
 

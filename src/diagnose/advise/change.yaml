@@ -1,5 +1,5 @@
 en:
-  changed: '{name} changed {age} ago (revision {revision}): {changes}.'
+  changed: '{name} changed {when} (revision {revision}): {changes}.'
   both: '{first}; {next}'
   more_fields: '{n} more ‹field differs|fields differ›'
   replaced: '{field} went from `{before}` to `{after}`'
@@ -10,12 +10,14 @@ en:
   edited: '{field} was edited'
   previous_works: The previous revision still has ready pods, so this rollout is the likely cause.
   failures_began: Requests began to fail within two minutes of this rollout.
-  changed_since: '{name} changed {age} ago (revision {revision}). Since revision {earlier}, {changes}.'
-  changed_unseen: '{name} changed {age} ago (revision {revision}), in a value that this text does not show.'
+  changed_since: '{name} changed {when} (revision {revision}). Since revision {earlier}, {changes}.'
+  changed_unseen: '{name} changed {when} (revision {revision}), in a value that this text does not show.'
   container_added: 'the container `{name}` was added'
   init_container_added: 'the init container `{name}` was added'
+  ago: '{age} ago'
+  at: 'at {time}'
 zh:
-  changed: '{name} 在 {age}前发生变更（修订版本 {revision}）：{changes}。'
+  changed: '{name} 在 {when}发生变更（修订版本 {revision}）：{changes}。'
   both: '{first}；{next}'
   more_fields: 另有 {n} 个字段不同
   replaced: '{field} 从 `{before}` 改为 `{after}`'
@@ -26,7 +28,9 @@ zh:
   edited: 修改了 {field}
   previous_works: 上一个修订版本仍有就绪的 Pod，因此原因很可能是这次发布。
   failures_began: 这次发布后两分钟内，请求开始失败。
-  changed_since: '{name} 在 {age}前发生变更（修订版本 {revision}）。与修订版本 {earlier} 相比，{changes}。'
-  changed_unseen: '{name} 在 {age}前发生变更（修订版本 {revision}），但文本中看不到变更的值。'
+  changed_since: '{name} 在 {when}发生变更（修订版本 {revision}）。与修订版本 {earlier} 相比，{changes}。'
+  changed_unseen: '{name} 在 {when}发生变更（修订版本 {revision}），但文本中看不到变更的值。'
   container_added: '添加了容器 `{name}`'
   init_container_added: '添加了 Init 容器 `{name}`'
+  ago: '{age}前'
+  at: '{time} 时'

@@ -5,20 +5,39 @@ use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_comparison as texts;
 use crate::model::comparison::{Baseline, Comparer, is_suspect};
+use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::rollout::template::Difference;
 
 pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, root: &mut Candidate) {
     let Some(pod) = input.pods.get(&root.subject).filter(|pod| is_suspect(input, pod)) else { return };
-    for comparison in comparer.compare(pod) {
+    for mut comparison in comparer.compare(pod) {
+        // Admission adds such fields to every pod of many clusters, so they count only if the error points at them.
+        let is_routine = |difference: &Difference<'_>| {
+            let is_intention = !matches!(comparison.baseline, Baseline::Sibling(_) | Baseline::Revision(_));
+            is_intention && difference.before.is_empty() && !difference.field.starts_with("resources.limits.")
+        };
+        let is_blamed = |difference: &Difference<'_>| blamed(input, root, comparison.template, std::slice::from_ref(difference)).is_some();
+        comparison.differences.retain(|difference| !is_routine(difference) || is_blamed(difference));
+        if comparison.differences.is_empty() {
+            continue;
+        }
         let (baseline, changes) = (name(comparison.baseline), list(&comparison.differences, describe));
         let fact = say!(differs, baseline, changes);
-        match blamed(input, root, comparison.template, &comparison.differences) {
+        // An added security setting is a policy, which the workload has to meet.
+        let is_policy = |difference: &&Difference<'_>| is_routine(difference) && difference.field.starts_with("securityContext.");
+        let may_be_older = matches!(comparison.baseline, Baseline::CurrentTemplate(_)) && has_other_revision(input, pod);
+        let cause = blamed(input, root, comparison.template, &comparison.differences);
+        match cause.filter(|difference| !is_policy(difference) && !may_be_older) {
             Some(difference) if root.fix_commands.is_none() && root.evidence.edits().is_empty() && !root.is_settled => {
                 settle(root, comparison.baseline, difference, fact);
             }
             _ => root.why = root.why.then(&fact),
         }
     }
+}
+
+fn has_other_revision(cluster: &Cluster, pod: &Pod) -> bool {
+    pods_of_workload(cluster, pod.id.namespace.as_deref(), workload_name(pod)).any(|other| other.revision() != pod.revision())
 }
 
 fn settle(root: &mut Candidate, baseline: Baseline<'_>, difference: &Difference<'_>, fact: Wording) {

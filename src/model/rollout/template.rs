@@ -36,6 +36,10 @@ impl<'a> Template<'a> {
         self.root.select("spec.initContainers|containers.*.name").iter().any(|own| own.text() == Some(name))
     }
 
+    pub(crate) fn has_limit(self, resource: &str) -> bool {
+        self.root.select("spec.initContainers|containers.*.resources.limits.*").iter().any(|limit| limit.key == resource)
+    }
+
     fn is_partial(self) -> bool {
         if self.holder.stored_template.is_some() { self.holder.is_cut } else { self.holder.is_partial }
     }
