@@ -15,6 +15,7 @@ use crate::model::provenance::{LOGGED_ERRORS, PastFault};
 use crate::model::query::workload::replica_set;
 use crate::model::scope::{Listing, Reach};
 use crate::model::spec::Form;
+use crate::parse::format::Context;
 
 /// A fault and its repair are pasted within this time.
 const MAX_REPAIR_SECS: i64 = 86_400;
@@ -101,7 +102,7 @@ impl Superseded {
 
     /// The logs of deleted pods, and the earlier runs of a log or a health check.
     /// A failing pod's earlier log may hold the only reason, so it stays.
-    fn find_outputs(&mut self, seen: &[Observed], chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
+    fn find_outputs<'a>(&mut self, seen: &[Observed], chronology: &'a Chronology<'_>, ready: &BTreeSet<&str>) {
         let mut newest_runs = BTreeMap::new();
         let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.context.command_seen);
         for (number, Part { context, .. }) in outputs() {
@@ -111,13 +112,22 @@ impl Superseded {
             }
         }
         let errors = LazyCell::new(|| error_by_part(seen));
-        for (number, part @ Part { context, .. }) in outputs() {
-            let rerun = newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).filter(|(newest, run)| {
+        let rerun_of = |number: u32, context: &'a Context| {
+            newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).copied().filter(|(newest, run)| {
                 chronology.is_newer(*newest, number) && (run.typed.line != context.typed.line || run.path != context.path)
-            });
+            })
+        };
+        // A collection reads more of a log only while something fails, so the next one repeats only the first command for that log.
+        let mut reruns_of_logs = BTreeMap::new();
+        for (number, part) in outputs().filter(|(_, part)| part.logged_pod().is_some() && !part.context.typed.text.contains('|')) {
+            reruns_of_logs.extend(rerun_of(number, &part.context).map(|rerun| (&part.context.asked, rerun)));
+        }
+        for (number, part @ Part { context, .. }) in outputs() {
+            let of_same_log = || reruns_of_logs.get(&context.asked).copied().filter(|(newest, _)| chronology.is_newer(*newest, number));
+            let rerun = rerun_of(number, context).or_else(of_same_log);
             let was_run_again = rerun.is_some();
             if let Some((pod, (newest, _))) = part.logged_pod().filter(|pod| ready.contains(pod)).zip(rerun)
-                && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(newest), chronology.parts.get(*newest))
+                && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(&newest), chronology.parts.get(newest))
             {
                 let (object, was) = (ObjectRef::pod(context.namespace(), pod), Seen::new(LOGGED_ERRORS.to_owned(), *error));
                 self.faults.push(PastFault { successor: Some(object.clone()), object, was, proof: newer.first });
