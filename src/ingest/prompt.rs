@@ -60,11 +60,14 @@ fn is_data(line: &str) -> bool {
         [b' ', b' ', rest @ ..] => {
             let text = rest.trim_ascii_start();
             let field = text.strip_prefix(b"- ").unwrap_or(text);
+            // The keys of `managedFields` begin like this.
+            let field = field.strip_prefix(b"f:").unwrap_or(field);
             let key = field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || b"./_-\"".contains(byte)).count();
             matches!(field.get(key..), Some([b':'] | [b':', b' ', ..]))
         }
         // A prompt can begin with the time too, but then it has a sign, a separator of commands, or a mark at its end.
-        bytes @ [b'2', b'0', _, _, b'-', _, _, b'-', _, _, b'T', ..] => {
+        bytes
+        @ ([b'2', b'0', _, _, b'-', _, _, b'-', _, _, b'T', ..] | [b'A'..=b'Z', _, _, b' ', _, b'0'..=b'9', b' ', _, _, b':', ..]) => {
             let sign = memchr::memchr3(b'$', b'#', b'%', bytes).or_else(|| memchr::memchr2(b';', b'&', bytes));
             sign.is_none() && line.is_ascii() && !line.ends_with(MARKS)
         }

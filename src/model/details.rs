@@ -87,6 +87,14 @@ impl Fields {
         if unread.lacks(path) { None } else { (**self).get(path) }
     }
 
+    /// A field that Porthole derives. No kept text has it, so none is searched.
+    pub(super) fn derived(&self, name: &str) -> Option<&Seen<String>> {
+        match self.unread.as_ref().filter(|_| self.made.get().is_none()) {
+            Some(unread) => unread.added.iter().rfind(|(own, _)| own == name).map(|(_, added)| added),
+            None => (**self).get(name),
+        }
+    }
+
     /// Whether the field exists.
     pub fn contains_key(&self, path: &str) -> bool {
         self.get(path).is_some()

@@ -181,7 +181,7 @@ impl Pod {
             | "NodePorts"
             | "Preempting" => true,
             // A container that is about to be restarted shows this in between.
-            "Completed" | "Error" => !again || self.fields.contains_key(ENDED),
+            "Completed" | "Error" => !again || self.fields.derived(ENDED).is_some(),
             _ => status.starts_with("OutOf"),
         }
     }
@@ -216,7 +216,7 @@ impl Pod {
 
     /// The line that shows that one of its readiness gates is not met.
     pub(crate) fn unmet_readiness_gate(&self) -> Option<Span> {
-        if let Some(gates) = self.fields.get(GATES_MET) {
+        if let Some(gates) = self.fields.derived(GATES_MET) {
             return gates.value.split_once('/').filter(|(met, all)| met != all).map(|_| gates.span);
         }
         self.conditions.get("Ready").filter(|it| it.value.reason.as_deref() == Some("ReadinessGatesNotReady")).map(|it| it.span)

@@ -100,7 +100,11 @@ fn place_of_status(words: &[&str], target: usize, protocol: Option<usize>) -> Op
 /// `HAProxy` writes `backend/server` and then five timers, of which the last is the total.
 fn haproxy_words(line: &str) -> Option<(&str, &str)> {
     let words = line.split('"').next()?.split(' ');
-    let are_timers = |word: &str| word.matches('/').count() == 4 && word.split('/').all(|timer| timer.parse::<i32>().is_ok());
+    let are_timers = |word: &str| {
+        word.ends_with(|c: char| c.is_ascii_digit())
+            && word.bytes().filter(|byte| *byte == b'/').count() == 4
+            && word.split('/').all(|timer| timer.parse::<i32>().is_ok())
+    };
     let (names, timers) = words.clone().zip(words.skip(1)).find(|(_, word)| are_timers(word))?;
     names.split('/').next().zip(timers.rsplit('/').next())
 }
