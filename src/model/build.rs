@@ -37,6 +37,7 @@ mod pod_described;
 mod pod_object;
 mod pod_printed;
 mod pod_row;
+mod recovered;
 mod roots;
 mod scope;
 mod sink;

@@ -92,7 +92,8 @@ pub(super) fn is_healthy_by_itself(it: &Other) -> Option<bool> {
 
 /// `None` if only events show the pod's state, since those cannot contradict themselves.
 fn pod_is_healthy(pod: &Pod) -> Option<bool> {
-    pod.is_well().filter(|_| !has_status_from_event(pod)).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
+    let is_shown = !has_status_from_event(pod) || pod.is_ready() == Some(false);
+    pod.is_well().filter(|_| is_shown).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
 }
 
 fn has_status_from_event(pod: &Pod) -> bool {

@@ -43,6 +43,8 @@ pub(crate) struct Flow {
     last_success: Option<(Span, Option<u32>)>,
     /// The last run of quick successes.
     pub quick: Vec<Answered>,
+    /// Whether a newer output shows its recovery.
+    pub works_later: bool,
 }
 
 /// One request.
@@ -174,6 +176,11 @@ impl Flow {
     /// [`Self::since_failures`], if the requests have recovered.
     pub(crate) fn past_outage(&self) -> Option<Vec<Answered>> {
         Some(self.since_failures()).filter(|requests| has_recovered(requests.iter()))
+    }
+
+    pub(crate) fn ends_in_outage(&self) -> bool {
+        let requests = self.since_failures();
+        !requests.is_empty() && !has_recovered(requests.iter())
     }
 
     /// The failures that end it, however few. Stack traces leave room for few requests in a tail.

@@ -35,7 +35,6 @@ impl Settled {
         }
         (root.why, root.fix, root.is_settled) = (self.why, self.fix, true);
         root.other_causes.clear();
-        root.hazards.clear();
         root.next = self.next.into_iter().collect();
         for (line, note) in self.lines.into_iter().rev() {
             root.evidence.add_second(line, note);

@@ -8,6 +8,7 @@ use crate::base::span::{Seen, Span};
 use crate::model::build::chronology::Chronology;
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
+use crate::model::build::recovered::mark_recovered;
 use crate::model::build::specs::Specs;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -15,6 +16,7 @@ use crate::model::provenance::{LOGGED_ERRORS, PastFault};
 use crate::model::query::workload::replica_set;
 use crate::model::scope::{Listing, Reach};
 use crate::model::spec::Form;
+use crate::model::traffic::Traffic;
 use crate::parse::format::Context;
 
 /// A fault and its repair are pasted within this time.
@@ -37,7 +39,7 @@ type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
 
 impl Superseded {
     /// `seen` is sorted.
-    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs) -> Self {
+    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs, traffic: &mut [(u32, Traffic)]) -> Self {
         let mut found = Self::default();
         let lists = newest_lists(seen, chronology);
         let replicas = LazyCell::new(|| replicas_by_part(seen));
@@ -95,14 +97,17 @@ impl Superseded {
                 found.faults.push(PastFault { object: id.clone(), was, proof, successor: successor.map(|pod| pod.id.clone()) });
             }
         }
-        found.find_outputs(seen, chronology, &ready);
+        let reruns = found.find_outputs(seen, chronology, &ready);
+        let is_ready = |part: &u32| chronology.parts.get(*part).and_then(Part::logged_pod).is_some_and(|pod| ready.contains(pod));
+        found.parts.extend(mark_recovered(traffic, &reruns, chronology).into_iter().filter(is_ready));
         found.find_shorter_tails(chronology, &ready);
         found
     }
 
     /// The logs of deleted pods, and the earlier runs of a log or a health check.
-    /// A failing pod's earlier log may hold the only reason, so it stays.
-    fn find_outputs<'a>(&mut self, seen: &[Observed], chronology: &'a Chronology<'_>, ready: &BTreeSet<&str>) {
+    /// A failing pod's earlier log may hold the only reason, so it stays. Returns the newest run of each part's command.
+    fn find_outputs<'a>(&mut self, seen: &[Observed], chronology: &'a Chronology<'_>, ready: &BTreeSet<&str>) -> BTreeMap<u32, u32> {
+        let mut reruns = BTreeMap::new();
         let mut newest_runs = BTreeMap::new();
         let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.context.command_seen);
         for (number, Part { context, .. }) in outputs() {
@@ -126,6 +131,7 @@ impl Superseded {
             let of_same_log = || reruns_of_logs.get(&context.asked).copied().filter(|(newest, _)| chronology.is_newer(*newest, number));
             let rerun = rerun_of(number, context).or_else(of_same_log);
             let was_run_again = rerun.is_some();
+            reruns.extend(rerun.map(|(newest, _)| (number, newest)));
             if let Some((pod, (newest, _))) = part.logged_pod().filter(|pod| ready.contains(pod)).zip(rerun)
                 && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(&newest), chronology.parts.get(newest))
             {
@@ -140,6 +146,7 @@ impl Superseded {
                 self.parts.insert(number);
             }
         }
+        reruns
     }
 
     /// The logs of ready pods that were then fetched again with more lines.

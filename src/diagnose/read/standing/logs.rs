@@ -194,9 +194,10 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
     let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
-    // Between two crashes, the new run has not logged its error yet.
-    let is_between_crashes = cluster.provenance.is_collected(own.span) && is_harmed();
-    let mut runs = cluster.log_texts_in(own.span.source).filter(|it| is_same(it) && !is_between_crashes);
+    // Between two crashes, the new run has not got as far as its error yet.
+    let is_shorter = |next: &LogText| next.span.last.saturating_sub(next.span.line) < fact.span.line.saturating_sub(own.span.line);
+    let is_between_crashes = |next: &LogText| (cluster.provenance.is_collected(own.span) || is_shorter(next)) && is_harmed();
+    let mut runs = cluster.log_texts_in(own.span.source).filter(|it| is_same(it) && !is_between_crashes(it));
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
 }
 

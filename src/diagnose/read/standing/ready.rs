@@ -49,7 +49,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     let unserved: BTreeMap<ObjectRef, &Outage<'_>> = outages.iter().map(|outage| (whole_of(cluster, outage.subject), outage)).collect();
     let mut failing: BTreeSet<&ObjectRef> =
         outages.iter().flat_map(|outage| cluster.graph.services_behind(cluster, outage.subject)).collect();
-    let (mut recurring, mut isolated) = (Vec::new(), Vec::new());
+    let (mut recurring, mut occasional) = (Vec::new(), Vec::new());
     let recovered = recovered_services(cluster, outages);
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
         let (Record::Log(fact), Some(object)) = (message.record, &message.statement.object) else { continue };
@@ -72,14 +72,22 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             } else {
                 recurring.push((message, fact, workload));
             }
-        } else if outage.is_some_and(|outage| is_cause_at(message, fact, outage.onset()) || accompanies(outage, object, fact)) {
-            isolated.push((message, workload));
+        } else if let Some(outage) = outage {
+            let is_first = is_cause_at(message, fact, outage.onset());
+            let is_beside = accompanies(outage, object, fact);
+            occasional.push((message, fact, workload, is_first, is_beside));
         }
     }
     let explained: BTreeSet<&ObjectRef> =
         recurring.iter().filter(|(message, ..)| is_cause(message)).map(|(.., workload)| workload).collect();
-    for (message, _) in isolated.into_iter().filter(|(_, workload)| !explained.contains(workload)) {
-        (message.harm, message.standing) = (Some(Sign::FailedCallers), Standing::Recurring);
+    let beside_failures = occasional.iter().filter(|(.., is_beside)| *is_beside).map(|(_, fact, ..)| *fact);
+    let commonest = commonest_errors(recurring.iter().map(|(_, fact, _)| *fact).chain(beside_failures));
+    for (message, fact, workload, is_first, is_beside) in occasional {
+        if !is_first && commonest.get(&fact.name).is_some_and(|common| is_rare_beside(fact, common)) {
+            message.standing = Standing::Resolved(Resolution::Background);
+        } else if (is_first || is_beside) && !explained.contains(&workload) {
+            (message.harm, message.standing) = (Some(Sign::FailedCallers), Standing::Recurring);
+        }
     }
     add_callees(cluster, &mut failing);
     for (message, fact, workload) in recurring {
@@ -101,6 +109,23 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
 fn may_be_open(message: &Message<'_>) -> bool {
     message.speaker == Some(Speaker::Pod)
         && matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy | Resolution::Isolated))
+}
+
+/// The most frequent error of each pod.
+fn commonest_errors<'a>(facts: impl Iterator<Item = &'a LogFact>) -> BTreeMap<&'a Option<String>, &'a LogFact> {
+    let mut commonest = BTreeMap::new();
+    for fact in facts.filter(|fact| fact.is_error()) {
+        let known = commonest.entry(&fact.name).or_insert(fact);
+        if fact.count > known.count {
+            *known = fact;
+        }
+    }
+    commonest
+}
+
+/// Whether an error is much rarer than another in the same log, and was still logged after that began. A cause that is logged once comes first.
+fn is_rare_beside(error: &LogFact, common: &LogFact) -> bool {
+    error.program == common.program && error.last_span > common.span && error.count.saturating_mul(RARER - 1) <= common.count
 }
 
 /// Whether an error is logged beside the last failed requests of its pod, and about as often.

@@ -122,7 +122,7 @@ pub(crate) fn failing_end(cluster: &Cluster) -> Option<(&ObjectRef, Vec<Answered
         let last = traffic.last.filter(|last| last.has_failed() && is_present(cluster, traffic, last, false))?;
         let count = if last.is_client_error() { MIN_CLIENT_ERRORS } else { MIN_SERVER_ERRORS };
         let is_end = |run: &Vec<Answered>| failures(run) == count && run.first().is_some_and(|first| first.number + count == traffic.total);
-        let current = traffic.flows.values().filter(|flow| !is_read_again(cluster, traffic, flow, &last));
+        let current = traffic.flows.values().filter(|flow| !flow.works_later);
         Some((pod, current.map(|flow| flow.last(count)).find(is_end)?))
     })
 }
@@ -165,9 +165,7 @@ fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, 
         let requests = select(flow);
         let last = requests.iter().rfind(|request| request.has_failed())?;
         // A route that nobody has requested since the others recovered has recovered with them.
-        let is_over = has_recovered(requests.iter())
-            || recovery.is_some_and(|number| last.number < number)
-            || is_read_again(cluster, traffic, flow, last);
+        let is_over = has_recovered(requests.iter()) || recovery.is_some_and(|number| last.number < number) || flow.works_later;
         is_present(cluster, traffic, last, is_over).then_some((flow.route.as_deref(), requests))
     };
     let routes: Vec<_> = traffic.routes(backend).filter_map(continuing).collect();
@@ -217,13 +215,4 @@ pub(crate) fn destination<'a>(
 /// The routes and backends in the logs of a pod.
 pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &str) -> impl Iterator<Item = &'a Flow> + use<'a> {
     equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.as_str().cmp(pod)).iter().flat_map(|traffic| traffic.flows.values())
-}
-
-/// Whether a later output of the same log shows the recovery.
-fn is_read_again(cluster: &Cluster, traffic: &Traffic, flow: &Flow, last: &Answered) -> bool {
-    let run = |request: &Answered| cluster.provenance.origin(request.line).filter(|origin| origin.verb == "logs");
-    let is_later =
-        |request: &Answered| run(request).zip(run(last)).is_some_and(|(its, own)| its.start > own.start && its.command == own.command);
-    let mut same = flows_of(cluster, &traffic.pod.name).filter(|other| other.backend == flow.backend && other.route == flow.route);
-    same.any(|other| other.requests.back().is_some_and(is_later) && has_recovered(other.last(TREND).iter()))
 }
