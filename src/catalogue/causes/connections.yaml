@@ -530,4 +530,4 @@
         - 这些 Pod 已就绪
       fix:
         - request a port that {service|the Service} has; a proxy URL must include the port if it has a name
-        - 请求 {service|该 Service} 实际提供的端口；端口有名称时，代理 URL 必须包含该端口
+        - 改用 {service|该 Service} 实际提供的端口；端口有名称时，代理 URL 必须包含该端口

@@ -13,8 +13,8 @@
         - the name or tag in {image|the image reference} is wrong
         - 所用的 {image|镜像} 名称或标签有误
       fix:
-        - correct the image name and tag in the workload (for a build, in the Dockerfile)
-        - 在工作负载中（构建时则在 Dockerfile 中）更正镜像名称和标签
+        - correct the image name and tag in the workload or Dockerfile
+        - 在工作负载或 Dockerfile 中更正镜像名称和标签
     - cause:
         - the tag was never pushed or has been deleted
         - 该标签从未推送或已被删除

@@ -141,12 +141,12 @@
     - 'which will be regarded as root identity and will break non-root policy'
   en:
     title: the container would run as root, which runAsNonRoot forbids
-    why: '`runAsNonRoot` is set, but the image defaults to root or the pod sets `runAsUser: 0`. On Windows, ContainerAdministrator counts as root.'
-    fix: Set `runAsUser` to a non-zero UID that the application supports, or build the image with a numeric, non-root `USER`. On Windows, set `windowsOptions.runAsUserName` to ContainerUser.
+    why: '`runAsNonRoot` is set, but the image defaults to root or the pod sets `runAsUser: 0`. On Windows, ContainerAdministrator counts as root, so set `windowsOptions.runAsUserName` to ContainerUser there.'
+    fix: Set `runAsUser` to a non-zero UID that the application supports, or build the image with a numeric, non-root `USER`.
   zh:
     title: 容器将以 root 运行，而 runAsNonRoot 禁止这样做
-    why: '已设置 `runAsNonRoot`，但镜像默认以 root 运行，或 Pod 设置了 `runAsUser: 0`。在 Windows 上，ContainerAdministrator 被视为 root。'
-    fix: 将 `runAsUser` 设为应用支持的非零 UID，或在构建镜像时用数字形式的 `USER` 指定非 root 用户。在 Windows 上，请将 `windowsOptions.runAsUserName` 设为 ContainerUser。
+    why: '已设置 `runAsNonRoot`，但镜像默认以 root 运行，或 Pod 设置了 `runAsUser: 0`。在 Windows 上，ContainerAdministrator 被视为 root，请将 `windowsOptions.runAsUserName` 设为 ContainerUser。'
+    fix: 将 `runAsUser` 设为应用支持的非零 UID，或在构建镜像时用数字形式的 `USER` 指定非 root 用户。
   next:
     - run: kubectl get pod {pod} -o jsonpath='{.spec.securityContext} {.spec.containers[*].securityContext}'
       en: which user the pod sets

@@ -789,11 +789,11 @@
   en:
     title: 'the database cannot use {directory|its files}: wrong owner or permissions'
     why: The container's user needs access to these files, and PostgreSQL must own its data directory. Some databases also reject files that other users can read.
-    fix: 'Run the container as the image''s user, with a matching fsGroup and fsGroupChangePolicy: OnRootMismatch. Keep the data in a subdirectory of the volume (PGDATA in PostgreSQL). For key and cookie files, remove group and world access.'
+    fix: 'Run the container as the image''s user, with a matching fsGroup and fsGroupChangePolicy: OnRootMismatch. For PostgreSQL, set PGDATA to a subdirectory of the volume. For key and cookie files, remove group and world access.'
   zh:
     title: '数据库无法使用 {directory|其文件}：所有者或权限不符'
     why: 容器的用户需要能访问这些文件，PostgreSQL 还必须是其数据目录的所有者。有些数据库也不接受其他用户可读的文件。
-    fix: '以镜像的用户运行容器，设置匹配的 fsGroup 和 fsGroupChangePolicy: OnRootMismatch。把数据放在卷的子目录中（PostgreSQL 用 PGDATA）。对密钥和 cookie 文件，去掉组和其他用户的访问权限。'
+    fix: '以镜像的用户运行容器，设置匹配的 fsGroup 和 fsGroupChangePolicy: OnRootMismatch。对于 PostgreSQL，请把 PGDATA 设为卷的子目录。对密钥和 cookie 文件，去掉组和其他用户的访问权限。'
   next:
     - kubectl describe {object}
   variants:

@@ -678,6 +678,7 @@
   patterns:
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … in the namespace "{namespace}"'
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … at the cluster scope'
+    - 'forbidden: User "{user}" cannot {verb} resource "{resource}"'
     - 'forbidden: User "{user}" cannot {verb} {resource}'
   unless: ['system:serviceaccount:', 'system:anonymous', 'system:kube-', 'no relationship found']
   en:
@@ -1115,11 +1116,11 @@
   en:
     title: the namespace {namespace} does not exist
     why: The name is misspelled, the namespace was never created or has been deleted, or the client is connected to the wrong cluster.
-    fix: Create it with `kubectl create namespace`, or correct the name. Helm creates it with `--create-namespace`.
+    fix: Create it with `kubectl create namespace NAME`, or correct the name. Helm creates it with `--create-namespace`.
   zh:
     title: 命名空间 {namespace} 不存在
     why: 名称写错、该命名空间从未创建或已被删除，或客户端连接了错误的集群。
-    fix: 用 `kubectl create namespace` 创建它，或修正名称；Helm 可加 `--create-namespace`。
+    fix: 用 `kubectl create namespace NAME` 创建它，或修正名称；Helm 可加 `--create-namespace`。
   next:
     - run: 'kubectl get namespaces'
       en: the existing namespaces

@@ -1679,12 +1679,12 @@
     - 'error while attempting to bind on address (''0.0.0.0'', {address}): permission denied'
   en:
     title: 'permission denied for {address|a port or socket}'
-    why: Listening on a port below 1024 requires the NET_BIND_SERVICE capability unless net.ipv4.ip_unprivileged_port_start is lowered. Non-root processes usually lack it. For a Unix socket, the socket or its directory is not writable.
-    fix: Listen on a high port such as 8080, and point the Service's targetPort to it. For a Unix socket, give the container's user write access to the path.
+    why: Listening on a port below 1024 requires the NET_BIND_SERVICE capability unless net.ipv4.ip_unprivileged_port_start is lowered. Non-root processes usually lack it. For a Unix socket, the container's user needs write access to its path.
+    fix: Listen on a high port such as 8080, and point the Service's targetPort to it.
   zh:
     title: '无权使用 {address|端口或套接字}'
-    why: 除非调低 net.ipv4.ip_unprivileged_port_start，否则监听 1024 以下的端口需要 NET_BIND_SERVICE 能力，非 root 进程通常没有。如果是 Unix 套接字，则是套接字或其所在目录不可写。
-    fix: 让程序监听 8080 等高位端口，并让 Service 的 targetPort 指向它。如果是 Unix 套接字，让容器用户对该路径有写权限。
+    why: 除非调低 net.ipv4.ip_unprivileged_port_start，否则监听 1024 以下的端口需要 NET_BIND_SERVICE 能力，非 root 进程通常没有。如果是 Unix 套接字，容器用户需要对其路径有写权限。
+    fix: 让程序监听 8080 等高位端口，并让 Service 的 targetPort 指向它。
   next:
     - kubectl describe {object}
   samples:
@@ -2545,11 +2545,11 @@
   en:
     title: 'unknown flag or argument: {flag}'
     why: The argument is misspelled, is not supported by this image version, or is being passed to the wrong program, such as the entrypoint.
-    fix: 'Correct the container''s args or, for a configuration key, the configuration file. Check the release notes to see whether {flag} was added or removed.'
+    fix: 'Correct or remove {flag} in the container''s args or configuration file, or use an image version that has it.'
   zh:
     title: '未知参数：{flag}'
     why: 参数拼写有误、不受该镜像版本支持，或被传给了其他程序（如入口程序）。
-    fix: '修正容器的 args；如果是配置键，则修正配置文件。在发行说明中查看 {flag} 是否为新增或已被移除。'
+    fix: '在容器的 args 或配置文件中更正或删除 {flag}，或改用支持它的镜像版本。'
   next:
     - kubectl describe {object}
   samples:

@@ -67,12 +67,12 @@
     - 'Insufficient vpc.amazonaws.com/{resource}'
   en:
     title: 'no eligible node has enough unreserved {resource|CPU or memory} for the pod'
-    why: The scheduler counts the requests of the pods on a node, not their actual usage.
-    fix: Lower the pod's request if it is higher than needed, remove unneeded pods, or add a node. For a vpc.amazonaws.com resource, also check that the instance type and the VPC CNI settings provide it.
+    why: The scheduler counts the requests of the pods on a node, not their actual usage. A vpc.amazonaws.com resource also depends on the instance type and the VPC CNI settings.
+    fix: Lower the pod's request if it is higher than needed, remove unneeded pods, or add a node.
   zh:
     title: '没有符合条件的节点有足够的未预留 {resource|CPU 或内存} 供该 Pod 使用'
-    why: 调度器计算的是节点上各 Pod 的请求量，而不是实际用量。
-    fix: 如果 Pod 的请求量高于实际需要，请降低它；也可以移除不需要的 Pod，或添加节点。对于 vpc.amazonaws.com 资源，还要确认实例类型和 VPC CNI 设置能提供该资源。
+    why: 调度器计算的是节点上各 Pod 的请求量，而不是实际用量。vpc.amazonaws.com 资源还取决于实例类型和 VPC CNI 设置。
+    fix: 如果 Pod 的请求量高于实际需要，请降低它；也可以移除不需要的 Pod，或添加节点。
   next:
     - kubectl describe nodes
     - kubectl describe {object}

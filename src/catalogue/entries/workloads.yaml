@@ -961,11 +961,11 @@
   en:
     title: 'the CronJob missed its run at {time}'
     why: The run could not start within startingDeadlineSeconds. Usually the control plane was busy or down, or the previous run was still active.
-    fix: Raise startingDeadlineSeconds. To run the Job now, use `kubectl create job NAME --from=cronjob/…`. A manual Job ignores concurrencyPolicy, so first check that the previous run has finished.
+    fix: Raise startingDeadlineSeconds. A manual Job ignores concurrencyPolicy, so check that the previous run has finished before you start one with `kubectl create job NAME --from=cronjob/…`.
   zh:
     title: 'CronJob 错过了 {time} 的运行'
     why: 本次运行未能在 startingDeadlineSeconds 之内开始。通常是控制平面繁忙或停止，或上一次运行尚未结束。
-    fix: 调高 startingDeadlineSeconds。如需立即补跑，使用 `kubectl create job NAME --from=cronjob/…`。手动创建的 Job 不受 concurrencyPolicy 约束，请先确认上一次运行已结束。
+    fix: 调高 startingDeadlineSeconds。手动创建的 Job 不受 concurrencyPolicy 约束，如需立即补跑，请先确认上一次运行已结束，再执行 `kubectl create job NAME --from=cronjob/…`。
   next:
     - kubectl describe cronjobs{all}
   samples:
