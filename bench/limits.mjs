@@ -28,7 +28,7 @@ export function measureLargest({ programs, sizes }) {
   const path = storePieces('largest.json', podsJsonPieces(sizes.largestPods));
   const runs = programs.map((program) => runWithCap(program, path));
   rmSync(path);
-  return runs.map(({ output, elapsed }) => ({ pods: Number(/(\d+) pods ·/.exec(output)?.[1] ?? 0), elapsed }));
+  return runs.map(({ output, elapsed }) => ({ pods: Number(/(\d+) pods (?:·|read)/.exec(output)?.[1] ?? 0), elapsed }));
 }
 
 /** Returns each program's seconds, one figure for each input. @param {import('./options.mjs').Options} options */

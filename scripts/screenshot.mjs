@@ -31,7 +31,7 @@ async function take(page, selector, name) {
 try {
   for (const [name, example] of [
     ['lesson', '[data-example=lesson]'],
-    ['map', '.start-preview'],
+    ['map', '[data-example=bookshop]'],
   ]) {
     const page = await open('en-US');
     await page.locator(example).click();

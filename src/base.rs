@@ -6,6 +6,7 @@ pub mod kind;
 pub mod licences;
 pub mod order;
 pub(crate) mod scan;
+pub(crate) mod sentences;
 pub(crate) mod shell;
 pub mod span;
 pub mod strings;

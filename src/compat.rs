@@ -22,6 +22,7 @@ pub(crate) mod selectors;
 pub mod spaces;
 pub mod squares;
 pub(crate) mod statements;
+pub(crate) mod summary;
 pub(crate) mod traffic;
 pub(crate) mod views;
 pub mod wire;

@@ -21,6 +21,7 @@ use crate::model::cluster::Cluster;
 use crate::model::query::replicas::Replicas;
 
 pub(crate) mod advise;
+pub(crate) mod alike;
 pub(crate) mod candidate;
 #[doc(hidden)]
 pub mod catalogue_findings;

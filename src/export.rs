@@ -13,7 +13,6 @@ pub mod document;
 pub mod drawio;
 pub mod edge_purposes;
 pub mod file_name;
-#[cfg(any(feature = "web", test))]
 pub(crate) mod fix_parts;
 pub mod handbook;
 pub mod json;
@@ -24,6 +23,8 @@ pub mod line;
 pub mod markdown;
 pub mod mermaid;
 pub mod outline;
+pub(crate) mod proof;
+pub(crate) mod short;
 #[cfg(feature = "internal")]
 pub(crate) mod short_comparison;
 pub mod summary;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::order::SharedSort;
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Evidence, Finding};
@@ -15,7 +16,7 @@ const ROW_BYTES: u32 = 400;
 const MAX_COMPARED: usize = 8;
 
 /// Whether one of the incident's effects only restates its cause or an effect before it.
-pub(crate) fn is_restatement(diagnosis: &Diagnosis, incident: &Incident, effect: &Effect) -> bool {
+fn is_restatement(diagnosis: &Diagnosis, incident: &Incident, effect: &Effect) -> bool {
     let Some(finding) = diagnosis.findings.get(effect.finding) else { return true };
     let before = incident.effects.element_offset(effect).and_then(|at| incident.effects.get(..at)).unwrap_or_default();
     let effects = before.iter().rev().take(MAX_COMPARED).map(|it| it.finding);
@@ -40,6 +41,26 @@ pub(super) fn is_same_line(one: Span, other: Span) -> bool {
 /// The effects that are steps of their own.
 pub(crate) fn effects<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Effect> {
     incident.effects.iter().filter(move |effect| !is_restatement(diagnosis, incident, effect))
+}
+
+/// The effects of an incident, grouped into steps by cause and rule, along the path from the root to the entry. Restatements are left out.
+pub(crate) fn effect_groups(diagnosis: &Diagnosis, incident: usize) -> impl Iterator<Item = &[Effect]> {
+    let rule = |it: &Effect| diagnosis.findings.get(it.finding).map(|finding| &finding.rule);
+    let incident = diagnosis.incidents.get(incident);
+    let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
+    let effects = incident.map_or(&[][..], |it| &it.effects);
+    let callers = incident.map_or(&[][..], |incident| &incident.affected);
+    // An effect is never nearer to the root than its cause.
+    let mut distances: BTreeMap<usize, Option<usize>> = BTreeMap::new();
+    for effect in effects.iter().filter(|_| !callers.is_empty()) {
+        let workload = diagnosis.findings.get(effect.finding).map(|finding| finding.subject.workload());
+        let own = callers.iter().position(|caller| Some(caller.workload()) == workload);
+        distances.insert(effect.finding, own.max(distances.get(&effect.cause).copied().flatten()));
+    }
+    let mut groups: Vec<&[Effect]> =
+        effects.chunk_by(|a, b| a.cause == b.cause && rule(a) == rule(b)).filter(|group| group.iter().any(is_step)).collect();
+    groups.order_by_key(|group| group.iter().map(|effect| distances.get(&effect.finding).copied().flatten()).min());
+    groups.into_iter()
 }
 
 /// The evidence for each step, keyed by the index of its finding. Every step first gets its strongest unused line, then the remaining lines

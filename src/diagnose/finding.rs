@@ -7,7 +7,7 @@ use crate::base::span::Span;
 #[doc(hidden)]
 pub use crate::compat::draft::Draft;
 use crate::diagnose::edit::Edit;
-use crate::diagnose::marks::Marks;
+use crate::diagnose::marks::{Essentials, Marks};
 use crate::model::object_ref::{NODE, ObjectRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -191,6 +191,14 @@ impl Finding {
     /// Its fix as changes to the user's lines; empty unless they are evidently right.
     pub fn edits(&self) -> &[Edit] {
         &self.evidence.edits
+    }
+
+    pub(crate) fn is_relay(&self) -> bool {
+        self.evidence.marks.as_ref().is_some_and(|marks| marks.is_relay)
+    }
+
+    pub(crate) fn essentials(&self) -> Option<&Essentials> {
+        self.evidence.marks.as_ref()?.essentials.as_ref()
     }
 
     #[cfg(feature = "web")]

@@ -1,9 +1,10 @@
-//! What the pictures need to know about a finding, beyond its objects and its lines.
+//! What the pictures and the short answer need to know about a finding, beyond its objects and its lines.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
+use crate::diagnose::finding::Step;
 use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +16,47 @@ pub(crate) struct Marks {
     pub first_seen_secs: Option<i64>,
     /// The last rollout of its workload: its age in seconds, and a sentence.
     pub rollout: Option<(i64, Phrase)>,
+    /// The sentence about the impact that says the same as its title.
+    pub as_impact: Option<Phrase>,
+    /// Whether it is a program's report of a failed call or request.
+    pub is_relay: bool,
+    /// Only the root of an incident has them.
+    pub essentials: Option<Essentials>,
+}
+
+/// The parts of a finding that belong in the short answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Essentials {
+    /// The sentences of its explanation that are about this input, and add to the title and the proofs.
+    pub facts: Phrase,
+    /// The best lines first, each by its place in the evidence.
+    pub proofs: Vec<(usize, Gist)>,
+    /// Whether it only shows that something fails.
+    pub is_bare_symptom: bool,
+    /// The command whose output shows whether a fix has worked.
+    pub repair_check: Option<Step>,
+    pub trouble: Option<Trouble>,
+}
+
+/// What the model knows about a quoted line.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Gist {
+    /// Its message, without times, columns and other fields.
+    Message(String),
+    /// The name of its field, which the line does not show.
+    Field(String),
+    Unknown,
+}
+
+/// How the pods of a workload fail.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Trouble {
+    /// Follows "5 workloads".
+    pub predicate: Phrase,
+    /// The id of the reason that the catalogue has read.
+    pub reason: String,
+    /// Its namespace, node and registry, which other workloads may share.
+    pub circumstances: Vec<Phrase>,
 }
 
 /// A call that fails.

@@ -5,6 +5,7 @@ mod coverage;
 mod dependents;
 pub(crate) mod entry;
 mod errors;
+pub(crate) mod essentials;
 mod follow_up;
 pub(crate) mod impact;
 mod incident;
@@ -53,7 +54,9 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     let Reasoned { input, candidates, judgement, .. } = reasoned;
     let mut subjects = Subjects::new(input.cluster);
     let findings = findings(reasoned, &mut subjects);
-    let incidents = reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, cascade, rank));
+    let waiting = input.waiting.unexplained.iter().flat_map(|group| group.pods()).map(|pod| &pod.id).collect();
+    let incidents =
+        reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, &waiting, cascade, rank));
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let mut not_judged = missing_input::gaps(input);
     if reasoned.incidents.is_empty() {
@@ -102,7 +105,8 @@ fn findings(reasoned: &Reasoned<'_>, subjects: &mut Subjects<'_>) -> Vec<Finding
         let cause = causes.of.get(&at).and_then(|edge| candidates.get(edge.cause));
         let mut finding = candidate.finding_titled(&subjects.title(candidate, cause));
         owners.name_objects(&mut finding);
-        finding.evidence.marks = marks::marks(input, candidate);
+        let essentials = (cause.is_none() && candidate.is_alarm()).then(|| essentials::essentials(input, &owners, candidate, &finding));
+        finding.evidence.marks = marks::marks(input, candidate, essentials);
         finding
     };
     candidates.iter().enumerate().map(finding).collect()

@@ -8,6 +8,7 @@ mod background;
 pub(crate) mod headlines;
 #[cfg(feature = "internal")]
 pub(crate) mod object;
+mod short_incident;
 pub mod summary;
 
 use std::collections::BTreeSet;
@@ -15,7 +16,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissed;
-use crate::diagnose::finding::{Evidence, Finding, Place, Step};
+use crate::diagnose::finding::{Confidence, Evidence, Finding, Place, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
 use crate::diagnose::{chain_steps, glance};
@@ -49,7 +50,7 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     composer.stop_notices();
     if report.understood() {
         composer.skim_notice();
-        composer.clusters(report, |page, cluster, diagnosis| {
+        composer.clusters(report, true, |page, cluster, diagnosis| {
             page.diagnosis(diagnosis);
             page.changes(&cluster.changes);
         });
@@ -68,8 +69,8 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
 }
 
 impl Composer<'_> {
-    /// Each cluster under its title.
-    fn clusters(&mut self, report: &Report, mut write_cluster: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
+    /// Each cluster under its title. A short report about one cluster begins with its first incident instead.
+    fn clusters(&mut self, report: &Report, is_full: bool, mut write_cluster: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
         let all = report.clusters();
         let several = all.len() > 1;
         let roots = all.iter().filter(|(cluster, _)| cluster.provenance.is_kustomization).count();
@@ -83,7 +84,9 @@ impl Composer<'_> {
             if at > 0 && cluster.provenance.is_kustomization && diagnosis.incidents.is_empty() {
                 continue;
             }
-            self.title(cluster, several);
+            if is_full || several || diagnosis.incidents.is_empty() || is_excerpt(self.inputs) {
+                self.title(cluster, several);
+            }
             write_cluster(self, cluster, diagnosis);
         }
     }
@@ -204,7 +207,7 @@ impl Composer<'_> {
     fn incident(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
         let lines = chain_steps::lines(diagnosis, incident);
         let lines_of = |at: usize| lines.get(&at).into_iter().flatten();
-        self.root(incident, diagnosis, lines_of(incident.root), None, (MAX_QUOTES, usize::MAX));
+        self.root(incident, diagnosis, lines_of(incident.root));
         let mut alike = (0, "");
         for (at, effect) in chain_steps::effects(diagnosis, incident).enumerate() {
             let Some(finding) = diagnosis.findings.get(effect.finding) else { continue };
@@ -238,23 +241,13 @@ impl Composer<'_> {
     }
 
     /// What is wrong, why, the lines that prove it, the fix and the next commands.
-    fn root<'e>(
-        &mut self,
-        incident: &Incident,
-        diagnosis: &Diagnosis,
-        lines: impl Iterator<Item = &'e Evidence>,
-        impact: Option<&Phrase>,
-        (max_quotes, max_steps): (usize, usize),
-    ) {
+    fn root<'e>(&mut self, incident: &Incident, diagnosis: &Diagnosis, lines: impl Iterator<Item = &'e Evidence>) {
         let Some(root) = diagnosis.findings.get(incident.root) else { return };
         let text = self.translate(&incident.headline);
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
         self.statement(root);
-        if let Some(impact) = impact {
-            self.paragraph(&phrase!("{label}: {impact}", "{label}：{impact}", label = words::HIT.phrase(), impact = impact));
-        }
         self.paragraph(&root.why);
-        self.quotes(lines, max_quotes);
+        self.quotes(lines, MAX_QUOTES);
         if !root.fix.get(self.lang).is_empty() {
             self.label(words::FIX);
             self.paragraph(&root.fix);
@@ -265,7 +258,6 @@ impl Composer<'_> {
             steps = self.open_steps(diagnosis, glance::further_steps(diagnosis, incident).flatten());
             steps.truncate(MAX_FURTHER_STEPS);
         }
-        steps.truncate(max_steps);
         if !steps.is_empty() {
             self.label(if glance::is_proved(diagnosis, incident) { words::CHECKS } else { words::NEXT });
             self.commands(steps.into_iter());
@@ -273,7 +265,11 @@ impl Composer<'_> {
     }
 
     fn statement(&mut self, finding: &Finding) {
-        let tag = format!("{} · {}", finding.rule, words::confidence(finding.confidence).get(self.lang));
+        self.statement_with(finding, finding.confidence);
+    }
+
+    fn statement_with(&mut self, finding: &Finding, confidence: Confidence) {
+        let tag = format!("{} · {}", finding.rule, words::confidence(confidence).get(self.lang));
         let text = self.translate(&finding.title);
         let repeats_heading = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if *heading == text);
         self.blocks.push(Block::Statement { severity: finding.severity, text: if repeats_heading { String::new() } else { text }, tag });

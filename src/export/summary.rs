@@ -1,13 +1,17 @@
-//! An incident in a few lines, for the incident channel: what is wrong, since when, the impact, what still works, the next command, and
-//! the other incidents.
+//! The short form of an incident as plain lines, for the incident channel.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::base::order::SharedSort;
-use crate::diagnose::finding::{Place, node_in_words};
-use crate::diagnose::glance;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::summary::summary;
+use crate::diagnose::commands::CHANGES_MARK;
+use crate::diagnose::finding::{Place, Step, node_in_words};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
+use crate::diagnose::{alike, glance};
 use crate::export::clean::printable;
+use crate::export::line::Quote;
+use crate::export::proof::proofs;
+use crate::export::short::{Purpose, ShortAnswer};
 use crate::export::words;
 use crate::report::outputs::Outputs;
 use crate::report::{Report, stop_notices};
@@ -15,24 +19,22 @@ use crate::{phrase, text};
 
 /// Longer lines are truncated.
 const MAX_LINE_CHARS: usize = 300;
-/// Number of sentences shown for the impact and for what still works.
-const MAX_SENTENCES: usize = 2;
 /// How many other incidents are named; the rest are counted.
 const MAX_OTHER_INCIDENTS: usize = 5;
 
 const SINCE: Text = text!("Since", "开始时间");
+const PROOF: Text = text!("Proof", "依据");
 const ALSO: Text = text!("Other incident", "其他故障");
 const NEXT: Text = text!("Next", "下一步");
 
 /// A value that the text does not show. The summary leaves such rows out.
 pub const NOT_SHOWN: Text = text!("unknown", "未知");
 
-/// Summarises the incident with this index in up to five lines, plus one line for each other incident. Without incidents, gives the
-/// verdict.
-pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
+/// Summarises the incident with this index, and names the others. Without incidents, gives the verdict.
+pub(crate) fn summary_text(report: &Report, incident: usize, lang: Lang, quote: Quote<'_>) -> String {
     let diagnosis = &report.diagnosis;
     let lines = match diagnosis.incidents.get(incident) {
-        Some(it) => of_incident(report, incident, it, lang),
+        Some(it) => of_incident(report, incident, it, lang, quote),
         None => {
             let headline = diagnosis.headline();
             std::iter::once(plain(headline.title.get(lang))).chain(headline.why.map(|it| plain(it.get(lang)))).collect()
@@ -42,43 +44,45 @@ pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     stop.into_iter().chain(lines).collect::<Vec<_>>().join("\n")
 }
 
-fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> Vec<String> {
+fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang, quote: Quote<'_>) -> Vec<String> {
     let diagnosis = &report.diagnosis;
-    let line = |label: Text, value: &str| {
-        let colon = if lang == Lang::Zh { "：" } else { ": " };
-        [label.get(lang), colon, value].concat()
-    };
-    let sentences = |phrases: &[Phrase]| plain(&phrases.iter().take(MAX_SENTENCES).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
-    let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
     let outputs = Outputs::new(&report.sources);
-    let next = glance::next_steps(diagnosis, incident, &|command| outputs.is_redundant(command));
-    let next = next.first().filter(|_| !glance::is_proved(diagnosis, incident)).map_or_else(
-        || diagnosis.findings.get(incident.root).map(|it| plain_of_any_length(it.fix.get(lang))).unwrap_or_default(),
-        |step| match &step.place {
-            Place::Kubectl => format!("`{}`", printable(&step.command, usize::MAX)),
-            Place::Node(node) => {
-                format!("`{}` ({})", printable(&step.command, usize::MAX), printable(node_in_words(node).get(lang), MAX_LINE_CHARS))
-            }
-        },
-    );
-    let statements = statements_by_incident(&report.cluster, diagnosis).into_iter().nth(at).unwrap_or_default();
-    let topic = |phrase: &Phrase| statements.iter().find(|it| it.phrase == *phrase).map(|it: &Statement| &it.topic);
-    // Named applications say more than a count of pods.
-    let mut hit = glance::impact(diagnosis, incident);
-    hit.order_by_key(|phrase| topic(phrase) == Some(&Topic::AllPods));
-    let is_minor = |phrase: &Phrase| matches!(topic(phrase), Some(Topic::Workload { is_minor: true, .. }));
-    let works = incident.still_works.iter().enumerate().filter(|(place, phrase)| *place == 0 || !is_minor(phrase));
-    let still_works: Vec<Phrase> = works.map(|(_, phrase)| phrase.clone()).collect();
-    let rows = [(SINCE, since), (words::HIT, sentences(&hit)), (words::STILL_WORKS, sentences(&still_works)), (NEXT, next)];
-    let mut lines = vec![plain(incident.headline.get(lang))];
-    lines.extend(rows.iter().filter(|(_, value)| !value.is_empty()).map(|(label, value)| line(*label, value)));
-    let others = diagnosis.incidents.iter().enumerate().filter(|(place, _)| *place != at);
-    lines.extend(others.take(MAX_OTHER_INCIDENTS).map(|(_, other)| line(ALSO, &plain(other.headline.get(lang)))));
-    let unnamed = diagnosis.incidents.len().saturating_sub(1 + MAX_OTHER_INCIDENTS);
-    if unnamed > 0 {
-        lines.push(phrase!("… and {n} more", "……还有 {n} 项", n = unnamed).get(lang).to_owned());
+    let open = glance::next_steps(diagnosis, incident, &|command| outputs.is_redundant(command));
+    let Some(answer) = ShortAnswer::new(diagnosis, incident, open.first().copied()) else { return Vec::new() };
+    let in_words = |phrase: &Phrase| plain(phrase.get(lang));
+    let mut rows = vec![(SINCE, glance::first_sign(&report.cluster, diagnosis, incident).as_ref().map(in_words).unwrap_or_default())];
+    rows.extend(answer.impact.iter().map(|impact| (words::HIT, in_words(impact))));
+    rows.extend(answer.risk.map(|risk| (words::AT_RISK, in_words(risk))));
+    rows.extend(proofs(&answer, &[], &|span| Some(quote(span).text)).iter().map(|(_, text)| (PROOF, as_code(&plain(text)))));
+    rows.extend(answer.fix.map(|fix| (words::FIX, plain_of_any_length(fix.get(lang)))));
+    rows.extend(answer.step.filter(|(purpose, _)| *purpose == Purpose::Next).map(|(_, step)| (NEXT, command(step, lang))));
+    let others: Vec<_> = alike::rows(diagnosis).into_iter().filter(|row| row.incidents != [at]).collect();
+    for row in others.iter().take(MAX_OTHER_INCIDENTS) {
+        let first = || row.incidents.first().and_then(|at| diagnosis.incidents.get(*at)).map(|other| &other.headline);
+        rows.extend(row.group.as_ref().map(|group| &group.title).or_else(first).map(|title| (ALSO, in_words(title))));
     }
+    let confidence = words::confidence(incident.confidence).phrase();
+    let title = phrase!("{title} ({confidence})", "{title}（{confidence}）", title = in_words(&incident.headline), confidence = confidence);
+    let mut lines = vec![title.get(lang).to_owned(), plain_of_any_length(answer.facts.get(lang))];
+    let colon = if lang == Lang::Zh { "：" } else { ": " };
+    lines.extend(rows.iter().filter(|(_, value)| !value.is_empty()).map(|(label, value)| [label.get(lang), colon, value].concat()));
+    let unnamed: usize = others.iter().skip(MAX_OTHER_INCIDENTS).map(|row| row.incidents.len()).sum();
+    lines.extend((unnamed > 0).then(|| in_words(&phrase!("… and {n} more", "……还有 {n} 项", n = unnamed))));
+    lines.retain(|line| !line.is_empty());
     lines
+}
+
+fn command(step: &Step, lang: Lang) -> String {
+    let mut line = format!("`{}`", printable(&step.command, usize::MAX));
+    if let Place::Node(node) = &step.place {
+        line = format!("{line} ({})", printable(node_in_words(node).get(lang), MAX_LINE_CHARS));
+    }
+    if step.safe { line } else { line + CHANGES_MARK.get(lang) }
+}
+
+/// A chat shows code as it is, so that a quoted line cannot become a link or a mention.
+fn as_code(text: &str) -> String {
+    if text.is_empty() { String::new() } else { format!("`{}`", text.replace('`', "'")) }
 }
 
 /// Removes mentions and control characters from pasted text.

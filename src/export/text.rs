@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Lang;
 use crate::diagnose::finding::Severity;
+use crate::diagnose::render::quote::without_padding;
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::words;
 use crate::export::wrap::{columns, fold, wrap};
@@ -118,6 +119,9 @@ impl Page {
         } else if !it.note.is_empty() {
             self.put(Tone::Dim, format!("  {}", it.note));
         }
+        if it.text.is_empty() {
+            return self.put(Tone::Plain, "\n");
+        }
         let line = if columns(&it.text) > room { without_padding(&it.text) } else { it.text.clone() };
         self.put(Tone::Quoted, format!("\n      │ {}\n", fold(&line, room).join("\n      │ ")));
     }
@@ -143,9 +147,4 @@ impl Page {
             self.fill(Tone::Dim, "          ", 10, &it.purpose);
         }
     }
-}
-
-/// A table row with two spaces between its cells.
-fn without_padding(row: &str) -> String {
-    row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("  ")
 }

@@ -3,6 +3,8 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Confidence, Severity};
 pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
+#[cfg(feature = "web")]
+use crate::export::short::Purpose;
 use crate::{phrase, text};
 
 /// The word for a severity.
@@ -20,6 +22,16 @@ pub const fn confidence(confidence: Confidence) -> Text {
         Confidence::Certain => text!("certain", "确定"),
         Confidence::Likely => text!("likely", "很可能"),
         Confidence::Possible => text!("possible", "有可能"),
+    }
+}
+
+/// The heading above a command.
+#[cfg(feature = "web")]
+pub(crate) const fn purpose(purpose: Purpose) -> Text {
+    match purpose {
+        Purpose::Next => NEXT,
+        Purpose::CheckRepair => CHECK_REPAIR,
+        Purpose::DoubleCheck => CHECKS,
     }
 }
 
@@ -55,6 +67,9 @@ pub const AT_RISK: Text = text!("At risk", "风险");
 pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的原因");
 /// Heading: commands to run.
 pub const NEXT: Text = text!("Run next", "下一步执行");
+/// Heading: the command that shows whether a fix has worked.
+#[cfg(feature = "web")]
+const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
 /// Heading: commands that only confirm a proved cause.
 pub(crate) const CHECKS: Text = text!("To double-check", "如需复核");
 /// Heading: the fix.

@@ -114,7 +114,7 @@ impl<'a> IncidentView<'a> {
         }
         // Only some of the workloads that lost a pod are named. The link may name others, if it includes all their pods.
         let is_complete = |topic: &Topic| {
-            let Topic::Workload { name, .. } = topic else { return false };
+            let Topic::Workload { name } = topic else { return false };
             let pods = |it: &Report| {
                 it.cluster.pods.values().filter(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod)) == *name).count()
             };

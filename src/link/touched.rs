@@ -54,7 +54,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
         objects.extend(incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|it| it.objects()));
     }
     for statement in statements.iter().flatten().filter(|_| context >= Context::Counted) {
-        if let Topic::Workload { name, .. } = &statement.topic {
+        if let Topic::Workload { name } = &statement.topic {
             workloads.insert(name.clone());
         }
     }

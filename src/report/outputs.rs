@@ -16,7 +16,7 @@ pub(crate) struct Outputs<'a> {
     /// Positions in `typed`, by each word of the command and by the arguments of each of its requests.
     by_word: BTreeMap<String, Vec<usize>>,
     by_arguments: BTreeMap<Vec<String>, Vec<usize>>,
-    /// The descriptions without a command, by what they were taken for.
+    /// The descriptions without a command or its namespace, by what they were taken for.
     descriptions: BTreeMap<&'a str, Vec<&'a BlockReport>>,
     /// The kind of each table without a command, and whether it has all namespaces.
     tables: BTreeSet<(&'a str, bool)>,
@@ -27,7 +27,12 @@ impl<'a> Outputs<'a> {
         let mut outputs = Self::default();
         for block in sources.iter().flat_map(|source| &source.blocks) {
             if let Some(command) = block.whole.as_deref().or(block.command.as_deref()) {
-                outputs.add_typed(Command::parse(command), block);
+                let typed = Command::parse(command);
+                // A suggestion names the namespace that the description has shown.
+                if block.format == "describe" && typed.namespace().is_none() && !command.contains('|') {
+                    outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
+                }
+                outputs.add_typed(typed, block);
             } else if block.format == "describe" {
                 outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
             } else if block.format == "table"

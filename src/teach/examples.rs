@@ -18,7 +18,11 @@ pub struct Example {
     pub earlier: &'static [(&'static str, &'static str)],
 }
 
-/// File name and content of the output that the start page draws: a bookshop whose cache runs out of memory.
+/// File name and content of the output that the start page draws.
+#[cfg(feature = "web")]
+pub(crate) const POD_LIST: (&str, &str) = ("pods.txt", include_str!("examples/pod-list.txt"));
+
+/// File name and content of a bookshop whose cache runs out of memory.
 pub const PREVIEW: (&str, &str) = ("bookshop.txt", include_str!("examples/bookshop.txt"));
 
 const LESSON: &[(&str, &str)] = &[
@@ -39,6 +43,16 @@ pub const EXAMPLES: &[Example] = &[
             "三个节点既是控制平面又承担工作负载。kubectl 仍能响应，但有一个 API 服务器已经反复崩溃了好几个月。原因何在？",
         ),
         files: LESSON,
+        earlier: &[],
+    },
+    Example {
+        id: "bookshop",
+        title: text!("A bookshop whose cache is down", "缓存故障的网上书店"),
+        about: text!(
+            "Manifests and a list of pods show who calls whom, and how one fault reaches the users.",
+            "通过清单和 Pod 列表，看清谁调用谁，以及一个故障如何影响到用户。",
+        ),
+        files: &[PREVIEW],
         earlier: &[],
     },
     Example {

@@ -48,6 +48,7 @@ use crate::ui::worker::protocol::AnalysisOptions;
 
 /// The whole state of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
+#[cfg_attr(feature = "web", expect(clippy::struct_excessive_bools, reason = "each is about another part of the page"))]
 pub struct AppState {
     pub lang: Lang,
     pub theme: Theme,
@@ -128,6 +129,9 @@ pub struct AppState {
     pub asked: Option<Rc<str>>,
     /// The id of each paste that followed a copied command, with that command.
     pub ran: Vec<(u32, Rc<str>)>,
+    /// Whether the last paste was a command without its output.
+    #[cfg(feature = "web")]
+    pub has_pasted_command: bool,
     /// The outcome of the last export.
     pub exported: Option<Phrase>,
     /// The open dialog.
@@ -203,7 +207,15 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Remove(ids) => next.remove(|input| ids.contains(&input.id)),
         Msg::Clear => next.remove(|_| true),
         Msg::Undo if next.can_undo() => next.bring_back(),
+        Msg::Undo if next.last_paste().len() < next.inputs.len() => {
+            let ids = next.last_paste();
+            next.remove(|input| ids.contains(&input.id));
+        }
         Msg::Undo => {}
+        #[cfg(feature = "web")]
+        Msg::CommandPasted(inputs) if next.inputs.is_empty() || next.drill.is_some() => next.offer(inputs),
+        #[cfg(feature = "web")]
+        Msg::CommandPasted(_) => (next.has_pasted_command, next.overlay) = (true, None),
         Msg::Keep(msg) => next.update_saved(msg),
         Msg::Compare(inputs) => next.compare(inputs),
         Msg::Older(older) => next.change_options(|options| options.older = older),
@@ -291,6 +303,10 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
     if next.inputs != state.inputs {
         next.reference = None;
         next.offered_link = None;
+        #[cfg(feature = "web")]
+        {
+            next.has_pasted_command = false;
+        }
     }
     next.settle_view();
     next.draw_course();

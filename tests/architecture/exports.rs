@@ -4,7 +4,7 @@ use super::words;
 use crate::support::source::sources;
 
 /// The functions that write a shared form from a report.
-const WRITERS: [&str; 6] = ["assistant_text", "markdown_map", "parcel_of", "Poster::new", "incident_blocks", "compose"];
+const WRITERS: [&str; 7] = ["summary_text", "assistant_text", "markdown_map", "parcel_of", "Poster::new", "incident_blocks", "compose"];
 
 #[test]
 fn a_shared_form_is_written_only_from_an_outgoing_report() {

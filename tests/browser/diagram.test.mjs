@@ -70,7 +70,7 @@ test('every scenario opens on the whole diagram, with its first incident, in bot
         faults.push(...(await page.evaluate(faultsOfDiagram)).map((it) => `${name}, ${lang}, ${viewport.width}: ${it}`));
       }
     }
-    await press(page, 'Clear all');
+    await press(page, 'New diagnosis');
     await page.locator('.start').waitFor();
   }
   assert.deepEqual(faults, []);

@@ -4,7 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste, titleBecomes } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { findings, language, linesCome, press } from './lesson.mjs';
+import { findings, language, linesCome, press, unfold } from './lesson.mjs';
 
 const windows = [
   { width: 390, height: 844 },
@@ -38,9 +38,9 @@ function outOfSight(smallest) {
     if (width === 0 || !part.checkVisibility()) continue;
     const style = getComputedStyle(part);
     const name = `${part.className || part.tagName} "${part.textContent.slice(0, 40)}"`;
-    // The impact follows the command where the window is too short for both.
-    const impact = part.closest('.verdict-impact');
-    const mayScroll = impact !== null && getComputedStyle(impact).order !== '0';
+    // Where the window is too short for everything, the rest follows the next step.
+    const block = part.closest('.verdict-card > *');
+    const mayScroll = block !== null && getComputedStyle(block).order !== '0';
     if (top < 0 || left < 0 || (bottom > innerHeight && !mayScroll) || right > innerWidth)
       faults.push(`${name} ends at ${right.toFixed()}, ${bottom.toFixed()}`);
     if (part.scrollWidth > part.clientWidth + 1 && style.display !== 'inline') faults.push(`${name} is cut off`);
@@ -97,7 +97,7 @@ async function faultsOf(page, name, text) {
     }
   }
   await language(page, 'English').click();
-  await press(page, 'Clear all');
+  await press(page, 'New diagnosis');
   await page.locator('.start').waitFor();
   return faults;
 }
@@ -137,7 +137,7 @@ test('on a phone one finger scrolls the page over the picture, which follows the
   await linesCome(page);
   const top = async (selector) => (await page.locator(selector).first().boundingBox()).y;
   assert.ok((await top('.verdict')) < (await top('.dg-canvas')));
-  assert.ok((await top('.dg-canvas')) < (await top('.reason .proof')), 'the steps follow the diagram');
+  assert.ok((await top('.dg-canvas')) < (await top('.reason .incident')), 'the steps follow the diagram');
   await canvas.evaluate((it) => it.scrollIntoView({ block: 'center' }));
   const [before, seen] = [await page.evaluate(() => scrollY), await canvas.getAttribute('viewBox')];
   await swipe(page, 600, 400);
@@ -158,6 +158,7 @@ async function swipe(page, from, to) {
 test('all incidents are in the first screen, and a row opens its incident', async (t) => {
   const { page } = await openPage(t, { viewport: windows[2] });
   await paste(page, await corpus('08-image-pull'));
+  await page.locator('.incident-group > summary').click();
   const rows = page.locator('.incident-row');
   await rows.first().waitFor();
   assert.equal(await page.locator('.incident-count').textContent(), `${await rows.count()} incidents`);
@@ -188,13 +189,12 @@ test('the summary has the incident without empty rows, and its link shows the sa
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await page.getByRole('button', { name: 'Copied', exact: true }).waitFor();
   const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
-  const next = lines.findIndex((it) => it.startsWith('Next: '));
-  assert.ok(next >= 2 && next <= 4, lines.join('\n'));
-  for (const line of lines.slice(1, next)) assert.match(line, /^(Since|Impact|Still working): (?!unknown$)\S/);
-  for (const line of lines.slice(next + 1, -1)) assert.match(line, /^Other incident: /);
+  const next = lines.findIndex((it) => /^(What to do|Next): /.test(it));
+  assert.ok(next >= 2 && next <= 5, lines.join('\n'));
+  assert.ok(lines.some((it) => it.startsWith('Proof: `')) && lines.every((it) => !/: (unknown)?$/.test(it)), lines.join('\n'));
+  for (const line of lines.slice(next + 1, -1)) assert.match(line, /^(Next|Other incident): /);
   const headline = await page.locator('.verdict h3').textContent();
-  assert.equal(lines[0], headline);
-  assert.match(lines[next], /^Next: `kubectl /);
+  assert.equal(lines[0], `${headline} (certain)`);
   const other = await openPage(t, { url: lines.at(-1) });
   await other.page.locator('.verdict h3').getByText(headline).waitFor();
 });
@@ -232,9 +232,9 @@ test('each further output adds a line to the trail, and a command that was run i
   await paste(page, crashing);
   const next = page.locator('.verdict-next .command code');
   const first = await next.innerText();
-  await findings(page).locator('.chain-seen').getByText('Symptom').waitFor();
+  await page.locator('.verdict .proof mark').getByText('CrashLoopBackOff').waitFor();
+  await (await unfold(page, '.incident-more')).locator('.chain-seen').getByText('Symptom').waitFor();
   assert.equal(await findings(page).locator('.chain-cause').count(), 0, 'a crash loop is no cause');
-  await page.locator('.evidence mark').getByText('CrashLoopBackOff').first().waitFor();
 
   const trail = page.locator('.trail-line');
   await paste(page, `$ ${first}\nstarting\n`);

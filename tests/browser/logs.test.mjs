@@ -9,7 +9,7 @@ test('a log opens below the map at its proof, and one search covers all logs', a
   const { page } = await openPage(t, { viewport: { width: 1366, height: 768 } });
   await choose(page, { 'shop.txt.gz': await readFile(new URL('../../lab/recordings/redis-full.fault.txt.gz', import.meta.url)) });
   await page.locator('.dg-line-label', { hasText: 'memory full' }).waitFor();
-  await page.locator('.sequence li').first().waitFor();
+  await page.locator('.verdict .proof').first().waitFor();
   await page.getByRole('button', { name: 'Open the log' }).first().click();
   const proof = await page.locator('.log .is-marked', { hasText: 'OOM command not allowed' }).boundingBox();
   const window = await page.locator('.log .text-scroll').boundingBox();

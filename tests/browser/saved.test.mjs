@@ -92,7 +92,7 @@ for (const scheme of ['http', 'file']) {
       page,
       '$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS      AGE\ncart    0/1     CrashLoopBackOff   12 (3m ago)   40m\n',
     );
-    await findings(page).getByText(/cart/).first().waitFor();
+    await findings(page).locator('.incident-row', { hasText: 'cart' }).waitFor();
     await setNoteAside(page);
     await page.getByLabel('Reason for dismissing').fill('known, ticket 4711');
     await findings(page).locator('.dismiss button[type=submit]').click();
@@ -200,7 +200,7 @@ test('two tabs keep separate sessions, and so do a tab and its duplicate', async
   ]);
   await settled(twin);
   await part(twin, /^xos-hnbk692u, .*Ready/).waitFor();
-  await press(twin, 'Clear all');
+  await press(twin, 'New diagnosis');
   await paste(twin, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(twin, /^other/).waitFor();
   const alone = await page.context().newPage();
@@ -258,7 +258,7 @@ test('a cleared session can be restored, even after a reload and another paste',
   const { page } = await openLesson(t);
   await part(page, parts.quorum.en).click();
   await held(page, 1);
-  await press(page, 'Clear all');
+  await press(page, 'New diagnosis');
   const toast = page.getByRole('status').filter({ hasText: 'Everything was removed.' });
   await toast.waitFor();
   await reload(page);
@@ -266,12 +266,12 @@ test('a cleared session can be restored, even after a reload and another paste',
   await part(page, parts.quorum.en).waitFor();
   await details(page).getByRole('heading', { name: 'etcd quorum', exact: true }).waitFor();
 
-  await press(page, 'Clear all');
+  await press(page, 'New diagnosis');
   await toast.waitFor();
   await page.keyboard.press('ControlOrMeta+z');
   await part(page, parts.quorum.en).waitFor();
 
-  await press(page, 'Clear all');
+  await press(page, 'New diagnosis');
   await paste(page, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(page, /^other/).waitFor();
   assert.equal(await toast.count(), 0);
@@ -336,7 +336,7 @@ test('opening a saved session can be undone', async (t) => {
     .getByRole('button', { name: /^Open:/ })
     .waitFor();
   await page.keyboard.press('Escape');
-  await press(page, 'Clear all');
+  await press(page, 'New diagnosis');
   await paste(page, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(page, /^other/).waitFor();
   await press(page, 'Saved sessions');

@@ -18,7 +18,7 @@ const told = async (page) => {
   await linesCome(page);
   const told = await findings(page).innerText();
   return told
-    .replace(/^This diagnosis comes from a link.*$|^\d+$/gm, '')
+    .replace(/^This diagnosis comes from a link.*$|^Read .*\s+Undo$|^\d+$/gm, '')
     .replace(/\n+/g, '\n')
     .trim();
 };

@@ -31,21 +31,22 @@ fn a_summary_has_a_line_for_each_known_fact() {
     let worker = worker(EVENTS);
     let message = worker.summary(0, Lang::En, HideOptions::default(), "https://example.org/#d=1").unwrap();
     let lines: Vec<&str> = message.lines().collect();
-    assert_eq!(lines.len(), 4, "a name alone is no impact: {message}");
-    assert!(lines[0].starts_with("mailer: "), "{message}");
+    assert_eq!(lines.len(), 5, "a name alone is no impact: {message}");
+    assert!(lines[0].starts_with("mailer: ") && lines[0].ends_with(" (certain)"), "{message}");
     assert!(lines[1].starts_with("Since: ") && lines[1].contains("6h"), "{message}");
-    assert!(lines[2].starts_with("Next: Add the key password"), "{message}");
-    assert_eq!(lines[3], "https://example.org/#d=1");
+    assert_eq!(lines[2], "Proof: `Error: couldn't find key password in Secret shop/smtp`");
+    assert!(lines[3].starts_with("What to do: Add the key password"), "{message}");
+    assert_eq!(lines[4], "https://example.org/#d=1");
     let zh = worker.summary(0, Lang::Zh, HideOptions::default(), "").unwrap();
-    assert_eq!(zh.split('\n').count(), 3, "{zh}");
-    assert!(zh.contains("下一步："), "{zh}");
+    assert_eq!(zh.split('\n').count(), 4, "{zh}");
+    assert!(zh.contains("处理建议："), "{zh}");
 }
 
 #[test]
 fn the_last_restart_is_not_the_start_of_the_incident() {
     let message = worker(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
     assert!(!message.contains("Since:"), "{message}");
-    assert!(message.contains("Still working: The other 2 listed pods are ready."), "{message}");
+    assert!(message.contains("Next: `kubectl logs -n shop cart-5d8f7c6b9-2x4kz --previous"), "{message}");
 }
 
 #[test]
@@ -88,7 +89,7 @@ fn lost_node(files: &[&str]) -> String {
 
 #[test]
 fn more_output_never_shortens_the_duration() {
-    let since = |summary: String| summary.lines().nth(1).unwrap().to_owned();
+    let since = |summary: String| summary.lines().find(|line| line.starts_with("Since: ")).unwrap().to_owned();
     let of_list = since(lost_node(&["pods_A_wide"]));
     assert!(of_list.starts_with("Since: at least "), "{of_list}");
     assert_eq!(since(lost_node(&["pods_A_wide", "nodes_wide", "describe_node_worker-2"])), of_list);
@@ -105,7 +106,7 @@ fn the_other_incidents_are_named() {
     let text = [CRASHING, "mail        smtp-7c5f9d8b6c-k2v9x  0/1     ImagePullBackOff   0             3h\n"].concat();
     for (shown, other) in [(0, 1), (1, 0)] {
         let summary = |at| worker(&text).summary(at, Lang::En, HideOptions::default(), "link").unwrap();
-        let expected = format!("\nOther incident: {}\nlink", summary(other).lines().next().unwrap());
+        let expected = format!("\nOther incident: {}\nlink", summary(other).split_once(" (certain)").unwrap().0);
         assert!(summary(shown).ends_with(&expected), "{}", summary(shown));
     }
 }

@@ -26,7 +26,7 @@ fn columns(header: &str) -> Vec<usize> {
 /// The header of the table in `text` with the rows below it.
 fn table(text: &str) -> Option<(&str, Vec<&str>)> {
     let mut lines = text.lines().skip_while(|line| !line.starts_with("NAME"));
-    Some((lines.next()?, lines.take_while(|line| !line.is_empty()).collect()))
+    Some((lines.next()?, lines.take_while(|line| !line.is_empty() && !line.starts_with('$')).collect()))
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn columns_are_aligned_with_their_headers() {
             }
         }
     }
-    assert_eq!(tables, 6);
+    assert_eq!(tables, 7);
 }
 
 #[test]

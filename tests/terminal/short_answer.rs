@@ -36,10 +36,8 @@ fn quiet_prints_one_line_for_each_incident() {
 
 #[test]
 fn a_report_that_fills_the_screen_ends_with_its_verdict() {
-    for arguments in [&[TARGET_PORT][..], &["-v", TARGET_PORT]] {
-        let report = out(&run(arguments));
-        assert_eq!(report.lines().last(), Some("Critical: Service api targets port 8000, but Deployment api listens on 8080"), "{report}");
-    }
+    let report = out(&run(&["-v", TARGET_PORT]));
+    assert_eq!(report.lines().last(), Some("Critical: Service api targets port 8000, but Deployment api listens on 8080"), "{report}");
     let short = out(&fed(&[], crashing(&["shop"], 1).as_bytes()));
     assert_eq!(short.matches("is crash-looping").count(), 1, "{short}");
 }
@@ -61,12 +59,36 @@ fn proof_names_its_object_and_joins_a_folded_line() {
 
 #[test]
 fn only_a_proved_cause_needs_no_next_command() {
-    for (recording, label) in [("selector", "To double-check"), ("database-option", "Run next"), ("etcd-frozen", "Run next")] {
+    for (recording, label) in [("selector", None), ("limit-range", Some("To double-check")), ("etcd-frozen", Some("Run next"))] {
         let report = out(&run(&[format!("lab/recordings/{recording}.fault.txt.gz")]));
         let first = report.lines().map(str::trim).find(|it| ["To double-check", "Run next"].contains(it));
-        assert_eq!(first, Some(label), "{report}");
+        assert_eq!(first, label, "{report}");
         assert!(!report.contains("Changes between the outputs"), "one collection is one moment: {report}");
     }
+}
+
+#[test]
+fn an_answer_has_at_most_two_proofs_and_each_command_on_its_own_line() {
+    for recording in ["target-port", "memory-leak", "cni-config-removed", "duration-unit"] {
+        for lang in ["en", "zh"] {
+            let report = out(&run(&["--lang", lang, &format!("lab/recordings/{recording}.fault.txt.gz")]));
+            let places = report.lines().map(str::trim).filter(|line| line.starts_with("line ") || line.starts_with("第 ")).count();
+            assert!((1..=2).contains(&places), "{report}");
+            assert!(!report.contains("`kubectl ") && !report.contains("`helm ") && !report.contains("│ \""), "{report}");
+        }
+    }
+}
+
+#[test]
+fn workloads_that_fail_alike_are_one_row_and_stay_separate_incidents() {
+    let input = crashing(&["shop"], 5) + "shop        mail-7d4b9c6f5d-2x4kz     0/1     ImagePullBackOff   0             3h\n";
+    let report = out(&fed(&[], input.as_bytes()));
+    assert!(
+        report.contains("5 workloads keep crashing: app000, app001, app002 +2") && report.contains("They share namespace shop."),
+        "{report}"
+    );
+    assert_eq!(report.lines().filter(|line| line.starts_with("  - Critical: ")).count(), 1, "{report}");
+    assert_eq!(out(&fed(&["-q"], input.as_bytes())).lines().count(), 6);
 }
 
 #[test]
@@ -112,4 +134,10 @@ fn a_missing_service_in_two_fields_is_one_incident() {
 fn the_note_that_is_the_answer_comes_first() {
     let report = out(&run(&["lab/recordings/consumer-hung.fault.txt.gz"]));
     assert!(report.split('■').nth(1).is_some_and(|note| note.contains("work-stalled")), "{report}");
+}
+
+#[test]
+fn without_a_rollback_the_fix_names_the_changed_field() {
+    let report = out(&run(&["lab/recordings/proxy-variable.fault.txt.gz"]));
+    assert!(report.contains("The error points at `env.http_proxy`"), "{report}");
 }

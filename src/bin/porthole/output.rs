@@ -46,7 +46,7 @@ pub fn print_report_text(blocks: &[Block], more: &Phrase, verdict: &str, options
     let paragraph = |tone: Tone, text: &str| Piece { tone, text: format!("\n{}\n", wrap(text, width()).join("\n")) };
     let mut pieces = pieces(blocks, options.lang);
     if !more.en.is_empty() {
-        let hint = phrase!("Use --verbose to see: {more}", "加上 --verbose 可查看：{more}", more = more);
+        let hint = phrase!("--verbose shows {more}.", "加上 --verbose 可查看：{more}", more = more);
         pieces.push(paragraph(Tone::Dim, hint.get(options.lang)));
     }
     // Commands are not wrapped, but the terminal breaks them.

@@ -43,7 +43,10 @@ pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
     let (check, alternatives) = case.checks(&open);
     (candidate.why, candidate.fix) = (why, fix);
     if let Some(check) = check.filter(|check| candidate.next.iter().all(|step| !check.command.was_run_as(&step.command))) {
-        candidate.next.push(check);
+        // The short answer has one command. Without an object to examine, that should test the likeliest cause.
+        let is_first =
+            open.len() > 1 && candidate.subject.kind == Kind::Cluster && open.first().is_some_and(|cause| !cause.check.is_empty());
+        candidate.next.insert(if is_first { 0 } else { candidate.next.len() }, check);
     }
     candidate.other_causes.extend(alternatives);
 }

@@ -6,7 +6,7 @@ en:
   to_check: To check, run `{command}`.
 zh:
   sentence: '{clause}。'
-  fix_if: '如果{cause}，{fix}。'
+  fix_if: '如果{cause}，请{fix}。'
   why_shown: 从输入来看，{cause}。
   shows_whether: 是否属于这种情况：{cause}
   to_check: 执行 `{command}` 来确认。

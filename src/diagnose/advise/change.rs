@@ -9,8 +9,8 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_change as texts;
 use crate::model::quantity::milli;
-use crate::model::rollout::Rollout;
 use crate::model::rollout::template::{Difference, Template};
+use crate::model::rollout::{Rollout, template_of};
 
 /// Further fields are only counted.
 const MAX_FIELDS: usize = 3;
@@ -51,6 +51,16 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_
             root.why = root.why.then(&say!(failures_began));
         }
     }
+}
+
+/// Names the changed field that the evidence points at, where the text does not prove that a rollback is safe.
+pub(super) fn point_at_change(input: &Input<'_>, root: &Candidate, path: &FailingPath<'_>) -> Option<Wording> {
+    let rollout =
+        path.own.iter().find_map(|workload| input.rollouts.of(workload)).filter(|rollout| rollout.age_secs <= RECENT_CHANGE_SECS)?;
+    let is_compared = |number: i64| rollout.earlier.map_or(number < rollout.revision, |earlier| number == earlier);
+    let (_, compared) = input.rollouts.revisions_of(&rollout.workload).iter().rfind(|(number, _)| is_compared(*number))?;
+    let difference = blamed(input, root, template_of(input, compared)?, &rollout.differences)?;
+    Some(say!(check_blamed, field = name_of(difference)))
 }
 
 /// The first difference that the evidence of a finding quotes or names. `old` is the template that had the values before.
@@ -107,7 +117,11 @@ pub(super) fn fails_only_in_new_pods(input: &Input<'_>, root: &Candidate, rollou
 /// One sentence with the workload, the age of the change and its values.
 pub(crate) fn describe_rollout(rollout: &Rollout<'_>) -> Wording {
     let (name, revision) = (&rollout.workload.name, rollout.revision);
-    let when = if rollout.is_age_unknown { say!(at, time = rollout.began.utc()) } else { say!(ago, age = duration(rollout.age_secs)) };
+    let when = match rollout.age_secs {
+        _ if rollout.is_age_unknown => say!(at, time = rollout.began.utc()),
+        ..60 => say!(just_now),
+        secs => say!(ago, age = duration(secs)),
+    };
     let changes = list(&rollout.differences, describe_difference);
     match rollout.earlier {
         _ if changes.is_empty() => say!(changed_unseen, name, when, revision),

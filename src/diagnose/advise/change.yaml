@@ -5,7 +5,7 @@ en:
   replaced: '{field} went from `{before}` to `{after}`'
   added: '{field} was set to `{after}`'
   removed: '{field} (`{before}`) was removed'
-  restarted: its pods were restarted, so they may have read a changed ConfigMap or Secret
+  restarted: its pods were restarted, perhaps with a changed ConfigMap or Secret
   configuration: its configuration is different ({field})
   edited: '{field} was edited'
   previous_works: The previous revision still has ready pods, so this rollout is the likely cause.
@@ -16,6 +16,8 @@ en:
   init_container_added: 'the init container `{name}` was added'
   ago: '{age} ago'
   at: 'at {time}'
+  just_now: 'less than a minute ago'
+  check_blamed: 'The error points at {field}, which the last rollout changed, so check that value first.'
 zh:
   changed: '{name} 在 {when}发生变更（修订版本 {revision}）：{changes}。'
   both: '{first}；{next}'
@@ -34,3 +36,5 @@ zh:
   init_container_added: '添加了 Init 容器 `{name}`'
   ago: '{age}前'
   at: '{time} 时'
+  just_now: '1 分钟内'
+  check_blamed: '错误指向最近一次发布修改的 {field}，请先检查这个值。'

@@ -1,5 +1,6 @@
 //! Says how to make the change that a fix needs: through the owner of the object, or else with the exact command.
 
+use crate::diagnose::advise::change::point_at_change;
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::owner::Owner;
 use crate::diagnose::advise::rollback::rollback;
@@ -21,7 +22,8 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_
         advice = owner.map(|owner| owner.how_to_change(&change.object)).or_else(|| how_to_run(input, &change));
     }
     if advice.is_none() && is_sure {
-        advice = how_to_roll_back(input, root, path);
+        let is_open = !root.is_settled && root.reading.is_some() && root.evidence.edits().is_empty();
+        advice = how_to_roll_back(input, root, path).or_else(|| point_at_change(input, root, path).filter(|_| is_open));
     }
     if let Some(advice) = advice {
         root.fix = root.fix.then(&advice);

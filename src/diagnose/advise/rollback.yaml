@@ -1,6 +1,6 @@
 en:
   roll_back: You can roll back to revision {previous}, which reverts {fields}.
-  check_migration: If the new revision has migrated any data, check that the old one can read it before a rollback.
+  check_migration: Before a rollback, check that the old revision can read any migrated data.
   roll_back_masked: You can roll back to revision {previous}, which reverts {fields}, and any change to a masked value.
 zh:
   roll_back: 可以回滚到修订版本 {previous}，这会还原 {fields}。

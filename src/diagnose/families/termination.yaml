@@ -22,7 +22,7 @@ en:
   why_often_indicates: This often indicates an invalid argument or, in Go, a panic.
   fix_check_log_failed: Check the log of the failed run. The last lines usually give the reason.
   why_usually_indicates: This usually indicates an application error.
-  fix_fix_error: Fix the error in the log. The preceding lines may have more detail.
+  fix_fix_error: Fix the error in the log.
 zh:
   why_container_exited: 它正常退出，Pod 的重启策略又重新启动了它。主进程没有持续运行，可能是没有命令的 shell、转入后台的程序，或已经完成的任务。
   fix_run_one: 如果是一次性任务，就用 Job 运行；否则给它一个在前台持续运行的命令。
@@ -47,4 +47,4 @@ zh:
   why_often_indicates: 这往往表示参数无效，在 Go 程序中也可能是 panic。
   fix_check_log_failed: 查看上次退出前的日志，最后几行通常就是原因。
   why_usually_indicates: 这通常表示应用自身出错。
-  fix_fix_error: 修复日志中的错误；前面几行可能有更多说明。
+  fix_fix_error: 修复日志中的错误。

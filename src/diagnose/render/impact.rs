@@ -46,10 +46,9 @@ enum Section {
 pub(crate) enum Topic {
     /// All pods in the text.
     AllPods,
-    /// The pods of a workload such as `shop/web`. The loss is minor if nine in ten are still ready.
+    /// The pods of a workload such as `shop/web`.
     Workload {
         name: String,
-        is_minor: bool,
     },
     Other,
 }
@@ -235,8 +234,8 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
     // The summary covers workloads with a single pod.
     let several = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down)));
     let (lost, degraded): (Vec<_>, Vec<_>) = several.partition(|(_, ready)| ready.is_empty());
-    let mut add = |section, workload: &Serving<'_>, ready: usize, phrase| {
-        let topic = Topic::Workload { name: workload.name.clone(), is_minor: ready * 10 >= workload.pods.len() * 9 };
+    let mut add = |section, workload: &Serving<'_>, phrase| {
+        let topic = Topic::Workload { name: workload.name.clone() };
         all.push(Statement { section, topic, phrase });
     };
     for (workload, _) in lost.into_iter().take(MAX_NAMED) {
@@ -244,7 +243,6 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
         add(
             Section::Hit,
             workload,
-            0,
             phrase!("{name} is down: 0 of {n} pods are ready.", "{name} 不可用：{n} 个 Pod 全部未就绪。", name = name, n = n),
         );
     }
@@ -260,7 +258,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
                 ready = ready.len(),
                 n = n
             );
-            add(Section::StillWorks, workload, ready.len(), phrase);
+            add(Section::StillWorks, workload, phrase);
         }
         // Every application needs DNS.
         if let [last] = ready.as_slice()
@@ -272,7 +270,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
                 name = name,
                 pod = last.id.name,
             );
-            add(Section::AtRisk, workload, 1, phrase);
+            add(Section::AtRisk, workload, phrase);
         }
     }
     all

@@ -14,9 +14,17 @@ use crate::diagnose::render::released;
 use crate::diagnose::render::{Reasoned, impact};
 use crate::model::cluster::Cluster;
 use crate::model::identity::Basis;
+use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {
+/// `waiting` has the pods that are not scheduled, for no reason that the text shows.
+pub(super) fn incident(
+    reasoned: &Reasoned<'_>,
+    findings: &[Finding],
+    waiting: &BTreeSet<&ObjectRef>,
+    cascade: &Cascade,
+    rank: &Rank,
+) -> Option<Incident> {
     let cluster = reasoned.input.cluster;
     let root = findings.get(cascade.root)?;
     let story_of = |at: usize| Some(released::story(reasoned.input, reasoned.candidates.get(at)?));
@@ -31,6 +39,13 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     if let Some(requests) = outermost_requests(cluster, &reasoned.candidates, cascade).and_then(story_of) {
         story.hit.retain(|sentence| !requests.hit.contains(sentence));
         story.hit.splice(..0, requests.hit);
+    }
+    let own: BTreeSet<&ObjectRef> = members.iter().flat_map(|member| member.objects()).filter(|id| waiting.contains(id)).collect();
+    if waiting.contains(&root.subject) && own.len() < waiting.len() {
+        let (n, known) = (waiting.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
+        let all =
+            phrase!("{n} of the {known} listed pods are Pending.", "列出的 {known} 个 Pod 中有 {n} 个处于 Pending。", n = n, known = known);
+        story.hit.insert(0, all);
     }
     // Use the risk of an effect if the root has none.
     if story.at_risk.is_empty() {

@@ -3,9 +3,10 @@
 use crate::base::strings::truncate;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
-use crate::diagnose::marks::{Call, Marks};
+use crate::diagnose::marks::{Call, Essentials, Marks};
 use crate::diagnose::read::standing::calls::targets;
 use crate::diagnose::read::{Input, Message, Record};
+use crate::diagnose::render::released::story;
 use crate::model::identity::whole_of;
 use crate::phrase;
 
@@ -13,7 +14,7 @@ use crate::phrase;
 const MAX_MESSAGES: usize = 3;
 const MAX_NAME_CHARS: usize = 16;
 
-pub(super) fn marks(input: &Input<'_>, candidate: &Candidate) -> Option<Box<Marks>> {
+pub(super) fn marks(input: &Input<'_>, candidate: &Candidate, essentials: Option<Essentials>) -> Option<Box<Marks>> {
     let messages = || candidate.messages.iter().filter_map(|at| input.message(*at));
     let rollout = input.rollouts.of(&whole_of(input, &candidate.subject)).map(|rollout| {
         let (name, n) = (&rollout.workload.name, rollout.revision);
@@ -29,6 +30,9 @@ pub(super) fn marks(input: &Input<'_>, candidate: &Candidate) -> Option<Box<Mark
             .find(|line| input.log_texts_in(line.source).any(|log| log.contains_line(*line))),
         first_seen_secs: messages().filter_map(|message| first_seen_secs(input, message)).max(),
         rollout,
+        as_impact: candidate.has_tag(Tag::FailsRequests).then(|| story(input, candidate).hit.into_iter().next()).flatten(),
+        is_relay: candidate.call.is_some() || candidate.lead(input).is_some_and(|message| message.speaker == Some(Speaker::Pod)),
+        essentials,
     };
     (marks != Marks::default()).then(|| Box::new(marks))
 }

@@ -59,6 +59,23 @@ impl<'a> Owners<'a> {
         }
     }
 
+    /// What a line with the key `status`, `value` or `name` is about: a condition, a variable, or the kind of its object.
+    pub(super) fn field_at(&self, line: Span, finding: &Finding) -> Option<String> {
+        let objects: Vec<ObjectRef> = finding.objects().take(MAX_COMPARED).cloned().collect();
+        let (cluster, owner) = (self.input.cluster, self.owner(line, &objects)?);
+        let of_node = || Some(&cluster.nodes.get(&owner.name).filter(|_| owner.kind == Kind::Node)?.conditions);
+        let conditions = cluster.pods.get(owner).map(|pod| &pod.conditions).or_else(of_node);
+        if let Some((name, _)) = conditions.and_then(|all| all.iter().find(|(_, condition)| condition.span == line)) {
+            return Some(name.clone());
+        }
+        if self.sightings(owner).iter().any(|name| is_same_line(*name, line)) {
+            return Some(owner.kind.name().to_owned());
+        }
+        let mut variables = cluster.graph.spec(owner)?.containers().into_iter().flat_map(|container| container.select("env.*"));
+        let variable = variables.find(|variable| variable.get("value").is_some_and(|value| is_same_line(value.span, line)))?;
+        variable.text_at("name").map(str::to_owned)
+    }
+
     fn owner<'b>(&'b self, line: Span, objects: &'b [ObjectRef]) -> Option<&'b ObjectRef> {
         let declared = || {
             let (_, (extent, id)) = self.extents.range(..=(line.source, line.start)).next_back()?;

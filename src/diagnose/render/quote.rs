@@ -122,7 +122,7 @@ pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
 }
 
 /// The line with at most two spaces between the columns of a table.
-fn without_padding(line: &str) -> String {
+pub(crate) fn without_padding(line: &str) -> String {
     line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("  ")
 }
 

@@ -13,7 +13,6 @@ pub(super) const RULE: Rule = Rule {
     needs: "any kubectl command",
     depth: Depth::Cause,
     site: &[Site::Kubectl, Site::ApiServer],
-    tags: &[Tag::BlocksKubectl],
     check,
     ..Rule::DEFAULT
 };

@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::order::SharedSort;
+use crate::diagnose::alike;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::incident::Incident;
-use crate::diagnose::{chain_steps, glance};
+use crate::diagnose::families::log_findings::NO_LOG;
+use crate::diagnose::verdict::Verdict;
 use crate::export::compose::background::Answer;
 use crate::export::compose::compose;
 use crate::export::composer::Composer;
@@ -17,20 +18,14 @@ use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::phrase;
 use crate::report::Report;
+use crate::report::excerpt::is_excerpt;
 
-/// Maximum number of incidents shown in detail. Further ones only get their headline.
-const MAX_DETAILED_INCIDENTS: usize = 3;
-/// Incidents that are listed at all; the rest are counted.
-const MAX_LISTED_INCIDENTS: usize = 10;
-/// Effects that are named.
-const MAX_EFFECTS: usize = 3;
-/// Quoted lines and commands of an incident.
-const MAX_LINES: usize = 2;
+/// Rows of further incidents; the rest are counted.
+const MAX_ROWS: usize = 8;
 /// Notes, errors and gaps of a text without incidents.
 const MAX_OTHERS: usize = 3;
-
-/// Maximum number of notes listed beside an incident. If there are more, they are only counted.
-const MAX_NOTES: usize = 2;
+/// The notes that say that a part of the input was not read or checked.
+const UNREAD_INPUT: [&str; 2] = ["manifest-not-checked", "scope-forbidden"];
 
 /// The short report, and what the full one adds; empty if it adds nothing.
 pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Phrase) {
@@ -41,18 +36,23 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     let mut omitted = Omitted::default();
     page.stop_notices();
     page.skim_notice();
-    page.clusters(report, |page, cluster, diagnosis| {
-        page.short(diagnosis, &mut omitted);
-        page.few_changes(cluster, &mut omitted);
+    page.clusters(report, false, |page, cluster, diagnosis| {
+        if diagnosis.incidents.is_empty() {
+            page.without_incidents(diagnosis, &mut omitted);
+            page.few_changes(cluster, &mut omitted);
+        } else {
+            page.incidents(diagnosis, &mut omitted);
+        }
     });
     let clusters = report.clusters();
     let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
     let gaps = clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command).collect::<BTreeSet<_>>().len();
-    let shown = if fault { 0 } else { MAX_OTHERS };
-    page.gaps(&clusters, shown);
-    omitted.gaps = gaps.saturating_sub(shown);
+    if !fault {
+        page.gaps(&clusters, MAX_OTHERS);
+        omitted.gaps = gaps.saturating_sub(MAX_OTHERS);
+    }
     let resolved: usize = clusters.iter().map(|(_, it)| it.history.len()).sum();
-    if resolved > 0 {
+    if resolved > 0 && !fault {
         page.paragraph(&words::history(resolved));
     }
     let has_cause = clusters.iter().any(|(_, it)| it.incidents.first().is_some_and(|first| it.causes.contains(&first.root)));
@@ -63,14 +63,18 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     } else {
         Answer::None
     });
-    (page.blocks, omitted.phrase())
+    let pods = report.cluster.pods.values().filter(|pod| pod.is_ready().is_some()).count();
+    let mut more = omitted.phrase();
+    if fault && pods > 1 && clusters.len() == 1 && !is_excerpt(&report.sources) {
+        more = phrase!("{more} ({pods} pods read)", "{more}（已读取 {pods} 个 Pod）", more = more, pods = pods);
+    }
+    (page.blocks, more)
 }
 
 /// How much the short report leaves out.
 #[derive(Default)]
 struct Omitted {
     incidents: usize,
-    causes: usize,
     notes: usize,
     errors: usize,
     issues: usize,
@@ -82,14 +86,13 @@ impl Omitted {
     fn phrase(&self) -> Phrase {
         let all = [
             (self.incidents, phrase!("more incidents", "更多故障")),
-            (self.causes, phrase!("other possible causes", "其他可能的原因")),
             (self.errors, phrase!("unexplained errors", "原因未知的问题")),
             (self.notes, phrase!("notes", "其他发现")),
             (self.changes, phrase!("changes between the outputs", "两次输出之间的变化")),
             (self.issues, phrase!("unrecognised parts", "未能识别的部分")),
             (self.gaps, phrase!("what this input does not cover", "仅凭这些文本无法判断的问题")),
         ];
-        let mut out = phrase!("all evidence", "全部依据");
+        let mut out = phrase!("all details", "全部细节");
         for (count, what) in all.iter().filter(|(count, _)| *count > 0) {
             out = Phrase { en: format!("{}, {} ({count})", out.en, what.en), zh: format!("{}、{}（{count}）", out.zh, what.zh) };
         }
@@ -98,43 +101,50 @@ impl Omitted {
 }
 
 impl Composer<'_> {
-    fn short(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
-        let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
-        let (posture, mut notes) = diagnosis.of_no_incident();
-        omitted.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
-        if incidents.is_empty() {
-            // The note that the headline quotes is the answer, so it must not be among those that are left out.
-            let answer = diagnosis.headline().title.en;
-            notes.order_by_key(|at| diagnosis.findings.get(*at).is_none_or(|note| !answer.ends_with(&note.title.en)));
-            self.verdict(diagnosis);
-            self.unexplained(diagnosis, MAX_OTHERS);
-            self.notes(words::NOTES, notes.get(..notes.len().min(MAX_OTHERS)).unwrap_or_default(), diagnosis);
-            omitted.errors += unexplained.len().saturating_sub(MAX_OTHERS);
-            omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
-            return;
+    /// The first incident in its short form, and one line for each other row.
+    fn incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
+        let rows = alike::rows(diagnosis);
+        let Some((first, further)) = rows.split_first() else { return };
+        self.short_incident(diagnosis, first.group.as_ref());
+        if !further.is_empty() {
+            self.heading(words::FURTHER);
         }
-        omitted.errors += unexplained.len();
-        let named = notes.len() <= MAX_NOTES;
-        omitted.notes += posture.len() + if named { 0 } else { notes.len() };
-        for incident in incidents.iter().take(MAX_DETAILED_INCIDENTS) {
-            let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
-            let max_steps = if glance::is_proved(diagnosis, incident) { 1 } else { MAX_LINES };
-            self.root(incident, diagnosis, lines, glance::impact(diagnosis, incident).first(), (MAX_LINES, max_steps));
-            self.effects(incident, diagnosis);
+        for row in further.iter().take(MAX_ROWS) {
+            let Some(incident) = row.incidents.first().and_then(|at| diagnosis.incidents.get(*at)) else { continue };
+            let title = row.group.as_ref().map_or(&incident.headline, |group| &group.title);
+            self.pair(0, words::severity(incident.severity).get(self.lang), title.get(self.lang));
         }
-        for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MAX_DETAILED_INCIDENTS).enumerate() {
+        let unlisted: usize = further.iter().skip(MAX_ROWS).map(|row| row.incidents.len()).sum();
+        self.count_rest(unlisted, 0);
+        omitted.incidents += unlisted;
+        let notes = diagnosis.of_no_incident().1.into_iter().filter_map(|at| diagnosis.findings.get(at));
+        for (at, note) in notes.filter(|note| UNREAD_INPUT.iter().chain(NO_LOG).any(|rule| note.rule == *rule)).take(MAX_OTHERS).enumerate()
+        {
             if at == 0 {
-                self.heading(words::FURTHER);
+                self.heading(words::NOTES);
             }
-            self.pair(0, words::severity(incident.severity).get(self.lang), incident.headline.get(self.lang));
+            self.item(0, &note.title);
         }
-        self.count_rest(incidents.len(), MAX_LISTED_INCIDENTS);
-        omitted.incidents += incidents.len().saturating_sub(MAX_LISTED_INCIDENTS);
-        if named && !notes.is_empty() {
+    }
+
+    /// The verdict with what it has not checked. Only a note that is the answer is shown in full.
+    fn without_incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
+        let (posture, mut notes) = diagnosis.of_no_incident();
+        let headline = diagnosis.headline();
+        let is_answer = |at: &usize| diagnosis.findings.get(*at).is_some_and(|note| headline.title.en.ends_with(&note.title.en));
+        notes.order_by_key(|at| !is_answer(at));
+        omitted.errors += diagnosis.unexplained.len().saturating_sub(MAX_OTHERS);
+        omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
+        notes.truncate(MAX_OTHERS);
+        self.verdict(diagnosis);
+        self.unexplained(diagnosis, MAX_OTHERS);
+        let (whole, named) = notes.split_at(usize::from(headline.verdict != Verdict::Healthy).min(notes.len()));
+        self.notes(words::NOTES, whole, diagnosis);
+        if whole.is_empty() && !named.is_empty() {
             self.heading(words::NOTES);
-            for note in notes.iter().filter_map(|at| findings.get(*at)) {
-                self.item(0, &note.title);
-            }
+        }
+        for note in named.iter().filter_map(|at| diagnosis.findings.get(*at)) {
+            self.item(0, &note.title);
         }
     }
 
@@ -150,17 +160,5 @@ impl Composer<'_> {
             self.item(0, &change.phrase());
         }
         omitted.changes += changes.len().saturating_sub(MAX_OTHERS);
-    }
-
-    /// Lists the titles of an incident's effects.
-    fn effects(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
-        let all: Vec<_> = chain_steps::effects(diagnosis, incident).collect();
-        for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MAX_EFFECTS).enumerate() {
-            if at == 0 {
-                self.label(words::EFFECTS);
-            }
-            self.item(0, &effect.title);
-        }
-        self.count_rest(all.len(), MAX_EFFECTS);
     }
 }

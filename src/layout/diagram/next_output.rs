@@ -12,17 +12,15 @@ use crate::model::query::pods::pod_status;
 use crate::phrase;
 use crate::report::Report;
 
-/// A longer command does not fit into the note.
-const MAX_COMMAND_LEN: usize = 84;
-
 /// Beside nodes, it matters more that the pods are only those of some namespaces.
 pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Card> {
     let cluster = &report.cluster;
-    if let Some(command) = describe_cause(report, focus) {
-        return Some(card(phrase!("Add output to see why", "添加输出可查看原因"), command));
-    }
     if !cluster.nodes.is_empty() && (cluster.pods.is_empty() || !cluster.scope.covers_all(&Kind::Pod)) {
         return notes(report);
+    }
+    // The answer to an incident has its own next command.
+    if !focus.findings.is_empty() {
+        return None;
     }
     let waits_for_node = cluster
         .noteworthy_pods()
@@ -36,14 +34,6 @@ pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Card> {
         return None;
     };
     Some(card(gain, command))
-}
-
-/// The incident's next command, if nothing but the row of its pod was pasted.
-fn describe_cause<'a>(report: &Report, focus: &Focus<'a>) -> Option<&'a str> {
-    let (root, _) = focus.findings.first()?;
-    let pod = report.cluster.pods.get(&root.subject)?;
-    let is_bare = pod.containers.is_empty() && pod.events.is_empty() && report.cluster.logs_about(&pod.id).next().is_none();
-    root.next.first().filter(|step| is_bare && step.command.len() <= MAX_COMMAND_LEN).map(|step| step.command.as_str())
 }
 
 fn card(gain: Phrase, command: &str) -> Card {

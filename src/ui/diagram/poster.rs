@@ -1,6 +1,7 @@
 //! A diagram that can be read without the page: with a title, the verdict, numbered steps and a legend.
 
 use crate::base::i18n::{Lang, Phrase};
+use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
 use crate::export::captions::caption_text;
@@ -22,7 +23,7 @@ use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::{RADIUS, Step, numbers, places};
-use crate::ui::diagram::steps::{circled, effects, number_parts, steps};
+use crate::ui::diagram::steps::{circled, number_parts, steps};
 use crate::ui::diagram::symbols::symbols;
 
 const MARGIN: f32 = 24.0;
@@ -70,7 +71,7 @@ impl Poster {
         let mut steps = open.map(|(at, _)| steps(diagnosis, at)).unwrap_or_default();
         steps.truncate(MAX_STEPS);
         if let Some((at, incident)) = open {
-            let findings = std::iter::once(incident.root).chain(effects(diagnosis, at).filter_map(|it| Some(it.first()?.finding)));
+            let findings = std::iter::once(incident.root).chain(effect_groups(diagnosis, at).filter_map(|it| Some(it.first()?.finding)));
             let titles = findings.filter_map(|at| diagnosis.findings.get(at)).map(|it| it.title.get(lang));
             let impact = incident.hit.first().map_or(words::HIT.get(lang), |it| it.get(lang));
             texts.extend(titles.chain([impact]).take(steps.len()).map(str::to_owned));

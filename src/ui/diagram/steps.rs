@@ -1,12 +1,8 @@
 //! The numbered steps of an incident, for the page and for exports.
 
-use std::collections::BTreeMap;
-
 use crate::base::i18n::Lang;
-use crate::base::order::SharedSort;
-use crate::diagnose::chain_steps::is_restatement;
+use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::incident::Effect;
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
 use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
@@ -19,26 +15,6 @@ use crate::ui::diagram::chain::{Step, places};
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;
-
-/// The effects of an incident, grouped into steps by cause and rule, along the path from the root to the entry. Restatements are left out.
-pub(crate) fn effects(diagnosis: &Diagnosis, incident: usize) -> impl Iterator<Item = &[Effect]> {
-    let rule = |it: &Effect| diagnosis.findings.get(it.finding).map(|finding| &finding.rule);
-    let incident = diagnosis.incidents.get(incident);
-    let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
-    let effects = incident.map_or(&[][..], |it| &it.effects);
-    let callers = incident.map_or(&[][..], |incident| &incident.affected);
-    // An effect is never nearer to the root than its cause.
-    let mut distances: BTreeMap<usize, Option<usize>> = BTreeMap::new();
-    for effect in effects.iter().filter(|_| !callers.is_empty()) {
-        let workload = diagnosis.findings.get(effect.finding).map(|finding| finding.subject.workload());
-        let own = callers.iter().position(|caller| Some(caller.workload()) == workload);
-        distances.insert(effect.finding, own.max(distances.get(&effect.cause).copied().flatten()));
-    }
-    let mut groups: Vec<&[Effect]> =
-        effects.chunk_by(|a, b| a.cause == b.cause && rule(a) == rule(b)).filter(|group| group.iter().any(is_step)).collect();
-    groups.order_by_key(|group| group.iter().map(|effect| distances.get(&effect.finding).copied().flatten()).min());
-    groups.into_iter()
-}
 
 /// The root, the effects, and then the impact, numbered as in the incident's card.
 pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
@@ -55,7 +31,7 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     {
         objects.insert(0, call.to.clone());
     }
-    for effects in effects(diagnosis, at) {
+    for effects in effect_groups(diagnosis, at) {
         let findings: Vec<usize> = effects.iter().map(|it| it.finding).collect();
         let after = effects.first().and_then(|it| members.iter().position(|of| of.contains(&it.cause)));
         steps.push(Step { after: after.or(Some(0)), about: about(&findings) });

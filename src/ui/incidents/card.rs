@@ -4,13 +4,13 @@ use yew::prelude::*;
 
 use crate::diagnose::finding::Step;
 use crate::diagnose::incident::Incident;
+use crate::export::fix_parts::is_cut;
 use crate::ui::context::App;
 use crate::ui::incidents::dismissal::dismiss;
 use crate::ui::incidents::impact::{Rows, impact};
 use crate::ui::incidents::sequence::what_happened;
 use crate::ui::incidents::stages::fault_view;
-use crate::ui::incidents::steps::{all_evidence, chain};
-use crate::ui::incidents::trail::trail;
+use crate::ui::incidents::steps::{all_evidence, chain, short_chain};
 use crate::ui::incidents::verdict::{copy_summary, fix, meta};
 use crate::ui::incidents::{headline_strings, strings as incidents};
 use crate::ui::share::assistant::AssistantFold;
@@ -20,10 +20,9 @@ use crate::ui::widgets::fold::Fold;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 
-/// The steps with their proof and the fix. Everything else is in one fold.
+/// The numbered steps. Everything else is in one fold.
 pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
     let is_cause_known = app.state.analysis.as_ref().is_some_and(|it| it.brief.diagnosis.causes.contains(&incident.root));
-    let next = app.state.next_steps();
     let content = {
         let app = app.clone();
         move |()| details(&app, index).unwrap_or_default()
@@ -31,14 +30,9 @@ pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
     let label = if incident.alternatives.is_empty() { incidents::DETAILS } else { incidents::DETAILS_AND_CAUSES };
     html! {
         <article key={index} class={classes!("incident", "is-open", severity_class(incident.severity))}>
-            { trail(app) }
-            <h4>{ app.t(headline_strings::WHY) }</h4>
-            { chain(app, index, incident, false) }
+            if let Some(answer) = app.state.short_answer() { { short_chain(app, index, &answer) } }
             if app.state.view == View::Fault { { fault_view(app) } }
-            // Otherwise the verdict shows the fix.
-            if !next.is_empty() && !app.state.is_proved() { { fix(app, incident) } }
-            { what_happened(app, incident) }
-            if !is_cause_known { <AssistantFold app={app.clone()} is_prominent=true /> }
+            if !is_cause_known && app.state.next_steps().is_empty() { <AssistantFold app={app.clone()} is_prominent=true /> }
             { copy_summary(app) }
             <Fold class="incident-more" summary={app.t(label)} {content} />
         </article>
@@ -48,10 +42,18 @@ pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
 fn details(app: &App, index: usize) -> Option<Html> {
     let analysis = app.state.analysis.as_ref()?;
     let incident = analysis.brief.diagnosis.incidents.get(index)?;
-    let further: Vec<Step> = app.state.next_steps().into_iter().skip(1).cloned().collect();
+    let answer = app.state.short_answer()?;
+    let is_shown = |step: &Step| answer.step.is_some_and(|(_, shown)| shown == step);
+    let further: Vec<Step> = app.state.next_steps().into_iter().filter(|step| !is_shown(step)).cloned().collect();
+    let whole_fix = app.p(&answer.root.fix);
+    let has_more_fix = !whole_fix.is_empty() && (answer.fix.is_none() || is_cut(&whole_fix));
     Some(html! {
         <>
+            <h4>{ app.t(headline_strings::WHY) }</h4>
+            { chain(app, index, incident, false) }
             { impact(app, incident, Rows::Rest) }
+            { what_happened(app, incident) }
+            if has_more_fix { { fix(app, incident) } }
             { alternatives(app, incident) }
             if !further.is_empty() {
                 <h4>{ app.t(incidents::FURTHER) }</h4>

@@ -4,10 +4,9 @@ use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::glance;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::incident::{Effect, Incident};
 use crate::ui::context::App;
 use crate::ui::incidents::strings as incidents;
-use crate::ui::state::analysis::Analysis;
 use crate::ui::widgets::prose::prose;
 
 /// Which sentences of each row to show.
@@ -41,10 +40,12 @@ pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
         };
         Row { class, label, phrases: all.iter().skip(skip).take(take).cloned().collect() }
     };
+    // The title of an outage may already say who notices.
+    let is_in_title = which != Rows::All && app.state.short_answer().is_some_and(|answer| answer.impact.is_none());
     let rows = [
-        row("is-hit", incidents::HIT, &hit, 2),
+        row("is-hit", incidents::HIT, &hit, usize::from(!is_in_title)),
         row("is-risk", incidents::RISK, &incident.at_risk, 1),
-        row("is-working", incidents::WORKS, &incident.still_works, 1),
+        row("is-working", incidents::WORKS, &incident.still_works, 0),
     ];
     rows.into_iter().filter(|it| !it.phrases.is_empty()).collect()
 }
@@ -55,23 +56,30 @@ pub fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
     if rows.is_empty() {
         return Html::default();
     }
-    // In the diagram, the affected callers and routes have the number after that of the last effect.
-    let of_analysis = |analysis: &Analysis| {
-        let at = analysis.brief.diagnosis.incidents.iter().position(|it| it.root == incident.root && !it.affected.is_empty())?;
-        Some(analysis.effects(at).count() + 2)
-    };
-    let number = app.state.analysis.as_deref().and_then(of_analysis).filter(|_| which != Rows::Rest);
+    let numbers = if which == Rows::Rest { Vec::new() } else { numbers(app, incident, which) };
     html! {
         <dl class={classes!("impact", (which == Rows::First).then_some("verdict-impact"))}>
             { for rows.iter().map(|row| html! {
                 <div class={row.class}>
                     <dt>
                         { app.t(row.label) }
-                        if let Some(number) = number.filter(|_| row.class == "is-hit") { <span class="impact-number" aria-hidden="true" data-number={number.to_string()} /> }
+                        { for numbers.iter().filter(|_| row.class == "is-hit").map(|number| html! {
+                            <span class="impact-number" aria-hidden="true" data-number={number.to_string()} />
+                        }) }
                     </dt>
                     { for row.phrases.iter().map(|it| html! { <dd>{ prose(&app.p(it)) }</dd> }) }
                 </div>
             }) }
         </dl>
     }
+}
+
+/// The markers in the diagram that the impact stands for: the step that it replaces, and the affected callers and routes after the last.
+fn numbers(app: &App, incident: &Incident, which: Rows) -> Vec<usize> {
+    let Some(analysis) = &app.state.analysis else { return Vec::new() };
+    let Some(at) = analysis.brief.diagnosis.incidents.iter().position(|it| it.root == incident.root) else { return Vec::new() };
+    let answer = app.state.short_answer().filter(|_| which == Rows::First);
+    let is_covered = |group: &[Effect]| answer.as_ref().is_some_and(|answer| answer.finding_of(&analysis.brief.diagnosis, group).is_none());
+    let covered = analysis.effects(at).position(is_covered).map(|place| place + 2);
+    covered.into_iter().chain((!incident.affected.is_empty()).then(|| analysis.effects(at).count() + 2)).collect()
 }

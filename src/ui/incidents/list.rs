@@ -1,13 +1,20 @@
-//! All incidents at a glance: severity, what is down and for how long. A row opens its incident.
+//! All incidents at a glance: severity, what is down and for how long. A row opens its incident, and equal faults share one.
 
 use yew::prelude::*;
 
+use crate::base::i18n::Text;
+use crate::diagnose::alike::{self, Row};
 use crate::diagnose::incident::Incident;
+use crate::text;
 use crate::ui::context::App;
+use crate::ui::incidents::steps::subject_name;
 use crate::ui::incidents::{headline_strings, strings as incidents};
+use crate::ui::shell::strings::COLON;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
+
+const SHOWN_NOW: Text = text!("Shown now", "当前显示");
 
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;
@@ -28,38 +35,56 @@ pub const fn visible_rows(count: usize) -> usize {
 pub fn incident_list(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let all = &analysis.brief.diagnosis.incidents;
-    let visible = visible_rows(all.len());
-    if visible == 0 {
+    if all.len() < 2 {
         return Html::default();
     }
+    let rows = alike::rows(&analysis.brief.diagnosis);
+    let (visible, folded) = rows.split_at(visible_rows(rows.len()).max(1).min(rows.len()));
+    let folded: Vec<usize> = folded.iter().flat_map(|row| row.incidents.iter().copied()).collect();
     html! {
         <div class="incident-list">
             <p class="incident-count">{ app.p(&incidents::count(all.len())) }</p>
-            <ol>{ for all.iter().enumerate().take(visible).map(|(index, incident)| row(app, index, incident)) }</ol>
-            if all.len() > visible {
+            <ol>{ for visible.iter().map(|row| row_or_group(app, all, row)) }</ol>
+            if !folded.is_empty() {
                 <details>
-                    <summary>{ app.p(&incidents::more_incidents(all.len() - visible)) }</summary>
-                    <FoldedRows app={app.clone()} from={visible} />
+                    <summary>{ app.p(&incidents::more_incidents(folded.len())) }</summary>
+                    <FoldedRows app={app.clone()} incidents={folded} />
                 </details>
             }
         </div>
     }
 }
 
+fn row_or_group(app: &App, all: &[Incident], Row { incidents, group }: &Row) -> Html {
+    let Some((index, first)) = incidents.first().and_then(|at| Some((*at, all.get(*at)?))) else { return Html::default() };
+    let Some(group) = group else { return row(app, index, first) };
+    html! {
+        <li key={index}>
+            <details class="incident-group">
+                <summary>
+                    { severity_mark(app, first.severity) }{ " " }{ prose(&app.p(&group.title)) }
+                    <span class="soft">{ prose(&app.p(&group.shared)) }</span>
+                </summary>
+                <FoldedRows app={app.clone()} incidents={incidents.clone()} />
+            </details>
+        </li>
+    }
+}
+
 #[derive(PartialEq, Properties)]
 struct FoldedRowsProps {
     app: App,
-    /// The index of the first incident in the fold.
-    from: usize,
+    /// The indices of the incidents in the fold.
+    incidents: Vec<usize>,
 }
 
 #[component]
 fn FoldedRows(props: &FoldedRowsProps) -> Html {
-    let FoldedRowsProps { app, from } = props;
+    let FoldedRowsProps { app, incidents: folded } = props;
     let limit = use_state(|| FIRST_FOLDED_ROWS);
     let all = app.state.analysis.as_ref().map_or(&[][..], |it| &it.brief.diagnosis.incidents);
-    let rows = all.iter().enumerate().skip(*from).take(*limit).map(|(index, incident)| row(app, index, incident));
-    let left = all.len().saturating_sub(from + *limit);
+    let rows = folded.iter().take(*limit).filter_map(|index| Some(row(app, *index, all.get(*index)?)));
+    let left = folded.len().saturating_sub(*limit);
     let onclick = Callback::from(move |_: MouseEvent| limit.set(*limit + MORE_FOLDED_ROWS));
     html! {
         <>
@@ -69,7 +94,7 @@ fn FoldedRows(props: &FoldedRowsProps) -> Html {
     }
 }
 
-/// The open incident is an `.incident` further down, so its row is not.
+/// The open incident is an `.incident` with its title further down, so its row is neither.
 fn row(app: &App, index: usize, incident: &Incident) -> Html {
     let is_open = app.state.shown_incident().is_some_and(|(at, _)| at == index);
     html! {
@@ -77,11 +102,16 @@ fn row(app: &App, index: usize, incident: &Incident) -> Html {
             <button type="button" class={classes!("incident-row", severity_class(incident.severity))}
                 aria-current={is_open.then_some("true")} onclick={app.on(Msg::Incident(Some(index)))}>
                 { severity_mark(app, incident.severity) }
-                <span class="incident-title">{ prose(&app.p(&incident.headline)) }</span>
+                <span class="incident-title">if is_open { { open_row(app, incident) } } else { { prose(&app.p(&incident.headline)) } }</span>
                 if let Some(secs) = app.state.incident_age(index) {
                     <span class="incident-age">{ "≥ " }{ app.p(&headline_strings::duration(secs)) }</span>
                 }
             </button>
         </li>
     }
+}
+
+fn open_row(app: &App, incident: &Incident) -> Html {
+    let name = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)).map(subject_name).unwrap_or_default();
+    html! { <>{ app.t(SHOWN_NOW) }if !name.is_empty() { { app.t(COLON) }{ name } }</> }
 }

@@ -3,11 +3,16 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::visible::reveal_for_page;
 use crate::diagnose::chain_steps;
 use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::incident::Incident;
+use crate::diagnose::incident::{Effect, Incident};
+use crate::diagnose::render::essentials::is_caution;
+use crate::export::short::ShortAnswer;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
+use crate::ui::inspector::strings::INFERRED;
 use crate::ui::logs::view::open_log;
 use crate::ui::state::analysis::Analysis;
 use crate::ui::widgets::evidence::{evidence_list, proof};
@@ -36,6 +41,44 @@ fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<L
         .chain(effects)
         .filter_map(|(number, at, because)| Some(Link { number, finding: analysis.finding(at)?, because, evidence: lines.remove(&at)? }))
         .collect()
+}
+
+/// The steps of the open incident, one line each; nothing if it has no effects.
+pub(super) fn short_chain(app: &App, index: usize, answer: &ShortAnswer<'_>) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let diagnosis = &analysis.brief.diagnosis;
+    let step = |class: &'static str, number: usize, line: Html| {
+        html! { <li class={classes!("chain-link", class)} value={number.to_string()}><span class="chain-number">{ number }</span><p>{ line }</p></li> }
+    };
+    let effect = |(number, group): (usize, &[Effect])| {
+        let title = app.p(&answer.finding_of(diagnosis, group)?.title);
+        let is_inferred = group.iter().any(|effect| is_caution(&effect.because.en));
+        let line = html! {
+            <>
+                { prose(&title) }
+                if is_inferred { { " " }<span class="tag">{ app.t(INFERRED) }</span> }
+                if group.len() > 1 { { " " }<span class="soft">{ app.p(&incidents::more_notes(group.len() - 1)) }</span> }
+            </>
+        };
+        Some(step("chain-effect", number, line))
+    };
+    let effects: Vec<Html> = (2..).zip(analysis.effects(index)).filter_map(effect).collect();
+    if effects.is_empty() {
+        return Html::default();
+    }
+    let is_cause = diagnosis.incidents.get(index).is_some_and(|incident| diagnosis.causes.contains(&incident.root));
+    let (class, label) = if is_cause { ("chain-cause", incidents::CAUSE) } else { ("chain-seen", headline_strings::SEEN) };
+    let root = html! { <><span class="chain-label">{ app.t(label) }</span>{ " " }{ subject_name(answer.root) }</> };
+    html! { <ol class="chain is-short">{ step(class, 1, root) }{ for effects }</ol> }
+}
+
+/// The name of a finding's object, or of a pod's workload; empty if the text shows none.
+pub(super) fn subject_name(finding: &Finding) -> String {
+    match &finding.subject {
+        id if id.is_stand_in() || id.kind == Kind::Cluster => String::new(),
+        id if id.kind == Kind::Pod => reveal_for_page(id.workload().1),
+        id => reveal_for_page(&id.name),
+    }
 }
 
 /// The steps. Each shows its first finding and counts the others, unless it is `unfolded`.

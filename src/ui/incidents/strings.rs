@@ -16,9 +16,9 @@ pub const COLUMN: Text = text!("Findings", "诊断结果");
 pub const MORE: Text = text!("More", "更多");
 pub const HISTORY: Text = text!("Past errors", "历史报错");
 pub const HISTORY_WHY: Text = text!("These errors are not part of a current fault.", "这些报错不属于当前故障。");
-pub const DETAILS: Text = text!("All evidence and commands", "全部依据和命令");
+pub const DETAILS: Text = text!("How this works, and all evidence", "原理与全部依据");
 /// Replaces [`DETAILS`] if the incident has other possible causes.
-pub const DETAILS_AND_CAUSES: Text = text!("Other causes, evidence, commands", "其他原因、依据和命令");
+pub const DETAILS_AND_CAUSES: Text = text!("Other causes, and all evidence", "其他原因与全部依据");
 pub const FURTHER: Text = text!("More commands", "更多命令");
 pub const EVIDENCE: Text = text!("Evidence", "依据");
 #[doc(hidden)]

@@ -1,4 +1,4 @@
-//! The trail of follow-up outputs: what the newest one changed, with its evidence and the earlier outputs in a fold.
+//! The receipt for the last paste: what it changed, in one line with Undo. Its evidence and the earlier outputs are in a fold.
 
 use yew::prelude::*;
 
@@ -9,18 +9,30 @@ use crate::report::SourceReport;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::{answer_strings, headline_strings};
+use crate::ui::input::Origin;
 use crate::ui::shell::strings as page;
+use crate::ui::state::msg::Msg;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
+use crate::{phrase, text};
 
-/// The trail; nothing after the first output.
+const ONLY_COMMAND: Text = text!("That is the command. Run it, and paste its output.", "粘贴的是命令本身。请先执行，再粘贴它的输出。");
+
+/// The receipt; nothing for an example or a shared input.
 pub fn trail(app: &App) -> Html {
+    if app.state.has_pasted_command {
+        return html! { <p class="receipt is-look" role="status">{ app.t(ONLY_COMMAND) }</p> };
+    }
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let Some((newest, earlier)) = analysis.brief.rounds.split_last() else { return Html::default() };
     let sources: &[SourceReport] = &analysis.brief.sources;
+    let is_own = app.state.inputs.last().is_some_and(|input| !matches!(input.origin, Origin::Shared | Origin::Example));
+    let undo = html! { <button type="button" class="link-button" onclick={app.on(Msg::Remove(app.state.last_paste()))}>{ app.t(page::UNDO) }</button> };
+    let Some((newest, earlier)) = analysis.brief.rounds.split_last() else {
+        return html! { if is_own { <div class="receipt"><p class="receipt-line">{ icon(Glyph::Ok) }{ what_was_read(app, sources) }</p>{ undo }</div> } };
+    };
     let is_foldable = !earlier.is_empty() || newest.answers.iter().any(|it| !is_by_hand(it));
     html! {
-        <section class="trail" aria-label={app.t(headline_strings::TRAIL)} role="status">
+        <section class="receipt trail" aria-label={app.t(headline_strings::TRAIL)} role="status">
             if is_foldable {
                 <details>
                     <summary class="trail-line">{ result(app, newest, sources) }</summary>
@@ -32,8 +44,18 @@ pub fn trail(app: &App) -> Html {
             } else {
                 <p class="trail-line">{ result(app, newest, sources) }</p>
             }
+            { undo }
         </section>
     }
+}
+
+/// What a single output was taken for, or else how many there are.
+fn what_was_read(app: &App, sources: &[SourceReport]) -> AttrValue {
+    let blocks: Vec<_> = sources.iter().flat_map(|source| &source.blocks).filter(|block| block.format != "unknown").collect();
+    app.p(&match blocks.as_slice() {
+        [only] => phrase!("Read {what}", "已读取：{what}", what = only.taken_for),
+        all => phrase!("Read {n} outputs", "已读取 {n} 段输出", n = all.len()),
+    })
 }
 
 /// Whether the user answered a question. That is a statement, not evidence.
@@ -62,7 +84,7 @@ fn result(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
     let command = source.and_then(|source| source.blocks.iter().find_map(|block| block.command.as_deref()));
     let name = reveal_for_page(command.map_or_else(|| source.map_or("", |it| &it.name), |it| it.strip_prefix("kubectl ").unwrap_or(it)));
     let Some(first) = it.answers.first() else {
-        return html! { <>{ icon(Glyph::Text) }<code>{ name }</code>{ " · " }<span class="soft">{ app.t(headline_strings::NOTHING) }</span></> };
+        return html! { <>{ icon(Glyph::Text) }{ app.t(headline_strings::NOTHING) }{ " · " }<code>{ name }</code></> };
     };
     let (class, glyph, word) = sign(first.outcome);
     if is_by_hand(first) {
@@ -75,13 +97,7 @@ fn result(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
         };
     }
     let word = if first.outcome == Outcome::Explained { headline_strings::EXPLAINS } else { word };
-    let statement = first.now.as_ref().filter(|_| matches!(first.outcome, Outcome::Confirmed | Outcome::Explained)).unwrap_or(&first.was);
-    html! {
-        <>
-            <span class={classes!("answer-word", class)}>{ icon(glyph) }</span><code>{ name }</code>{ " · " }
-            <span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(statement)) }
-        </>
-    }
+    html! { <><span class={classes!("answer-word", class)}>{ icon(glyph) }{ app.t(word) }</span>{ " · " }<code>{ name }</code></> }
 }
 
 fn evidence(app: &App, round: &Round) -> Html {

@@ -1,25 +1,28 @@
-//! The top of the open incident's card: what is wrong, since when, the impact, and the fix or the next command.
+//! The top of the open incident's card, which is its short form: what is wrong and why, the proof, the impact, and one next step.
 
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::finding::Step;
+use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
-use crate::export::fix_parts::{FixPart, fix_parts};
-use crate::export::words::{CHECKS, coverage};
+use crate::export::fix_parts::{FixPart, fix_parts, short_fix_parts};
+use crate::export::short::{Purpose, ShortAnswer};
+use crate::export::words::{coverage, purpose};
 use crate::export::wrap::columns;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::incident_heading;
-use crate::ui::incidents::impact::{Rows, impact, impact_rows};
+use crate::ui::incidents::impact::{Rows, impact};
 use crate::ui::incidents::list::visible_rows;
 use crate::ui::incidents::reply::reply;
 use crate::ui::incidents::{headline_strings, strings as incidents};
+use crate::ui::logs::view::open_log;
 use crate::ui::share::export::copies_summary;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::command::{command_line, steps};
 use crate::ui::widgets::diff::hunks_of;
+use crate::ui::widgets::evidence::short_proofs;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{confidence_text, severity_class, severity_mark, severity_text};
 
@@ -30,6 +33,8 @@ const PROSE_COLUMNS: usize = 36;
 const WIDE_COLUMNS: usize = 25;
 /// Lines of text that fit into the first screen of a laptop, apart from labels and spacing.
 const MAX_LINES: usize = 26;
+/// A quoted line with its note.
+const PROOF_LINES: usize = 4;
 /// Identifies the summary among the things that can be copied.
 const COPIED: &str = "summary";
 
@@ -42,8 +47,8 @@ pub fn verdict(app: &App) -> Html {
         (None, Verdict::Healthy) => ("is-ok", icon(Glyph::Ok)),
         _ => ("is-unknown", icon(Glyph::Unknown)),
     };
-    let step = app.state.next_steps().first().copied();
-    let crowded = shown.is_some_and(|(_, incident)| is_crowded(app, incident, step));
+    let answer = app.state.short_answer();
+    let crowded = answer.as_ref().is_some_and(|answer| is_crowded(app, answer));
     let checked = app.state.analysis.as_ref().map(|analysis| &analysis.brief.diagnosis).filter(|_| headline.verdict == Verdict::Healthy);
     let title = app.p(&headline.title);
     let (lead, rest) = split_title(&title);
@@ -60,8 +65,13 @@ pub fn verdict(app: &App) -> Html {
             if let Some((index, incident)) = shown { { meta(app, index, incident) } }
             if let Some(why) = headline.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }
             if let Some(checked) = checked { <p class="verdict-checked soft">{ app.p(&coverage(checked.rules_run, &checked.looked_at)) }</p> }
-            if let Some((_, incident)) = shown { { impact(app, incident, Rows::First) } }
-            { next(app, step) }
+            if let Some((answer, (_, incident))) = answer.as_ref().zip(shown) {
+                { grounds(app, answer) }
+                { impact(app, incident, Rows::First) }
+                { next(app, answer) }
+            } else if let Some(step) = app.state.next_steps().first() {
+                <div class="verdict-next"><h4>{ app.t(incidents::NEXT) }</h4>{ ask(app, step) }</div>
+            }
             if shown.is_none() { { copy_summary(app) } }
         </div>
     }
@@ -81,19 +91,27 @@ fn split_title(title: &str) -> (&str, &str) {
     ends.filter(is_whole).min().filter(|_| columns(title) > LONG_HEADLINE).and_then(|at| title.split_at_checked(at)).unwrap_or((title, ""))
 }
 
-/// Whether the impact would push the command out of a laptop's first screen. The style sheet then shows the command first.
-fn is_crowded(app: &App, incident: &Incident, step: Option<&Step>) -> bool {
-    let lines = |phrase: &Phrase| phrase.en.len() / PROSE_COLUMNS + 1;
-    let rows = impact_rows(app, incident, Rows::First);
-    let impact: usize = rows.iter().flat_map(|row| &row.phrases).map(lines).sum();
-    let root = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root));
-    let command = match step.filter(|_| !app.state.is_proved()) {
-        Some(step) => step.command.len().div_ceil(WIDE_COLUMNS) + lines(&step.purpose),
-        None => root.map_or(0, |it| lines(&it.fix) + 2 + 4 * it.edits().len()),
-    };
+/// Whether the next step would end below a laptop's first screen. The style sheet then puts it directly after the first proof.
+fn is_crowded(app: &App, answer: &ShortAnswer<'_>) -> bool {
+    let lines = |phrase: &Phrase| phrase.en.len().div_ceil(PROSE_COLUMNS);
+    let prose: usize = [Some(answer.facts), answer.impact.as_ref(), answer.risk, answer.fix].into_iter().flatten().map(lines).sum();
+    let command = answer.step.map_or(0, |(_, step)| step.command.len().div_ceil(WIDE_COLUMNS) + lines(&step.purpose));
+    let quotes = PROOF_LINES * (answer.proofs().len().min(2) + answer.root.edits().len());
     let list = app.state.analysis.as_ref().map_or(0, |it| visible_rows(it.brief.diagnosis.incidents.len()));
-    let notice = if app.state.shared_by.is_some() { 5 } else { 0 };
-    notice + list * 5 / 2 + incident.headline.en.len().div_ceil(WIDE_COLUMNS) + impact + command > MAX_LINES
+    let notice = if app.state.shared_by.is_some() { 5 } else { 2 };
+    notice + list * 5 / 2 + answer.root.title.en.len().div_ceil(WIDE_COLUMNS) + quotes + prose + command > MAX_LINES
+}
+
+/// The proofs, and what else the text shows about the cause.
+fn grounds(app: &App, answer: &ShortAnswer<'_>) -> Html {
+    let facts = app.p(answer.facts);
+    html! {
+        <>
+            { short_proofs(app, answer) }
+            if let Some(line) = answer.root.log_line() { <div class="verdict-log">{ open_log(app, line) }</div> }
+            if !facts.is_empty() { <p class="verdict-facts">{ prose(&facts) }</p> }
+        </>
+    }
 }
 
 /// `Critical · likely · for at least 12 min`.
@@ -117,29 +135,50 @@ pub fn copy_summary(app: &App) -> Html {
     }
 }
 
-/// The next command with the field for its output. Once the cause is proved or no command is left, the fix comes first.
-fn next(app: &App, step: Option<&Step>) -> Html {
-    let check = |step: &Step| html! { <>{ steps(app, std::slice::from_ref(step)) }{ reply(app, step) }</> };
-    match (step, app.state.shown_incident()) {
-        (Some(step), _) if !app.state.is_proved() => {
-            html! { <div class="verdict-next"><h4>{ app.t(incidents::NEXT) }</h4>{ check(step) }</div> }
+/// The fix and one command. Beside a command that makes the change, the check of the repair is folded.
+fn next(app: &App, answer: &ShortAnswer<'_>) -> Html {
+    let is_question = answer.step.is_some_and(|(why, _)| why == Purpose::Next);
+    let command = |(why, step): (Purpose, &Step)| {
+        if answer.has_change && why == Purpose::CheckRepair || why == Purpose::DoubleCheck {
+            html! { <details class="verdict-checks"><summary>{ app.t(purpose(why)) }</summary>{ ask(app, step) }</details> }
+        } else {
+            let class = classes!("verdict-next", (why == Purpose::CheckRepair).then_some("is-check"));
+            html! { <div {class}><h4>{ app.t(purpose(why)) }</h4>{ ask(app, step) }</div> }
         }
-        (_, Some((_, incident))) => html! {
-            <div class="verdict-next is-fix">
-                { fix(app, incident) }
-                if let Some(step) = step { <details class="verdict-checks"><summary>{ app.t(CHECKS) }</summary>{ check(step) }</details> }
+    };
+    let fix = html! {
+        if let Some(fix) = answer.fix {
+            <div class={classes!("verdict-next", "is-fix", is_question.then_some("is-advice"))}>
+                { fix_section(app, answer.root, short_fix_parts(&app.p(fix))) }
             </div>
-        },
-        _ => Html::default(),
+        }
+    };
+    let command: Html = answer.step.map(command).unwrap_or_default();
+    // A check comes before the change that it may rule out.
+    let is_check_first = is_question && answer.has_change && answer.step.is_some_and(|(_, step)| step.safe);
+    if is_check_first {
+        html! { <>{ command }{ fix }</> }
+    } else {
+        html! { <>{ fix }{ command }</> }
     }
 }
 
-/// The fix for the root cause: its diff, then its sentences with each command in full.
+/// A command with the field for its output.
+fn ask(app: &App, step: &Step) -> Html {
+    html! { <>{ steps(app, std::slice::from_ref(step)) }{ reply(app, step) }</> }
+}
+
+/// The whole fix for the root cause.
 pub fn fix(app: &App, incident: &Incident) -> Html {
     let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
-    let text = app.p(&root.fix);
+    fix_section(app, root, fix_parts(&app.p(&root.fix)))
+}
+
+/// The diff, then the sentences with each command in full.
+fn fix_section(app: &App, root: &Finding, parts: Vec<FixPart<'_>>) -> Html {
     let part = |part: FixPart<'_>| match part {
         FixPart::Prose(text) => html! { <p>{ prose(text) }</p> },
+        FixPart::Cause(text) => html! { <p class="fix-cause">{ prose(text) }</p> },
         FixPart::Command { line, makes_changes } => html! {
             <div class="fix-command">
                 { command_line(app, line) }
@@ -151,7 +190,7 @@ pub fn fix(app: &App, incident: &Incident) -> Html {
         <>
             <h4>{ app.t(incidents::FIX) }</h4>
             { hunks_of(app, root) }
-            { for fix_parts(&text).into_iter().map(part) }
+            { for parts.into_iter().map(part) }
         </>
     }
 }

@@ -40,23 +40,21 @@ pub fn findings(app: &App) -> Html {
     // Without a fault, the column has room for the cluster itself.
     let is_calm = diagnosis.incidents.is_empty() && !diagnosis.troubled && !analysis.brief.empty;
     let is_on_cluster = app.state.scene().is_some_and(|scene| Level::of_scene(&scene) == Level::Cluster);
-    let is_cluster_first = is_on_cluster && app.state.has_chosen_cluster();
     let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
     html! {
         <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
             <header class="verdict">
                 { stop_notice(app, sources) }
                 { shared_notice(app) }
+                if !comparing { { trail(app) } }
                 { if comparing { compared(app) } else { current() } }
             </header>
             <div class="reason">
                 if comparing { { current() } }
                 if let Some((index, incident)) = app.state.shown_incident() {
-                    if is_cluster_first { { about_cluster(app) } }
                     { reasons(app, index, incident) }
-                    if is_on_cluster && !is_cluster_first { { about_cluster(app) } }
+                    if is_on_cluster { { about_cluster(app) } }
                 } else {
-                    { trail(app) }
                     { unexplained(app, &diagnosis.unexplained) }
                     if !diagnosis.unexplained.is_empty() { <AssistantFold app={app.clone()} is_prominent=true /> }
                     if diagnosis.incidents.is_empty() { { beyond_status(app) } }

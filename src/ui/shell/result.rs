@@ -19,7 +19,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::whatif;
-use crate::ui::widgets::focus::use_inspector_focus;
+use crate::ui::widgets::focus::{use_inspector_focus, use_returning_focus};
 
 pub fn result_screen(app: &App) -> Html {
     want_proofs(app);
@@ -68,6 +68,7 @@ fn StageFrame(props: &StageFrameProps) -> Html {
     let app = &props.app;
     let (full, switch) = use_full_screen();
     use_inspector_focus(app.state.told.explanation.is_some());
+    use_returning_focus(app.state.drawer.is_some() || app.state.log.is_some());
     html! {
         <main class={classes!("stage", full.then_some("is-full"))} id="main" tabindex="-1">
             <h1 class="sr-only">{ app.t(page::RESULT) }</h1>

@@ -80,7 +80,8 @@ fn picture(app: &App) -> Html {
     });
     html! {
         <>
-            if !lacks.is_empty() {
+            // The column has the next command.
+            if !lacks.is_empty() && app.state.next_steps().is_empty() {
                 <div class="picture-lacks"><span>{ app.t(notice_strings::ADD_THIS) }</span>{ for lacks.iter().map(|it| command_line(app, it)) }</div>
             }
             { picture }

@@ -92,7 +92,8 @@ fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool
     let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
     match view {
         View::Fault | View::Architecture | View::Traffic | View::Workloads => true,
-        View::Nodes | View::Lesson => !summary.empty,
+        View::Nodes => summary.has_nodes,
+        View::Lesson => !summary.empty,
         View::Timeline => summary.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),
         View::Table => !summary.empty || lists_objects(),
     }

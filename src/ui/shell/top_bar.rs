@@ -20,6 +20,7 @@ use crate::ui::theme::Theme;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::way_in;
 use crate::ui::widgets::menu::{Menu, item};
+use crate::ui::worker::report_summary::ReportSummary;
 
 pub fn top_bar(app: &App) -> Html {
     // A drill hides the user's own inputs.
@@ -34,10 +35,13 @@ pub fn top_bar(app: &App) -> Html {
                 <button type="button" class="button is-quiet" title={app.t(page::ADD)} onclick={open(app, Overlay::Add)}>
                     { icon(Glyph::Add) }<span class="label">{ app.t(page::ADD) }</span>
                 </button>
+                <button type="button" class="button is-quiet" title={app.t(page::CLEAR)} onclick={app.on(Msg::Clear)}>
+                    { icon(Glyph::Bin) }<span class="label">{ app.t(page::CLEAR) }</span>
+                </button>
             }
             <span class="top-gap"></span>
             if summary.is_some() { { share_menu(app) } }
-            if !plays { { learn_menu(app, summary.is_some_and(|it| !it.empty)) } }
+            if !plays { { learn_menu(app, summary) } }
             <a class="button is-quiet" href="#ref=" title={app.t(reference::REFERENCE)}>
                 { icon(Glyph::Book) }<span class="label">{ app.t(reference::REFERENCE) }</span>
             </a>
@@ -56,7 +60,6 @@ fn outputs_menu(app: &App) -> Html {
         <Menu id="outputs" glyph={Glyph::Text} label={app.p(&input_count(app))}>
             { chips(app) }
             if app.state.analysis.is_some() { { item(Glyph::Text, app.t(page::YOUR_TEXT), app.on(Msg::Open(0, None))) } }
-            { item(Glyph::Bin, app.t(page::CLEAR), app.on(Msg::Clear)) }
         </Menu>
     }
 }
@@ -71,8 +74,8 @@ fn share_menu(app: &App) -> Html {
     }
 }
 
-/// The lesson and what-if need nodes or pods.
-fn learn_menu(app: &App, has_cluster: bool) -> Html {
+/// The lesson needs nodes or pods, and what-if needs nodes.
+fn learn_menu(app: &App, summary: Option<&ReportSummary<'_>>) -> Html {
     let learner = app.clone();
     let start_lesson = Callback::from(move |_: MouseEvent| {
         // Each of these would cover the lesson.
@@ -82,10 +85,10 @@ fn learn_menu(app: &App, has_cluster: bool) -> Html {
     });
     html! {
         <Menu id="learn" glyph={Glyph::Cap} label={app.t(page::LEARN)}>
-            if has_cluster {
+            if summary.is_some_and(|it| !it.empty) {
                 <button type="button" id="tab-lesson" onclick={start_lesson}>{ app.t(page::LESSON) }</button>
-                { way_in(app) }
             }
+            if summary.is_some_and(|it| it.has_nodes) { { way_in(app) } }
             <button type="button" onclick={open(app, Overlay::Gallery)}>{ app.t(page::PRACTISE) }</button>
         </Menu>
     }

@@ -20,6 +20,7 @@ pub fn add_overlay(app: &App) -> Html {
                 <p><button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Compare)))}>{ app.t(compared::INSTEAD) }</button></p>
             }
             <h3>{ app.t(start::COMMANDS) }</h3>
+            <p class="soft">{ app.t(start::COMMANDS_WHY) }</p>
             { command_list(app) }
         </>
     };

@@ -8,8 +8,10 @@ use web_sys::{ClipboardEvent, File, FileList};
 use yew::prelude::*;
 
 use crate::compare::follow_up::as_output_of;
+use crate::diagnose::command::Command;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::wrapped::is_parcel;
+use crate::ingest::prompt::prompted;
 use crate::link::contents::NAME;
 use crate::link::message::{FoundLink, find_link};
 use crate::teach::drill::parcel::is_drill;
@@ -58,16 +60,29 @@ pub fn use_paste(app: &App) {
 pub fn take_paste(app: &App, event: &ClipboardEvent) {
     let Some(data) = event.clipboard_data() else { return };
     let files = data.files().map(|files| take_files(app, &files)).unwrap_or_default();
-    let inputs = if files.is_empty() { take_text(app, &data.get_data("text/plain").unwrap_or_default()) } else { files };
+    let text = if files.is_empty() { data.get_data("text/plain").unwrap_or_default() } else { String::new() };
+    let inputs = if files.is_empty() { take_text(app, &text) } else { files };
     if !inputs.is_empty() {
         event.prevent_default();
-        app.send(Msg::Offered(inputs));
+        app.send(if is_only_command(&text) { Msg::CommandPasted(inputs) } else { Msg::Offered(inputs) });
     }
+}
+
+/// Whether a text is one command without any output. The command that was copied is often still on the clipboard.
+fn is_only_command(text: &str) -> bool {
+    let line = text.trim();
+    // An error can begin with its program too, as in `helm upgrade failed: …`.
+    let is_error = line.split(['"', '\'']).step_by(2).any(|unquoted| unquoted.contains(": "));
+    !line.contains('\n') && !is_error && (prompted(line).is_some() || Command::parse(line).is_known())
 }
 
 /// Adds a text as the output of a command; a blank text is ignored.
 pub fn take_output(app: &App, command: &str, text: &str) {
     if text.trim().is_empty() {
+        return;
+    }
+    if is_only_command(text) {
+        app.send(Msg::CommandPasted(take_text(app, text)));
         return;
     }
     if find_link(text).is_some_and(|link| link.output.is_none()) {

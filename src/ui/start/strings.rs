@@ -11,10 +11,10 @@ pub const HOW: Text = text!(
 );
 pub const FIELD: Text = text!("kubectl output", "kubectl 输出");
 pub const PLACEHOLDER: Text = text!(
-    "Paste here, or anywhere on the page. Several outputs at once are fine, prompts and all.\n\n$ kubectl get nodes \
-    -o wide\nNAME   STATUS   ROLES           AGE   VERSION …",
-    "粘贴到这里，或页面任意位置。可以一次粘贴多条命令的输出，带提示符也没关系。\n\n$ kubectl get nodes -o wide\nNAME   \
-    STATUS   ROLES           AGE   VERSION …"
+    "Paste here, or anywhere on the page. Several outputs at once are fine, prompts and all.\n\n$ kubectl get pods -A \
+    -o wide\nNAMESPACE   NAME   READY   STATUS   RESTARTS …",
+    "粘贴到这里，或页面任意位置。可以一次粘贴多条命令的输出，带提示符也没关系。\n\n$ kubectl get pods -A -o wide\nNAMESPACE   \
+    NAME   READY   STATUS   RESTARTS …"
 );
 pub const READ: Text = text!("Analyse", "开始分析");
 pub const CHOOSE: Text = text!("Choose files", "选择文件");
@@ -43,7 +43,7 @@ pub const COLLECT_SHARING: Text = text!(
 );
 pub const COLLECT_SHELL: Text = text!("Shell", "使用的 Shell");
 pub const COLLECT_COMMAND: Text = text!("the collection command", "收集命令");
-pub const PREVIEW: Text = text!("Example: manifests and a list of pods", "示例：清单和 Pod 列表");
+pub const PREVIEW: Text = text!("Example: what that command gives", "示例：这条命令得到的结果");
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");
 pub const COMMANDS: Text = text!("What to run and paste", "执行这些命令，再粘贴输出");

@@ -29,8 +29,8 @@ pub const COMMANDS: [(&str, Text); 4] = [
     ("kubectl describe pod -n kube-system -l component=kube-apiserver", start::DESCRIBE_WHY),
 ];
 
-/// Workloads and their configuration have the calls that the picture beside it shows.
-const FIRST_COMMAND: &str = "kubectl get nodes,all,ing,cm -A -o yaml";
+/// The picture beside it is drawn from this command's output.
+const FIRST_COMMAND: &str = "kubectl get pods -A -o wide";
 
 pub fn start(app: &App) -> Html {
     html! {
@@ -52,14 +52,7 @@ pub fn start(app: &App) -> Html {
             { examples(app) }
             { gallery_offer(app) }
             { start_section(app) }
-            <div class="start-pair">
-                <section class="start-panel" aria-labelledby="commands">
-                    <h2 id="commands">{ app.t(start::COMMANDS) }</h2>
-                    <p class="soft">{ app.t(start::COMMANDS_WHY) }</p>
-                    { command_list(app) }
-                </section>
-                { privacy(app) }
-            </div>
+            { privacy(app) }
             <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::About)))}>{ app.t(about::LICENCES) }</button>
         </main>
     }

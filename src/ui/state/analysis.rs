@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::base::span::Span;
+use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::layout::scene::Scene;
@@ -102,7 +103,7 @@ impl Analysis {
 
     /// The effects of an incident, grouped into steps by cause and rule. Restatements are left out.
     pub fn effects(&self, incident: usize) -> impl Iterator<Item = &[Effect]> {
-        steps::effects(&self.brief.diagnosis, incident)
+        effect_groups(&self.brief.diagnosis, incident)
     }
 
     /// The steps of an incident for the diagram: the root, the effects, and then the impact, numbered as in the incident's card.

@@ -80,12 +80,6 @@ impl AppState {
         self.analysis.iter().flat_map(|it| &it.brief.namespaces).map(String::as_str).collect()
     }
 
-    /// Whether the user has asked for the cluster level.
-    #[cfg(feature = "web")]
-    pub(crate) fn has_chosen_cluster(&self) -> bool {
-        self.toggled.iter().filter_map(opened_chip).any(|chip| chip == Level::Cluster.chip())
-    }
-
     /// Lets the next diagram open at the level of its incident.
     pub(super) fn forget_level(&mut self) {
         self.toggled.retain(|chip| opened_chip(chip).is_none_or(|chip| Level::of_chip(&chip).is_none()));

@@ -59,13 +59,11 @@ impl AppState {
         Some(Headline { verdict: first.verdict, severity, title, why: first.why })
     }
 
-    /// Whether the text proves the cause of the open incident.
+    /// The short form of the open incident.
     #[cfg(feature = "web")]
-    pub(crate) fn is_proved(&self) -> bool {
-        self.analysis
-            .as_ref()
-            .zip(self.shown_incident())
-            .is_some_and(|(it, (_, incident))| glance::is_proved(&it.brief.diagnosis, incident))
+    pub(crate) fn short_answer(&self) -> Option<crate::export::short::ShortAnswer<'_>> {
+        let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.brief.diagnosis, self.shown_incident()?);
+        crate::export::short::ShortAnswer::new(diagnosis, incident, self.next_steps().first().copied())
     }
 
     /// Whether a paste without a command line looks like the output of `command`.

@@ -90,6 +90,12 @@ impl AppState {
         self.start();
     }
 
+    /// The ids of the inputs that were added last, together.
+    pub(crate) fn last_paste(&self) -> Vec<u32> {
+        let start = self.inputs.iter().rposition(|input| self.rounds.contains(&input.id)).unwrap_or_default();
+        self.inputs.iter().skip(start).map(|input| input.id).collect()
+    }
+
     /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
     pub(super) fn compare(&mut self, inputs: Vec<Input>) {
         if inputs.is_empty() {

@@ -33,6 +33,9 @@ pub enum Msg {
     Theme(Theme),
     /// Output was pasted, dropped or chosen.
     Offered(Vec<Input>),
+    /// A command was pasted in place of its output.
+    #[cfg(feature = "web")]
+    CommandPasted(Vec<Input>),
     /// A shared diagnosis replaces all inputs.
     Opened(Box<Opened>),
     /// The analysis options that came with the shared input of this id.

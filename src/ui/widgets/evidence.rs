@@ -3,8 +3,12 @@
 use yew::prelude::*;
 
 use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
+use crate::base::i18n::Phrase;
+use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::render::quote::shorten_quote;
+use crate::export::proof::proofs;
+use crate::export::short::ShortAnswer;
 use crate::export::telling::{highlights, pieces};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
@@ -42,6 +46,22 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
             if with_note && !note.is_empty() { <p class="evidence-note">{ note }</p> }
         </div>
     }
+}
+
+/// The proofs of a short answer, each below its note.
+pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
+    let line_of = |span| first_line(app, &Evidence { span, note: Phrase::default() }).1;
+    let quote = |(evidence, text): (&Evidence, String)| {
+        let note = app.p(&evidence.note);
+        html! {
+            <div class="evidence proof">
+                if !note.is_empty() { <p class="evidence-note">{ note }</p> }
+                if !text.is_empty() { <code>{ marked(&reveal_for_page(&text)) }</code> }
+            </div>
+        }
+    };
+    let shown_edits = if answer.fix.is_some() { answer.root.edits() } else { &[] };
+    proofs(answer, shown_edits, &line_of).into_iter().map(quote).collect()
 }
 
 /// The most informative of these lines as a plain quote, with its note.

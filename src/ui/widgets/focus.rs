@@ -35,18 +35,34 @@ pub fn use_layer_focus(layer: Option<Overlay>) {
 #[hook]
 pub fn use_inspector_focus(open: bool) {
     use_effect_with(open, |open| {
-        let before = focused().filter(|it| *open && matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
-        let close = before.as_ref().and_then(|it| it.owner_document()?.query_selector(".details-back").ok()?);
+        let before = focused().filter(|_| *open);
+        let in_column = before.as_ref().filter(|it| matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
+        let close = in_column.and_then(|it| it.owner_document()?.query_selector(".details-back").ok()?);
         if let Some(close) = close.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
             let _ = close.focus();
         }
-        move || {
-            // Do not take the focus back if the user has moved it elsewhere.
-            if let Some(before) = before.filter(|_| focused().is_none_or(|it| it.tag_name() == "BODY")) {
-                let _ = before.focus();
-            }
-        }
+        move || return_focus(before)
     });
+}
+
+/// Returns the focus to where it was when a panel opened, once that closes.
+#[hook]
+pub(crate) fn use_returning_focus(open: bool) {
+    use_effect_with(open, |open| {
+        let before = focused().filter(|_| *open);
+        move || return_focus(before)
+    });
+}
+
+/// The focus stays if the user has moved it elsewhere. If its old place is gone, it goes to the stage.
+fn return_focus(before: Option<HtmlElement>) {
+    let is_lost = || is_focus_lost() || focused().is_some_and(|it| matches!(it.closest(".details:not(.is-open)"), Ok(Some(_))));
+    if let Some(before) = before.filter(|it| it.tag_name() != "BODY" && is_lost()) {
+        let _ = before.focus();
+        if is_lost() {
+            focus("main");
+        }
+    }
 }
 
 /// Whether no element has the focus, as after the focused one was removed.
@@ -54,8 +70,9 @@ pub(crate) fn is_focus_lost() -> bool {
     web_sys::window().and_then(|it| it.document()?.active_element()).is_none_or(|it| it.tag_name() == "BODY")
 }
 
+/// A part of the diagram is no HTML element, but has the same `focus` method.
 fn focused() -> Option<HtmlElement> {
-    web_sys::window()?.document()?.active_element()?.dyn_into().ok()
+    Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
 }
 
 /// Focuses the heading of a reference entry when it opens.

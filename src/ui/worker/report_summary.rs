@@ -48,6 +48,9 @@ pub struct ReportSummary<'a> {
     pub is_unranked: bool,
     /// Whether the cluster has no nodes and no pods.
     pub empty: bool,
+    /// Whether the text names any node.
+    #[cfg(feature = "web")]
+    pub has_nodes: bool,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
     /// The newest time in the text, in UTC.
@@ -76,6 +79,10 @@ impl<'a> ReportSummary<'a> {
             is_unranked,
             weak: if is_unranked { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
+            #[cfg(feature = "web")]
+            has_nodes: !report.cluster.nodes.is_empty()
+                || !report.cluster.topology.control_plane.is_empty()
+                || report.cluster.pods.values().any(|pod| pod.node.is_some()),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
             namespaces: report.cluster.namespaces().into_iter().map(str::to_owned).collect(),

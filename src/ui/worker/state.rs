@@ -15,7 +15,7 @@ use crate::explain::panel::explain;
 use crate::export::compose::compose;
 use crate::export::json::json;
 use crate::export::markdown::markdown;
-use crate::export::summary::summary;
+use crate::export::summary::summary_text;
 use crate::ingest::origin::Origin;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::request::LayoutRequest;
@@ -282,7 +282,8 @@ impl WorkerState {
     /// The summary of an incident, with `link` as its last line.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
         let (session, report) = self.shared()?;
-        let text = summary(Outgoing::reduced(session, report).report(), self.shared_incident(incident), lang);
+        let outgoing = Outgoing::reduced(session, report);
+        let text = summary_text(outgoing.report(), self.shared_incident(incident), lang, &|span| outgoing.line_text(span).into());
         let text = if hide == HideOptions::default() { text } else { aliases(report, hide).text(&text) };
         Some(if link.is_empty() { text } else { [&text, link].join("\n") })
     }

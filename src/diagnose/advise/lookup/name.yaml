@@ -1,6 +1,6 @@
 en:
   note_exists: 'what exists'
-  note_list: 'missing from this list'
+  note_list: 'the pasted list has no object of that name'
   note_key: 'a key that exists'
   note_port: 'has port {port}'
   why_other_kind: '{name} is a {other}, but the pod refers to a {kind}.'
@@ -31,7 +31,7 @@ en:
   is_present: 'another output shows it'
 zh:
   note_exists: '实际存在的对象'
-  note_list: '列表中没有它'
+  note_list: '粘贴的列表中没有这个名称的对象'
   note_key: '实际存在的键'
   note_port: '有端口 {port}'
   why_other_kind: '{name} 是一个 {other}，而 Pod 引用的是 {kind}。'

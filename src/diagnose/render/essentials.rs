@@ -1,0 +1,161 @@
+//! Chooses the parts of an incident's root that belong in the short answer. General explanations are left to the full one.
+
+use crate::base::i18n::Phrase;
+use crate::base::sentences::{paragraph, sentences};
+use crate::base::span::Span;
+use crate::diagnose::chain_steps::is_same_line;
+use crate::diagnose::command::fit;
+use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::marks::{Essentials, Gist, Trouble};
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::Message;
+use crate::diagnose::render::owners::Owners;
+use crate::diagnose::render::quote::shorten_quote;
+use crate::diagnose::texts::render_essentials as texts;
+use crate::model::query::pods::{pod_line, pod_reason};
+
+/// Words of a sentence that warns, or that says that something is only inferred.
+const CAUTIONS: [&str; 8] = ["Do not ", "Never ", "inferred", "不要", "请勿", "切勿", "推断", "推测"];
+/// Three rows of a terminal. A shorter quote is often cut into fragments.
+pub(crate) const MAX_PROOF_BYTES: usize = 190;
+/// Equal lines are dropped later, so there are more than the answer shows.
+const MAX_PROOFS: usize = 4;
+/// A finding can quote thousands of messages.
+const MAX_MESSAGES: usize = 8;
+/// A value that begins with this many characters of a message is a quote of it.
+const MIN_QUOTE_CHARS: usize = 24;
+
+pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidate, finding: &Finding) -> Essentials {
+    let quoted = |value: &str| quoted_line(input, root, value);
+    // A sentence that quotes a message is replaced by the line itself.
+    let is_fact = |sentence: &&str| {
+        let says = |test: &dyn Fn(&str) -> bool| root.why.has_value(&|_, value| has_word(sentence, value) && test(value));
+        is_caution(sentence) || says(&|value| !has_word(&finding.title.en, value)) && !says(&|value| quoted(value).is_some())
+    };
+    let facts = |text: &str| paragraph(&sentences(text).into_iter().filter(is_fact).collect::<Vec<_>>());
+    let lines: Vec<_> = root.evidence.iter().take(MAX_MESSAGES).collect();
+    let in_why = (0..lines.len()).find(|at| root.why.has_value(&|_, value| quoted(value) == Some(*at)));
+    let lead = in_why.or_else(|| line_of_reason(input, root));
+    // Beside the message that gives the reason, only what settles it proves more, or another error that the explanation quotes.
+    let is_needed = |at: &usize| {
+        let is_quoted_too = in_why.is_some_and(|first| lines.get(first).map(|line| &line.note) == lines.get(*at).map(|line| &line.note));
+        let is_state = *at > 0 && lines.get(*at).is_some_and(|line| is_state_line(input, root, line.span));
+        Some(*at) != lead && !is_state && (lead.is_none() || root.is_settled || is_quoted_too)
+    };
+    let gist = |line: Span| match message_at(input, root, line) {
+        Some(message) => Gist::Message(shorten_quote(&message.statement.text.replace('\n', " "), MAX_PROOF_BYTES)),
+        None => owners.field_at(line, finding).map_or(Gist::Unknown, Gist::Field),
+    };
+    let has_only_states = root.depth == Depth::Failure && lines.iter().all(|line| is_state_line(input, root, line.span));
+    let places = lead.into_iter().chain((0..lines.len()).filter(is_needed));
+    Essentials {
+        facts: Phrase { en: facts(&finding.why.en), zh: facts(&finding.why.zh) },
+        proofs: places.take(MAX_PROOFS).filter_map(|at| Some((at, gist(lines.get(at)?.span)))).collect(),
+        is_bare_symptom: lead.is_none() && !root.is_settled && (root.depth < Depth::Failure || has_only_states),
+        repair_check: repair_check(input, root),
+        trouble: trouble(input, root),
+    }
+}
+
+/// The place of the message that says why. A rule that has found the cause by comparing objects has put its own lines first.
+fn line_of_reason(input: &Input<'_>, root: &Candidate) -> Option<usize> {
+    if root.reading.is_none() && root.depth == Depth::Cause {
+        return None;
+    }
+    let has_reason =
+        |message: &&Message<'_>| message.chain.as_ref().is_some_and(|chain| Depth::from(chain.cause().entry.role()) >= Depth::Failure);
+    let message = root.lead(input).into_iter().chain(root.quotes(input).take(MAX_MESSAGES)).find(has_reason)?;
+    place_of(root, message)
+}
+
+/// Whether a line only gives the phase or the restarts of one of its objects.
+fn is_state_line(input: &Input<'_>, root: &Candidate, line: Span) -> bool {
+    root.objects().take(MAX_MESSAGES).any(|id| {
+        let of_pod = input
+            .pods
+            .get(id)
+            .into_iter()
+            .flat_map(|pod| [Some(pod_line(pod)), pod.status.as_ref().map(|it| it.span), pod.restarts.as_ref().map(|it| it.span)]);
+        let phase = input.others.get(id).and_then(|other| Some(other.at("status.phase")?.span));
+        of_pod.chain([phase]).flatten().any(|state| is_same_line(state, line))
+    })
+}
+
+fn message_at<'m, 'a>(input: &'m Input<'a>, root: &'m Candidate, line: Span) -> Option<&'m Message<'a>> {
+    root.quotes(input)
+        .take(MAX_MESSAGES)
+        .find(|message| is_same_line(line, message.statement.span) && message.statement.text.trim().contains(' '))
+}
+
+fn place_of(root: &Candidate, message: &Message<'_>) -> Option<usize> {
+    root.evidence.iter().take(MAX_MESSAGES).position(|line| is_same_line(line.span, message.statement.span))
+}
+
+/// Whether a sentence must never be folded away.
+pub(crate) fn is_caution(sentence: &str) -> bool {
+    CAUTIONS.iter().any(|words| sentence.contains(words))
+}
+
+/// Whether a text has a value, other than as a part of a longer word.
+fn has_word(text: &str, value: &str) -> bool {
+    let is_inner = |character: char| character.is_ascii_alphanumeric();
+    let is_whole = |at: usize| !text.split_at(at).0.ends_with(is_inner) && !text.split_at(at + value.len()).1.starts_with(is_inner);
+    !value.is_empty() && text.match_indices(value).any(|(at, _)| is_whole(at))
+}
+
+/// The place in the evidence of the message that a value quotes.
+fn quoted_line(input: &Input<'_>, root: &Candidate, value: &str) -> Option<usize> {
+    let (end, _) = value.char_indices().nth(MIN_QUOTE_CHARS).filter(|_| value.contains(' '))?;
+    let message = root.quotes(input).take(MAX_MESSAGES).find(|message| message.statement.text.contains(value.split_at(end).0))?;
+    place_of(root, message)
+}
+
+/// A fix usually replaces a failing pod, so the check lists the pods instead of naming one.
+fn repair_check(input: &Input<'_>, root: &Candidate) -> Option<Step> {
+    let (id, of) = (&root.subject, namespace_flag(&root.subject));
+    if id.is_stand_in() || input.graph.spec(id).is_some_and(|spec| spec.form == Form::Manifest) {
+        return None;
+    }
+    let is_ready = input.pods.get(id).is_some_and(|pod| pod.is_ready() == Some(true));
+    let is_logged = root.evidence.iter().take(1).any(|line| input.log_texts_in(line.span.source).any(|log| log.contains_line(line.span)));
+    let command = match id.kind {
+        Kind::Pod if is_ready && is_logged => command!("kubectl logs{of} {name} --tail=50", of, name = id.name),
+        Kind::Pod => command!("kubectl get pods{of}", of),
+        Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::Job => {
+            command!("kubectl get {kind},pods{of}", kind = id.kind.plural(), of)
+        }
+        Kind::Node | Kind::PersistentVolumeClaim => command!("kubectl get {kind}{of}", kind = id.kind.plural(), of),
+        Kind::Service if !is_logged => command!("kubectl get services,endpoints{of} -o wide", of),
+        _ => return None,
+    };
+    let mut step = command.step(Phrase::default());
+    fit(input, &mut step).then_some(step)
+}
+
+fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
+    let pod = input.pods.get(&root.subject).filter(|pod| !pod.id.is_stand_in())?;
+    let phases = root.phases(input);
+    let predicate = match phases {
+        [Phase::Schedule] => say!(not_scheduled),
+        [Phase::Mount] => say!(not_mounted),
+        [Phase::Pull] => say!(not_pulled),
+        [Phase::Sandbox | Phase::Configure] => say!(not_started),
+        [Phase::Run] if pod_reason(pod) == "CrashLoopBackOff" => say!(crashing),
+        [Phase::Ready] => say!(not_ready),
+        _ => say!(alike),
+    };
+    let waiting = pod.containers.iter().find(|container| container.reason.is_some()).filter(|_| phases == [Phase::Pull]);
+    let registry = waiting.and_then(|container| container.image.as_ref()?.value.split_once('/')).map(|(host, _)| host);
+    let mut nodes = root.objects().map(|id| Some(input.pods.get(id)?.node.as_ref()?.value.as_str()));
+    let node = nodes.next().flatten().filter(|first| *first != "<none>" && nodes.all(|node| node == Some(first)));
+    let circumstances = [
+        registry.filter(|host| host.contains(['.', ':'])).map(|host| say!(registry, host)),
+        node.map(|node| say!(on_node, node)),
+        pod.id.namespace.as_ref().map(|namespace| say!(in_namespace, namespace)),
+    ];
+    Some(Trouble {
+        predicate: predicate.phrase(),
+        reason: root.reading.as_ref().map(|reading| reading.chain.cause().entry.id.to_owned()).unwrap_or_default(),
+        circumstances: circumstances.iter().flatten().map(Wording::phrase).collect(),
+    })
+}

@@ -1,0 +1,129 @@
+//! The short form of an incident as blocks.
+
+use crate::base::i18n::Text;
+use crate::base::span::Span;
+use crate::diagnose::alike::Group;
+use crate::diagnose::chain_steps::effect_groups;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::{Severity, Step};
+use crate::diagnose::glance;
+use crate::export::clean::printable;
+use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
+use crate::export::document::{Block, Command, Quotation};
+use crate::export::fix_parts::{FixPart, short_fix_parts};
+use crate::export::proof::proofs;
+use crate::export::short::{Purpose, ShortAnswer};
+use crate::export::words;
+use crate::phrase;
+
+/// Further steps are only counted.
+const MAX_EFFECTS: usize = 2;
+
+impl Composer<'_> {
+    /// The first incident. `group` has it and the incidents that are like it.
+    pub(super) fn short_incident(&mut self, diagnosis: &Diagnosis, group: Option<&Group>) {
+        let Some(incident) = diagnosis.incidents.first() else { return };
+        let open = glance::next_steps(diagnosis, incident, &|command| self.outputs.is_redundant(command));
+        let Some(answer) = ShortAnswer::new(diagnosis, incident, open.first().copied()) else { return };
+        let text = self.translate(group.map_or(&incident.headline, |group| &group.title));
+        self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
+        if let Some(group) = group {
+            self.paragraph(&group.shared);
+        }
+        self.statement_with(answer.root, incident.confidence);
+        self.paragraph(answer.facts);
+        self.proofs(&answer);
+        self.impact(diagnosis, &answer);
+        match answer.step.filter(|(purpose, _)| *purpose == Purpose::Next) {
+            // A check comes before the change that it may rule out.
+            Some((_, step)) if answer.has_change && step.safe => {
+                self.step(words::NEXT, step);
+                self.fix(&answer);
+            }
+            Some((_, step)) => {
+                self.fix(&answer);
+                self.step(words::NEXT, step);
+            }
+            None => {
+                self.fix(&answer);
+                // A terminal has no field for the check of a repair, so it shows what would confirm the cause.
+                if let Some(step) = open.first().filter(|step| !answer.has_change && incident.settle.contains(step)) {
+                    self.step(words::CHECKS, step);
+                }
+            }
+        }
+    }
+
+    fn step(&mut self, label: Text, step: &Step) {
+        self.label(label);
+        self.commands(std::iter::once(step));
+    }
+
+    fn proofs(&mut self, answer: &ShortAnswer<'_>) {
+        let chosen = proofs(answer, if shows_diff(answer) { answer.root.edits() } else { &[] }, &|span| Some((self.quote)(span).text));
+        let quotations: Vec<Quotation> = chosen
+            .into_iter()
+            .map(|(evidence, text)| Quotation {
+                place: self.short_place(evidence.span),
+                text: printable(&text, MAX_QUOTED_CHARS),
+                note: self.translate(&evidence.note),
+            })
+            .collect();
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
+    }
+
+    /// A single input needs no name.
+    fn short_place(&self, span: Span) -> String {
+        let line = (self.quote)(span);
+        let is_only = self.inputs.iter().filter(|source| source.stop_notice().is_none()).count() == 1;
+        if is_only {
+            self.translate(&phrase!("line {n}", "第 {n} 行", n = line.number))
+        } else {
+            self.quotation(span, String::new()).place
+        }
+    }
+
+    /// Who notices, and the steps that lead there. The impact sums up the callers that only pass the failure on.
+    fn impact(&mut self, diagnosis: &Diagnosis, answer: &ShortAnswer<'_>) {
+        let steps = effect_groups(diagnosis, 0).filter_map(|step| answer.finding_of(diagnosis, step));
+        let effects = steps.filter(|effect| effect.severity > Severity::Info && !(effect.is_relay() && answer.impact.is_some()));
+        let mut lines = answer.impact.iter().chain(effects.map(|effect| &effect.title));
+        if let Some(impact) = lines.next() {
+            self.paragraph(&phrase!("{label}: {impact}", "{label}：{impact}", label = words::HIT.phrase(), impact = impact));
+        }
+        for effect in lines.by_ref().take(MAX_EFFECTS) {
+            self.item(1, effect);
+        }
+        if let n @ 1.. = lines.count() {
+            self.item(1, &phrase!("… and {n} more", "……还有 {n} 项", n = n));
+        }
+        if let Some(risk) = answer.risk {
+            self.paragraph(&phrase!("{label}: {risk}", "{label}：{risk}", label = words::AT_RISK.phrase(), risk = risk));
+        }
+    }
+
+    fn fix(&mut self, answer: &ShortAnswer<'_>) {
+        let Some(fix) = answer.fix else { return };
+        self.label(words::FIX);
+        for part in short_fix_parts(fix.get(self.lang)) {
+            self.blocks.push(match part {
+                FixPart::Prose(text) => Block::Paragraph(printable(text, MAX_PROSE_CHARS)),
+                FixPart::Cause(text) => Block::Item { depth: 1, text: printable(text, MAX_PROSE_CHARS) },
+                FixPart::Command { line, makes_changes } => {
+                    let purpose = if makes_changes { words::CHANGES.get(self.lang) } else { "" }.to_owned();
+                    Block::Commands(vec![Command { node: None, command: printable(line, usize::MAX), purpose }])
+                }
+            });
+        }
+        if shows_diff(answer) {
+            self.diff(answer.root);
+        }
+    }
+}
+
+/// A command that makes the change shows the old and the new value too.
+fn shows_diff(answer: &ShortAnswer<'_>) -> bool {
+    answer.fix.is_some() && !answer.has_change
+}
