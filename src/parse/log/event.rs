@@ -5,8 +5,6 @@
 //! I0906 09:12:11.000001 1 event.go:307] "Event occurred" object="shop/web-1" kind="Pod" apiVersion="v1" type="Warning" reason="Failed" message="…"
 //! ```
 
-use memchr::memmem;
-
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::unescape;
 use crate::parse::log::shapes::json::Pairs;
@@ -50,7 +48,9 @@ pub fn warning<'a>(line: &Line<'a>) -> Option<Logged<'a>> {
 /// An event in a controller-runtime log: `{"logger":"…events","msg":"Warning","object":{"kind":"Pod", …},"reason":"…","message":"…"}`.
 /// Later releases have the type in a field of its own and the message in `msg`.
 fn of_runtime(text: &str) -> Option<Logged<'_>> {
-    memmem::find(text.as_bytes(), b"\"object\":{")?;
+    if !text.contains("\"object\":{") {
+        return None;
+    }
     let field = |name| value(Pairs::new(text), name);
     let object = field("object").filter(|it| it.starts_with('{'))?;
     if field("type").or_else(|| field("msg"))? != "Warning" {

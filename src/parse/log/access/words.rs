@@ -13,7 +13,8 @@ const BEFORE_VERBS: [&str; 8] = ["to", "not", "cannot", "can't", "couldn't", "fa
 const MAX_WORDS_TO_STATUS: usize = 3;
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
-    let words: Vec<&str> = words_of(line).take(MAX_WORDS).collect();
+    let mut words = Vec::with_capacity(MAX_WORDS);
+    words.extend(words_of(line).take(MAX_WORDS));
     let word = |at: usize| words.get(at).copied().unwrap_or_default();
     let method = words.iter().position(|word| METHODS.contains(word)).or_else(|| lower_case_method(line, &words));
     let protocol = words.iter().position(|word| word.starts_with("HTTP/"));
@@ -26,12 +27,7 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
     let mut request = Request {
         method: method.and_then(|at| method_named(word(at))).unwrap_or_default(),
         path: target.and_then(|at| path_of(word(at))).unwrap_or_default(),
-        id: line
-            .split(['[', ']'])
-            .skip(1)
-            .step_by(2)
-            .find(|tag| tag.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-'))
-            .unwrap_or_default(),
+        id: id_in_brackets(line).unwrap_or_default(),
         ..Request::default()
     };
     let Some(at) = place_of_status(&words, target.unwrap_or_default(), protocol) else {
@@ -73,11 +69,23 @@ fn lower_case_method(line: &str, words: &[&str]) -> Option<usize> {
     near.any(|at| status(word(at)).is_some() && !is_count(at)).then_some(method)
 }
 
+fn id_in_brackets(line: &str) -> Option<&str> {
+    let mut tags = line.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));
+    tags.find(|tag| tag.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-'))
+}
+
+/// Splits bytes instead of characters, because each line of an access log passes here several times.
 fn words_of(text: &str) -> impl Iterator<Item = &str> {
-    let words = text
-        .split([' ', '\t', '"', '|', '\\', '[', ']'])
-        .map(|word| word.trim_matches(['(', ')', '{', '}', ',', '\'']).trim_end_matches(':'));
-    words.filter(|word| !word.is_empty())
+    let mut start = 0;
+    let parts = text.as_bytes().split(|byte| matches!(byte, b' ' | b'\t' | b'"' | b'|' | b'\\' | b'[' | b']'));
+    parts.filter_map(move |part| {
+        let range = start..start + part.len();
+        start = range.end + 1;
+        let word = text.get(range)?;
+        let is_bare = part.first().is_some_and(u8::is_ascii_alphanumeric) && part.last().is_some_and(u8::is_ascii_alphanumeric);
+        let word = if is_bare { word } else { word.trim_matches(['(', ')', '{', '}', ',', '\'']).trim_end_matches(':') };
+        (!word.is_empty()).then_some(word)
+    })
 }
 
 /// A client logs a whole URL. A server does so only in the request line that it has received, or after the address of its client.
@@ -99,7 +107,7 @@ fn place_of_status(words: &[&str], target: usize, protocol: Option<usize>) -> Op
 
 /// `HAProxy` writes `backend/server` and then five timers, of which the last is the total.
 fn haproxy_words(line: &str) -> Option<(&str, &str)> {
-    let words = line.split('"').next()?.split(' ');
+    let words = line.split('"').next().filter(|start| memchr::memchr_iter(b'/', start.as_bytes()).count() >= 4)?.split(' ');
     let are_timers = |word: &str| {
         word.ends_with(|c: char| c.is_ascii_digit())
             && word.bytes().filter(|byte| *byte == b'/').count() == 4
