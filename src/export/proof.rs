@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
+use crate::base::strings::MASK;
 use crate::diagnose::edit::Edit;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::marks::Gist;
 use crate::diagnose::render::essentials::MAX_PROOF_BYTES;
 use crate::diagnose::render::quote::{shorten_quote, without_padding};
@@ -19,6 +20,9 @@ pub(crate) fn proofs<'a>(
     shown_edits: &[Edit],
     line_of: &dyn Fn(Span) -> Option<String>,
 ) -> Vec<(&'a Evidence, String)> {
+    // A diff is shown only if all of it fits its lines.
+    let has_diff = shown_edits.iter().all(|edit| line_of(edit.span).is_none_or(|line| edit.apply(&line).is_some()));
+    let shown_edits = if has_diff { shown_edits } else { &[] };
     let is_edited = |line: Span| shown_edits.iter().any(|edit| (edit.span.source, edit.span.line) == (line.source, line.line));
     let mut chosen: Vec<(&Evidence, String)> = Vec::new();
     for (evidence, gist) in answer.proofs().into_iter().filter(|(evidence, _)| !is_edited(evidence.span)) {
@@ -39,6 +43,16 @@ pub(crate) fn proofs<'a>(
     }
     chosen.truncate(MAX_PROOFS - usize::from(!shown_edits.is_empty()));
     chosen
+}
+
+/// The error of a pod whose title gives only its state.
+pub(super) fn unnamed_error(finding: &Finding) -> Option<String> {
+    let own = finding.essentials()?;
+    let is_only_state = own.trouble.as_ref()?.reason.is_empty() && !own.is_bare_symptom && !finding.title.en.contains(':');
+    match own.proofs.first()? {
+        (_, Gist::Message(message)) if is_only_state => Some(shorten_quote(message, MAX_PROOF_BYTES / 2)),
+        _ => None,
+    }
 }
 
 /// Whether a long line has mostly the words of another, as the rows or the errors of two replicas do.
@@ -64,6 +78,10 @@ fn readable(line: &str, field: Option<&str>) -> String {
         ("message" | "Message", _) => value,
         ("name" | "Name", Some(kind)) => format!("{kind} {value}"),
         ("status" | "value", Some(field)) => format!("{field}: {value}"),
+        // Of a configuration file, only the addresses are left unmasked.
+        _ if value.contains('\n') => {
+            format!("{key}: {}", value.split_whitespace().filter(|word| *word != MASK).collect::<Vec<_>>().join(" "))
+        }
         _ => format!("{key}: {value}"),
     }
 }
@@ -112,6 +130,7 @@ mod tests {
             ("      Reason:       OOMKilled", None, "Reason: OOMKilled"),
             ("[pod/web/app] 2026-12-27T21:16:57.620497809Z Error: unknown flag: -x", None, "Error: unknown flag: -x"),
             ("web-0     0/1     Error", None, "web-0  0/1  Error"),
+            (r#"  "a.conf": "<redacted>\n  <redacted> proxy_pass http://api:80;\n","#, None, "a.conf: proxy_pass http://api:80;"),
             ("{", None, ""),
             ("  \"running\": {", None, ""),
             ("Events:", None, ""),

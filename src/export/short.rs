@@ -1,6 +1,7 @@
 //! The short form of an incident, for the page, the terminal and the copied summary: what is broken and why, who notices, and one next step.
 
 use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::commands::CHANGES_MARK;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Step};
@@ -19,7 +20,7 @@ pub(crate) struct ShortAnswer<'a> {
     /// The index of the effect that says the same.
     said_by_impact: Option<usize>,
     pub risk: Option<&'a Phrase>,
-    /// `None` while only a symptom is known, and a command can show more.
+    /// `None` while only a pod's symptom is known, and a command can show more.
     pub fix: Option<&'a Phrase>,
     /// Whether the fix has a command that makes the change. That is the next command, unless the cause is still in doubt.
     pub has_change: bool,
@@ -50,7 +51,10 @@ impl<'a> ShortAnswer<'a> {
         };
         // While only a symptom is known, even a wider search is worth it.
         let question = open.filter(|step| !step.safe || is_bare_symptom || needs_check && incident.settle.contains(step));
-        let can_wait = is_bare_symptom && !has_change && question.is_some_and(|step| step.safe && incident.settle.contains(step));
+        // The description or the log of a named pod will give the reason. Any other search may find nothing.
+        let is_named_pod = root.subject.kind == Kind::Pod && !root.subject.is_stand_in();
+        let can_wait =
+            is_bare_symptom && is_named_pod && !has_change && question.is_some_and(|step| step.safe && incident.settle.contains(step));
         let fix = Some(&root.fix).filter(|fix| !fix.en.is_empty() && (!can_wait || is_caution(&fix.en)));
         let repair_check = essentials.and_then(|own| own.repair_check.as_ref()).filter(|_| fix.is_some());
         let step = match (question, repair_check) {

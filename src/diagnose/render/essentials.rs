@@ -26,13 +26,18 @@ const MAX_MESSAGES: usize = 8;
 const MIN_QUOTE_CHARS: usize = 24;
 
 pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidate, finding: &Finding) -> Essentials {
-    let quoted = |value: &str| quoted_line(input, root, value);
-    // A sentence that quotes a message is replaced by the line itself.
+    let quoted = |value: &str| place_of(root, quoted_message(input, root, value)?);
+    // A sentence that quotes a message is replaced by the line itself, unless that is cut before the end of the quote.
+    let is_in_proof = |value: &str| quoted_message(input, root, value).is_some_and(|message| shows_value(&proof_of(message), value));
     let is_fact = |sentence: &&str| {
         let says = |test: &dyn Fn(&str) -> bool| root.why.has_value(&|_, value| has_word(sentence, value) && test(value));
-        is_caution(sentence) || says(&|value| !has_word(&finding.title.en, value)) && !says(&|value| quoted(value).is_some())
+        is_caution(sentence) || says(&|value| !has_word(&finding.title.en, value)) && !says(&is_in_proof)
     };
-    let facts = |text: &str| paragraph(&sentences(text).into_iter().filter(is_fact).collect::<Vec<_>>());
+    let antecedent = antecedent_of_fix(finding);
+    let facts = |text: &str| {
+        let kept = sentences(text).into_iter().enumerate().filter(|(at, sentence)| Some(*at) == antecedent || is_fact(sentence));
+        paragraph(&kept.map(|(_, sentence)| sentence).collect::<Vec<_>>())
+    };
     let lines: Vec<_> = root.evidence.iter().take(MAX_MESSAGES).collect();
     let in_why = (0..lines.len()).find(|at| root.why.has_value(&|_, value| quoted(value) == Some(*at)));
     let lead = in_why.or_else(|| line_of_reason(input, root));
@@ -43,7 +48,7 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
         Some(*at) != lead && !is_state && (lead.is_none() || root.is_settled || is_quoted_too)
     };
     let gist = |line: Span| match message_at(input, root, line) {
-        Some(message) => Gist::Message(shorten_quote(&message.statement.text.replace('\n', " "), MAX_PROOF_BYTES)),
+        Some(message) => Gist::Message(proof_of(message)),
         None => owners.field_at(line, finding).map_or(Gist::Unknown, Gist::Field),
     };
     let has_only_states = root.depth == Depth::Failure && lines.iter().all(|line| is_state_line(input, root, line.span));
@@ -55,6 +60,27 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
         repair_check: repair_check(input, root),
         trouble: trouble(input, root),
     }
+}
+
+fn proof_of(message: &Message<'_>) -> String {
+    shorten_quote(&message.statement.text.replace('\n', " "), MAX_PROOF_BYTES)
+}
+
+/// A long value is itself cut, so it would say no more than the proof.
+fn shows_value(proof: &str, value: &str) -> bool {
+    value.len() > MAX_PROOF_BYTES / 2 || !proof.contains('…') || proof.contains(value)
+}
+
+/// The sentence of the explanation that the fix points back to, as in "Restart that application".
+fn antecedent_of_fix(finding: &Finding) -> Option<usize> {
+    const MIN_NOUN_LEN: usize = 4;
+    let advice = sentences(&finding.fix.en).into_iter().next()?;
+    let (before, after) = [" that ", " those ", " these "].into_iter().find_map(|pointer| advice.split_once(pointer))?;
+    let noun = after.split(|c: char| !c.is_ascii_alphabetic()).next().filter(|noun| noun.len() >= MIN_NOUN_LEN)?;
+    if has_word(before, noun) || has_word(&finding.title.en, noun) {
+        return None;
+    }
+    sentences(&finding.why.en).into_iter().position(|sentence| has_word(sentence, noun))
 }
 
 /// The place of the message that says why. A rule that has found the cause by comparing objects has put its own lines first.
@@ -103,11 +129,10 @@ fn has_word(text: &str, value: &str) -> bool {
     !value.is_empty() && text.match_indices(value).any(|(at, _)| is_whole(at))
 }
 
-/// The place in the evidence of the message that a value quotes.
-fn quoted_line(input: &Input<'_>, root: &Candidate, value: &str) -> Option<usize> {
+/// The message that a value quotes.
+fn quoted_message<'m, 'a>(input: &'m Input<'a>, root: &'m Candidate, value: &str) -> Option<&'m Message<'a>> {
     let (end, _) = value.char_indices().nth(MIN_QUOTE_CHARS).filter(|_| value.contains(' '))?;
-    let message = root.quotes(input).take(MAX_MESSAGES).find(|message| message.statement.text.contains(value.split_at(end).0))?;
-    place_of(root, message)
+    root.quotes(input).take(MAX_MESSAGES).find(|message| message.statement.text.contains(value.split_at(end).0))
 }
 
 /// A fix usually replaces a failing pod, so the check lists the pods instead of naming one.

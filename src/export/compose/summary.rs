@@ -13,6 +13,7 @@ use crate::export::compose::compose;
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::line::Quote;
+use crate::export::proof::unnamed_error;
 use crate::export::words;
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
@@ -112,7 +113,10 @@ impl Composer<'_> {
         for row in further.iter().take(MAX_ROWS) {
             let Some(incident) = row.incidents.first().and_then(|at| diagnosis.incidents.get(*at)) else { continue };
             let title = row.group.as_ref().map_or(&incident.headline, |group| &group.title);
-            self.pair(0, words::severity(incident.severity).get(self.lang), title.get(self.lang));
+            let error = diagnosis.findings.get(incident.root).and_then(unnamed_error).filter(|_| row.group.is_none());
+            let line =
+                error.map_or_else(|| title.clone(), |error| phrase!("{title}: {error}", "{title}：{error}", title = title, error = error));
+            self.pair(0, words::severity(incident.severity).get(self.lang), line.get(self.lang));
         }
         let unlisted: usize = further.iter().skip(MAX_ROWS).map(|row| row.incidents.len()).sum();
         self.count_rest(unlisted, 0);

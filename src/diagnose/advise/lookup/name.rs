@@ -96,7 +96,9 @@ impl<'a> Lookup<'a> {
             }
             Whereabouts::Absent(_) if is_answer || wanted.kind.namespaced() == Some(false) => return None,
             Whereabouts::Absent(list) => {
-                Settled::new(say!(why_absent, kind, name), say!(fix_create, object)).shown_by(list, say!(note_list))
+                // An account has no content, so the message's own advice has the whole command.
+                let fix = if wanted.kind == Kind::ServiceAccount { root.fix.clone() } else { say!(fix_create, object) };
+                Settled::new(say!(why_absent, kind, name), fix).shown_by(list, say!(note_list))
             }
         })
     }
