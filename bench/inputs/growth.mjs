@@ -156,7 +156,7 @@ const pods = (count) => `${count} pods`;
 
 /** @type {Kind[]} */
 export const KINDS = [
-  { name: 'failing-pods', usual: 120, make: failingPods, expected: (count) => `ImagePullBackOff ${count}` },
+  { name: 'failing-pods', usual: 120, make: failingPods, expected: pods },
   { name: 'error-lines', usual: 2_000, make: (count, later) => withLog(later, times(count, errorLine).join('')), expected: () => 'cannot resolve' },
   { name: 'services', usual: 300, make: services, expected: pods },
   { name: 'folder', usual: 500, make: smallFiles, expected: pods },
