@@ -80,7 +80,7 @@ pub(crate) fn fix_parts(fix: &str) -> Vec<FixPart<'_>> {
     parts
 }
 
-/// A program and its verb, such as `helm rollback`, cannot be run as they stand.
+/// Two words often cannot be run as they stand, like `helm rollback`. If they can, they are quickly typed.
 fn is_only_named(command: &str) -> bool {
     command.contains('…') || command.split(' ').count() <= 2
 }

@@ -7,7 +7,7 @@ use crate::base::strings::MASK;
 use crate::diagnose::edit::Edit;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::marks::Gist;
-use crate::diagnose::render::essentials::MAX_PROOF_BYTES;
+use crate::diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
 use crate::diagnose::render::quote::{shorten_quote, without_padding};
 use crate::export::short::ShortAnswer;
 
@@ -28,10 +28,10 @@ pub(crate) fn proofs<'a>(
     for (evidence, gist) in answer.proofs().into_iter().filter(|(evidence, _)| !is_edited(evidence.span)) {
         let text = match gist {
             Gist::Message(message) => Some(message.clone()),
-            Gist::Field(field) => line_of(evidence.span).map(|line| readable(&line, Some(field))),
-            Gist::Unknown => line_of(evidence.span).map(|line| readable(&line, None)),
+            Gist::Field(field) => line_of(evidence.span).map(|line| shorten_proof(&readable(&line, Some(field)))),
+            Gist::Unknown => line_of(evidence.span).map(|line| shorten_proof(&readable(&line, None))),
         };
-        let Some(text) = text.map(|text| shorten_quote(&text, MAX_PROOF_BYTES)) else { break };
+        let Some(text) = text else { break };
         let is_needless = if text.is_empty() {
             evidence.note.en.is_empty() || !chosen.is_empty() && !answer.facts.en.is_empty()
         } else {

@@ -1,8 +1,11 @@
 //! Chooses the parts of an incident's root that belong in the short answer. General explanations are left to the full one.
 
+use std::ops::Range;
+
 use crate::base::i18n::Phrase;
 use crate::base::sentences::{paragraph, sentences};
 use crate::base::span::Span;
+use crate::catalogue::fixed_words;
 use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Finding, Step};
@@ -18,6 +21,7 @@ use crate::model::query::pods::{pod_line, pod_reason};
 const CAUTIONS: [&str; 8] = ["Do not ", "Never ", "inferred", "不要", "请勿", "切勿", "推断", "推测"];
 /// Three rows of a terminal. A shorter quote is often cut into fragments.
 pub(crate) const MAX_PROOF_BYTES: usize = 190;
+const MAX_LONG_PROOF_BYTES: usize = 300;
 /// Equal lines are dropped later, so there are more than the answer shows.
 const MAX_PROOFS: usize = 4;
 /// A finding can quote thousands of messages.
@@ -63,7 +67,17 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
 }
 
 fn proof_of(message: &Message<'_>) -> String {
-    shorten_quote(&message.statement.text.replace('\n', " "), MAX_PROOF_BYTES)
+    shorten_proof(&message.statement.text.replace('\n', " "))
+}
+
+/// A line as short as it can be without losing words that the catalogue has read.
+pub(crate) fn shorten_proof(line: &str) -> String {
+    let short = shorten_quote(line, MAX_PROOF_BYTES);
+    let is_kept = |words: Range<usize>| line.get(words).is_none_or(|words| short.contains(words.trim()));
+    if !short.contains('…') || fixed_words(line).into_iter().all(|(_, words)| is_kept(words)) {
+        return short;
+    }
+    shorten_quote(line, MAX_LONG_PROOF_BYTES)
 }
 
 /// A long value is itself cut, so it would say no more than the proof.
