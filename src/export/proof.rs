@@ -55,7 +55,7 @@ pub(super) fn unnamed_error(finding: &Finding) -> Option<String> {
     }
 }
 
-/// Whether a long line has mostly the words of another, as the rows or the errors of two replicas do.
+/// Whether a long line shares two thirds of its words with another, as the lines of two replicas do.
 fn repeats(line: &str, earlier: &str) -> bool {
     const MIN_WORDS: usize = 4;
     let words = |text| str::split_whitespace(text).filter(|word| !word.contains(|c: char| c.is_ascii_digit()) || word.contains('/'));
