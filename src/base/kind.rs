@@ -160,6 +160,17 @@ fn is_own_group(group: &str) -> bool {
 }
 
 impl Kind {
+    /// The name, short enough for a card.
+    pub(crate) fn short_name(&self) -> &str {
+        match self {
+            Self::PersistentVolumeClaim => "PVC",
+            Self::HorizontalPodAutoscaler => "HPA",
+            Self::PodDisruptionBudget => "PDB",
+            Self::Other(name) if name.starts_with("clusters.") => "Cluster",
+            _ => self.name().split('.').next().unwrap_or_default(),
+        }
+    }
+
     pub(crate) fn is_custom(&self) -> bool {
         matches!(self, Self::Other(_))
     }

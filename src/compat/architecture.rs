@@ -6,7 +6,10 @@ pub mod bands;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod columns;
 #[deprecated(note = "use `layout::diagram::draw`")]
+pub mod flow;
+#[deprecated(note = "use `layout::diagram::draw`")]
 pub mod grid;
+pub(crate) mod plan;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod pools;
 #[deprecated(note = "use `layout::diagram::draw`")]

@@ -2,7 +2,6 @@
 //! `diagram` lays them out, and the other pictures reuse their sizes and names.
 
 pub mod cards;
-pub mod flow;
 pub mod gather;
 pub mod nodes;
 pub mod placement;
@@ -11,6 +10,6 @@ pub mod talks;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::architecture::{bands, columns, grid, pools, routes, tile_width, workload};
+pub use crate::compat::architecture::{bands, columns, flow, grid, pools, routes, tile_width, workload};
 #[doc(hidden)]
 pub use crate::layout::diagram::layout;

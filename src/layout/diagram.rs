@@ -138,16 +138,16 @@ pub(crate) struct DiagramCache {
 struct Survey {
     node_names: Set<String>,
     workers: Vec<(String, Card)>,
-    /// For each pod, in order, whether the text names no node.
-    lacks_node: Vec<bool>,
+    /// The positions of the pods for which the text names no node.
+    unplaced: Vec<usize>,
     inventory: map::Inventory,
 }
 
 impl Survey {
     fn new(report: &Ranked<'_>) -> Self {
         let node_names = names(report);
-        let lacks_node = report.cluster.pods.values().map(machines::lacks_node).collect();
-        Self { workers: machines::workers(report, &node_names), lacks_node, inventory: map::Inventory::new(report), node_names }
+        let unplaced = report.cluster.pods.values().enumerate().filter(|(_, pod)| machines::lacks_node(pod)).map(|(at, _)| at).collect();
+        Self { workers: machines::workers(report, &node_names), unplaced, inventory: map::Inventory::new(report), node_names }
     }
 }
 
@@ -188,7 +188,7 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
         Level::Namespace(name) => {
             let is_whole = request.namespace.is_none() && (is_only_map || !opening::is_live(&report.cluster));
             let mut all = with_reason();
-            all.list_pods(report, name);
+            all.unfold(report, name);
             Some(map::Map::of_namespace(all, focus, name, is_whole).scene(report, focus, room))
         }
         Level::Product(id) => Some(map::Map::of_product(with_reason(), focus, id)?.scene(report, focus, room)),
@@ -236,9 +236,10 @@ impl Line {
 
     /// Counts the workloads that a level leaves out, and leads to the level `above` it.
     fn other_workloads<'a>(items: impl Iterator<Item = &'a Item>, above: &Level) -> Self {
-        let cards: Vec<&Card> = items.filter(|item| item.symbol.is_workload()).map(|item| &item.card).collect();
-        let title = phrase!("{n} other ‹workload|workloads›", "另有 {n} 个工作负载", n = cards.len());
-        Self((!cards.is_empty()).then(|| folded(above.chip(), title, cards)))
+        let items: Vec<&Item> = items.filter(|item| item.symbol.is_workload()).collect();
+        let n: usize = items.iter().map(|item| item.workloads()).sum();
+        let title = phrase!("{n} other ‹workload|workloads›", "另有 {n} 个工作负载", n = n);
+        Self((n > 0).then(|| folded(above.chip(), title, items.into_iter().map(|item| &item.card))))
     }
 
     /// The note about missing input.

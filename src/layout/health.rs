@@ -2,7 +2,6 @@
 
 mod states;
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use crate::diagnose::diagnosis::ByObject;
@@ -73,16 +72,19 @@ impl<'a> Ranked<'a> {
         state_of(pod, found, is_cut_off(self, pod))
     }
 
-    /// Few pods have findings, so all get their state without any, and those few are corrected afterwards.
+    /// Each pod gets the state that it shows by itself. Those with a finding or on a lost node are corrected afterwards.
     fn all_states(&self) -> PodStates {
         let cluster = &self.cluster;
-        let lost: BTreeSet<&str> = cluster.nodes.iter().filter(|(_, node)| is_lost(self, node)).map(|(name, _)| name.as_str()).collect();
         let mut states = PodStates::with_capacity(cluster.pods.len());
         for pod in cluster.pods.values() {
-            let is_on_lost_node = || pod.node.as_ref().is_none_or(|node| lost.contains(node.value.as_str())) && is_cut_off(self, pod);
-            states.set(pod, state_of(pod, None, !lost.is_empty() && is_on_lost_node()));
+            let runs = PodState { health: Health::Ok, serving: Some(true), unreachable: false, finished: false };
+            states.set(pod, if pod.merely_runs() { runs } else { state_of(pod, None, false) });
         }
-        for pod in self.diagnosis.findings.iter().flat_map(Finding::objects).filter_map(|id| cluster.pods.get(id)) {
+        let lost = cluster.nodes.values().filter(|node| is_lost(self, node)).flat_map(|node| cluster.pods_on(&node.id.name));
+        let static_pods = cluster.topology.control_plane.iter().flat_map(|node| node.components()).filter_map(Presence::pod);
+        let with_findings = self.diagnosis.findings.iter().flat_map(Finding::objects);
+        let named = with_findings.chain(static_pods).filter_map(|id| cluster.pods.get(id));
+        for pod in lost.chain(named) {
             states.set(pod, self.look_up_state(pod));
         }
         states

@@ -12,6 +12,10 @@ use crate::model::records::record;
 #[doc(hidden)]
 pub use crate::compat::f09e732::layout_measure::*;
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::architecture::plan::NODE_NAME;
+
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;
 /// Maximum characters of an incident's headline in the timeline.
@@ -20,8 +24,8 @@ pub const SIGN_CHARS: usize = 64;
 pub const TITLE: f32 = 13.5;
 /// Font size of a card's details.
 pub const DETAIL: f32 = 11.5;
-/// Font size of a node's name.
-pub const NODE_NAME: f32 = 15.0;
+/// Height of a card with one line.
+pub(crate) const ONE_LINE_CARD: f32 = 36.0;
 /// Factor for the width of bold titles.
 pub const HEAVY: f32 = 1.13;
 /// The width of a title's em, at a font size of 13.

@@ -40,7 +40,7 @@ fn a_large_namespace_counts_every_workload_and_lists_its_pods_when_opened() {
 
     let last = porthole::model::object_ref::ObjectRef::pod(Some("yard"), "crate299-5d8f7c6b94-k7m2p");
     let opened = draw(&report, &DiagramRequest { namespace: Some("yard".to_owned()), objects: vec![last.clone()], ..request });
-    let card = opened.parts.iter().find(|part| part.id == PartId::Pod(last.clone())).unwrap();
+    let card = opened.parts.iter().find(|part| matches!(part.id, PartId::Pod(_)) && part.objects.contains(&last)).unwrap();
     assert_eq!(card.objects.len(), 2);
 }
 

@@ -11,7 +11,6 @@ use clusters::{cluster, lesson};
 use print::print;
 
 use porthole::base::kind::Kind;
-use porthole::layout::architecture::gather::PARTS_CAP;
 use porthole::layout::edge_purpose::EdgePurpose;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
@@ -19,6 +18,9 @@ use porthole::model::part::PartId;
 use porthole::model::scope::Scope;
 use porthole::model::topology::{EtcdLayout, Topology};
 use porthole::report::Report;
+
+/// The number of parts up to which the SVG stays responsive.
+const PARTS_CAP: usize = 480;
 
 /// Numbers of control-plane nodes and workers.
 const SIZES: &[(usize, usize)] =
@@ -68,6 +70,14 @@ fn among_many_nodes_no_fault_is_hidden() {
     }
     // When nodes are too small to show their agents, one part represents all of them, and lists at most 400.
     assert_eq!(part(&scene, &PartId::Product("kube-proxy".to_owned())).objects.len(), 400);
+
+    let last = report.cluster.pods.values_mut().filter(|pod| pod.id.name.starts_with("kube-proxy")).last().unwrap();
+    last.status.as_mut().unwrap().value = "CrashLoopBackOff".to_owned();
+    let last = last.id.clone();
+    report.cluster.index();
+    let scene = layout(&report);
+    let card = part(&scene, &PartId::Product("kube-proxy".to_owned()));
+    assert!(card.objects.contains(&last) && card.health >= Health::Look, "the failing pod is among them");
 }
 
 #[test]

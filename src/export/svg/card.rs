@@ -8,14 +8,13 @@ use crate::export::svg::icon;
 use crate::export::svg::shapes::{rect, text, text_to};
 use crate::export::svg::tile::cells;
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::architecture::flow::LOW;
-use crate::layout::measure::{DETAIL, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
+use crate::layout::measure::{DETAIL, ONE_LINE_CARD, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Part};
 
 pub fn card(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let details: Vec<&Caption> = part.captions.iter().skip(1).filter(|it| **it != Caption::PlacedByCounting).collect();
-    let low = r.h <= LOW + 0.5;
+    let low = r.h <= ONE_LINE_CARD + 0.5;
     let title = part.captions.first().map(|it| truncate(&caption_text(it, lang), SHOWN_CHARS)).unwrap_or_default();
     let middle = r.y + r.h / 2.0;
     // Squares go below the text.

@@ -15,8 +15,9 @@ use crate::model::scope::Reach;
 use crate::model::topology::Presence;
 use crate::report::Report;
 
-/// Number of parts up to which the SVG stays responsive.
-pub const PARTS_CAP: usize = 480;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::architecture::plan::PARTS_CAP;
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
 pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {

@@ -9,11 +9,14 @@ use crate::layout::card::Card;
 use crate::layout::health::{Ranked, pod_health};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::component::{Placement, Role};
-use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::group_name;
+
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::architecture::plan::place;
 
 /// A card that is placed by counting lists the pods of all nodes, so with more nodes their product is drawn once.
 const MAX_COUNTED_NODES: usize = 200;
@@ -48,12 +51,7 @@ pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
     endings.find(|name| is_static && names.contains(*name)).map(str::to_owned)
 }
 
-/// Assigns every pod that is not in `drawn` yet. Nodes in `small` have no room for cards.
-pub fn place(report: &Ranked<'_>, names: &Set<String>, drawn: &Set<&ObjectRef>, small: &Set<&String>) -> Placed {
-    place_some(report, &mut report.cluster.pods.values().filter(|pod| !drawn.contains(&pod.id)), names, small)
-}
-
-/// Like [`place`], for the given pods, which must be sorted.
+/// Assigns the pods, which must be sorted. Nodes in `small` have no room for cards.
 pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Pod>, names: &Set<String>, small: &Set<&String>) -> Placed {
     let mut placed = Placed::default();
     let mut on_nodes: BTreeMap<String, PodsByWorkload<'_>> = BTreeMap::new();

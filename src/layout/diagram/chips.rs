@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::{Point, Rect};
@@ -66,7 +65,7 @@ pub(super) fn grid(canvas: &mut Canvas, parent: Option<usize>, cards: &[&Card], 
 }
 
 /// The first `limit` cards. If there are more, the last place goes to the chip that `fold` makes of the rest.
-pub(super) fn limited(cards: &[Card], limit: usize, fold: impl FnOnce(&[Card]) -> Card) -> (Vec<&Card>, Option<Card>) {
+pub(super) fn limited<T>(cards: &[T], limit: usize, fold: impl FnOnce(&[T]) -> Card) -> (Vec<&T>, Option<Card>) {
     if cards.len() <= limit {
         return (cards.iter().collect(), None);
     }
@@ -77,7 +76,7 @@ pub(super) fn limited(cards: &[Card], limit: usize, fold: impl FnOnce(&[Card]) -
 /// A chip that stands for folded cards, with the worst health among them. A click on it opens them.
 pub(super) fn folded<'a>(id: PartId, title: Phrase, cards: impl IntoIterator<Item = &'a Card>) -> Card {
     let mut cards: Vec<&Card> = cards.into_iter().collect();
-    cards.order_by_key(|it| Reverse(it.health));
+    cards.sort_by_cached_key(|it| Reverse(it.health));
     let faulty = cards.iter().filter(|it| it.health >= Health::Look).count();
     let mut card = merged(id, words(title), &cards);
     if faulty > 0 {

@@ -1,6 +1,6 @@
 //! What a diagram must show in full.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::diagnose::alike;
@@ -28,7 +28,8 @@ pub(super) struct Focus<'a> {
     pub alike: Vec<&'a Finding>,
     /// The most important first, each once.
     pub objects: Vec<ObjectRef>,
-    set: BTreeSet<ObjectRef>,
+    /// The position of each of `objects`.
+    ranks: BTreeMap<ObjectRef, usize>,
 }
 
 impl<'a> Focus<'a> {
@@ -57,18 +58,18 @@ impl<'a> Focus<'a> {
             .cloned()
             .chain(of_parts);
         let mut set = BTreeSet::new();
-        let objects = all.filter(|it| it.kind != Kind::Cluster && set.insert(it.clone())).collect();
-        Self { request, incident, findings, alike, objects, set }
+        let objects: Vec<ObjectRef> = all.filter(|it| it.kind != Kind::Cluster && set.insert(it.clone())).collect();
+        let ranks = objects.iter().cloned().zip(0..).collect();
+        Self { request, incident, findings, alike, objects, ranks }
     }
 
     pub fn has(&self, object: &ObjectRef) -> bool {
-        self.set.contains(object)
+        self.ranks.contains_key(object)
     }
 
     /// The importance of a card: 0 for the cause, `None` if the focus does not touch it.
     pub fn rank(&self, card: &Card) -> Option<usize> {
-        let touched = card.objects.iter().filter(|it| self.has(it));
-        let by_object = touched.filter_map(|object| self.objects.iter().position(|it| it == object)).min();
+        let by_object = card.objects.iter().filter_map(|object| self.ranks.get(object)).min().copied();
         by_object.or_else(|| self.request.parts.contains(&card.id).then_some(self.objects.len()))
     }
 

@@ -11,7 +11,6 @@ use crate::layout::diagram::chips::{HEADING, HIGH, LOW, NARROW, PAD, column_widt
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::incident_lines::{failure, health_of};
-use crate::layout::diagram::map::short_kind;
 use crate::layout::diagram::stacked;
 use crate::layout::diagram::wires::{Wire, connect};
 use crate::layout::geometry::{Rect, Size};
@@ -193,7 +192,7 @@ impl Area<'_> {
     fn card(&self, (site, _, name, job): &Place) -> Card {
         let mut card = Card { health: Health::Unknown, ..Card::new(id_of(*site), vec![words(name.phrase()), words(job.phrase())]) };
         if let Some(Named { object, health, .. }) = self.named.iter().find(|it| it.site == *site) {
-            let kind = Caption::Verbatim(short_kind(object).to_owned());
+            let kind = Caption::Verbatim(object.kind.short_name().to_owned());
             card.captions = vec![Caption::Name(object.name.clone()), kind, words(IN_INCIDENT.phrase())];
             let fault = self.fault.filter(|(_, place)| place.at == *site);
             card.health = fault.map_or(*health, |(finding, place)| health_at(finding, place));

@@ -63,17 +63,16 @@ impl<'a> OnNodes<'a> {
         let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
         let core: BTreeSet<&ObjectRef> =
             members.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())).collect();
-        let mut pods: Vec<&Pod> = cluster.pods.values().zip(&survey.lacks_node).filter_map(|(pod, lacks)| lacks.then_some(pod)).collect();
+        let mut pods: Vec<&Pod> = survey.unplaced.iter().filter_map(|at| Some(cluster.pods.nth(*at)?.1)).collect();
         let mut by_name: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();
         for pod in &pods {
             if let Some(node) = node_of(pod, names) {
                 by_name.entry(node).or_default().push(pod);
             }
         }
+        let focused: BTreeSet<&String> = focus.objects.iter().filter(|id| id.kind == Kind::Node).map(|id| &id.name).collect();
         let is_detailed = |name: &String| {
-            names.len() <= MAX_DETAILED + members.len()
-                || focus.has(&ObjectRef::node(name.as_str()))
-                || members.iter().any(|it| it.node == *name)
+            names.len() <= MAX_DETAILED + members.len() || focused.contains(name) || members.iter().any(|it| it.node == *name)
         };
         // Only these nodes show their pods as cards.
         let (detailed, small): (Vec<&String>, Vec<&String>) = names.iter().partition(|name| is_detailed(name));
@@ -199,26 +198,26 @@ pub(super) fn workers(report: &Ranked<'_>, names: &Set<String>) -> Vec<(String, 
 }
 
 /// The band of worker nodes.
-pub(super) struct Machines {
+pub(super) struct Machines<'a> {
     /// The most important first.
     panels: Vec<Machine>,
     /// All nodes, in the same order.
-    cards: Vec<Card>,
+    cards: Vec<&'a Card>,
     title: Card,
     wants: Wants,
 }
 
-impl Machines {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, workers: &[(String, Card)], on_nodes: &mut OnNodes<'_>) -> Self {
+impl<'a> Machines<'a> {
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, workers: &'a [(String, Card)], on_nodes: &mut OnNodes<'_>) -> Self {
         let members = &report.cluster.topology.control_plane;
         let mut cards: Vec<&(String, Card)> = workers.iter().collect();
-        let hosts: Vec<&str> =
+        let hosts: BTreeSet<&str> =
             focus.objects.iter().filter_map(|id| Some(report.cluster.pods.get(id)?.node.as_ref()?.value.as_str())).collect();
         let is_many = cards.len() > MAX_DETAILED / 2;
         cards.sort_by_cached_key(|(name, card)| {
             let receives = focus.request.moves.iter().any(|(_, to)| to == name);
             let health = Reverse(card.health.max(Health::Unknown));
-            (focus.rank(card).unwrap_or(usize::MAX), !receives, health, is_many && !hosts.contains(&name.as_str()))
+            (focus.rank(card).unwrap_or(usize::MAX), !receives, health, is_many && !hosts.contains(name.as_str()))
         });
         let panels: Vec<Machine> = cards.iter().take(MAX_PANELS).map(|(name, _)| on_nodes.machine(report, focus, name)).collect();
         let name = if members.is_empty() { phrase!("Nodes", "节点") } else { phrase!("Worker nodes", "工作节点") };
@@ -234,7 +233,7 @@ impl Machines {
             .chain(focus.lights(Section::ControlPlane).filter(|_| !panels.is_empty()))
             .min()
             .map(|rank| (1, rank));
-        let cards = cards.into_iter().map(|(_, card)| card.clone()).collect();
+        let cards = cards.into_iter().map(|(_, card)| card).collect();
         Self {
             panels,
             cards,
@@ -243,12 +242,12 @@ impl Machines {
         }
     }
 
-    fn more(rest: &[Card]) -> Card {
+    fn more(rest: &[&Card]) -> Card {
         let title = match rest.len() {
             1 => phrase!("1 more node", "另有 1 个节点"),
             n => phrase!("{n} more nodes", "另有 {n} 个节点", n = thousands(n as u64)),
         };
-        folded(group("nodes", "+"), title, rest)
+        folded(group("nodes", "+"), title, rest.iter().copied())
     }
 
     /// Draws one row of panels. Returns the lower edge.
@@ -272,7 +271,7 @@ impl Machines {
     }
 }
 
-impl Band for Machines {
+impl Band for Machines<'_> {
     fn draw(&self, level: usize, width: f32) -> Canvas {
         let mut canvas = Canvas::default();
         if self.cards.is_empty() {
@@ -281,7 +280,8 @@ impl Band for Machines {
         let area = Rect { x: 0.0, y: 0.0, w: width, h: LOW };
         if level == 0 {
             let columns = per_row(strip_width(width), if width < NARROW { 160.0 } else { 190.0 });
-            let (mut cards, more) = limited(&self.cards, columns, Self::more);
+            let (cards, more) = limited(&self.cards, columns, Self::more);
+            let mut cards: Vec<&Card> = cards.into_iter().copied().collect();
             cards.extend(&more);
             band_of_chips(&mut canvas, &self.title, &cards, area, columns);
             return canvas;

@@ -24,7 +24,6 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-pub(super) use self::cards::short_kind;
 pub(super) use self::inventory::Inventory;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -77,7 +76,7 @@ impl Map {
             members.extend(focused);
         }
         if is_whole {
-            members.extend(all.positions(&|item| item.layer == Layer::Application));
+            members.extend(all.positions(&|item| item.layer == Layer::Application && item.counted.is_empty()));
         }
         let mut members = members.into_iter().collect();
         known::connect(&mut all, &mut members, false);

@@ -91,7 +91,7 @@ pub(super) fn main_namespace(inventory: &Inventory) -> Option<&str> {
 fn application_counts(inventory: &Inventory) -> BTreeMap<&str, usize> {
     let mut counts = BTreeMap::new();
     for item in inventory.items.iter().filter(|item| item.layer == Layer::Application && item.card.presence != Drawn::NotShown) {
-        *counts.entry(item.namespace.as_str()).or_default() += 1;
+        *counts.entry(item.namespace.as_str()).or_default() += item.workloads();
     }
     counts
 }

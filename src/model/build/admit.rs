@@ -59,7 +59,12 @@ impl Builder {
         if is_counted && self.charge([(Resource::Faults, faults), (Resource::Manifests, manifests), (Resource::Memory, bytes)]) {
             hide::hide(&mut what);
             let at = u32::try_from(self.seen.len()).unwrap_or(u32::MAX);
-            self.seen.push(Observed { part: u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX), at, what });
+            self.seen.push(Observed {
+                part: u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX),
+                at,
+                object: None,
+                what,
+            });
         }
     }
 

@@ -4,6 +4,7 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::order::SharedSort;
 use crate::base::scan;
 use crate::base::span::Span;
+use crate::model::application::is_system_namespace;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::node::Node;
@@ -194,10 +195,11 @@ fn by_node_names(cluster: &Cluster) -> Option<Inference> {
     })
 }
 
-/// The first sign in the list that matches wins. There may be hundreds of thousands of pods, so they are scanned only once.
+/// The first sign in the list that matches wins. A pod in an application's namespace is none.
 fn by_pods(cluster: &Cluster) -> Option<Inference> {
     let mut found: [Option<Span>; POD_SIGNS.len()] = [None; POD_SIGNS.len()];
-    for pod in cluster.pods.values() {
+    let namespaces = cluster.namespaces().into_iter().filter(|name| is_system_namespace(name));
+    for pod in std::iter::once(None).chain(namespaces.map(Some)).flat_map(|name| cluster.pods_in(name)) {
         for (found, sign) in found.iter_mut().zip(POD_SIGNS).filter(|(found, _)| found.is_none()) {
             if (sign.is_on)(pod) {
                 *found = pod.sightings.first().copied();

@@ -175,7 +175,14 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: u
     // In a quiet namespace, the newest time is that of the last change. An age shows how long ago that was, unless the name of
     // its pod can have been used twice.
     let by_age = |pod: &Pod| Some(Seen::new(Stamp(pod.created.as_ref()?.value.0 + pod.printed_age_secs()?), pod.age_secs.as_ref()?.span));
-    newest.extend(cluster.pods.values().filter(|pod| has_random_end(&pod.id.name)).filter_map(by_age).min_by_key(|time| time.value));
+    newest.extend(
+        cluster
+            .pods
+            .values()
+            .filter(|pod| pod.created.is_some() && has_random_end(&pod.id.name))
+            .filter_map(by_age)
+            .min_by_key(|time| time.value),
+    );
     newest.order();
     cluster.now = newest.iter().max_by_key(|it| it.value).cloned();
     newest.order_by_key(|time| time.span);

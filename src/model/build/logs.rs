@@ -233,6 +233,11 @@ impl Logs {
 
     /// The facts as observations.
     pub fn facts(self) -> impl Iterator<Item = Observed> {
-        self.facts.into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed { part, at, what: Observation::Log(Box::new(fact)) })
+        self.facts.into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed {
+            part,
+            at,
+            object: None,
+            what: Observation::Log(Box::new(fact)),
+        })
     }
 }

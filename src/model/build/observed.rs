@@ -1,5 +1,7 @@
 //! An observation: what one row, description, object or line shows.
 
+use std::collections::BTreeMap;
+
 use crate::base::order;
 use crate::base::span::Seen;
 use crate::base::span::Span;
@@ -25,6 +27,8 @@ pub(super) struct Observed {
     pub part: u32,
     /// Its position in the order of all texts.
     pub at: u32,
+    /// The same for all sightings of one object. [`sorted`] sets it, so that later passes need not compare names.
+    pub object: Option<usize>,
     pub what: Observation,
 }
 
@@ -158,21 +162,30 @@ impl Observation {
 type SortKey = (usize, u128, u128);
 
 fn sort_keys(seen: &[Observed]) -> Vec<SortKey> {
-    let spaces = order::set(seen.iter().filter_map(|it| it.what.id()).map(|id| (&id.kind, id.namespace.as_deref())));
-    let place = |id: &ObjectRef| spaces.place(&(&id.kind, id.namespace.as_deref())).map_or(0, |at| at + 1);
-    let key = |id: &ObjectRef| {
-        (place(id), order::beginning(&id.name), order::beginning_of_bytes(id.name.as_bytes().get(16..).unwrap_or_default()))
-    };
-    seen.iter().map(|it| it.what.id().map(key).unwrap_or_default()).collect()
+    // Kinds and namespaces are numbered as they appear, and then again in their order.
+    let mut spaces = BTreeMap::new();
+    let mut keys = Vec::with_capacity(seen.len());
+    for observed in seen {
+        keys.push(observed.what.id().map_or_else(SortKey::default, |id| {
+            let next = spaces.len() + 1;
+            let space = *spaces.entry((&id.kind, id.namespace.as_deref())).or_insert(next);
+            (space, order::beginning(&id.name), order::beginning_of_bytes(id.name.as_bytes().get(16..).unwrap_or_default()))
+        }));
+    }
+    let places: BTreeMap<usize, usize> = spaces.into_values().zip(1..).collect();
+    for (space, ..) in &mut keys {
+        *space = places.get(space).copied().unwrap_or_default();
+    }
+    keys
 }
 
 fn name(it: &Observed) -> Option<&str> {
     it.what.id().map(|id| id.name.as_str())
 }
 
-/// Whether both are about the same object.
+/// Whether two sorted observations are about the same object.
 pub(super) fn same(a: &Observed, b: &Observed) -> bool {
-    name(a).is_some() && name(a) == name(b) && a.what.id() == b.what.id()
+    a.object.is_some() && a.object == b.object
 }
 
 /// Sorts independently of the order of the inputs: objects by id, the rest by source and position.
@@ -180,5 +193,14 @@ pub(super) fn sorted(seen: Vec<Observed>, parts: &Parts) -> Vec<Observed> {
     let mut seen: Vec<(SortKey, Observed)> = sort_keys(&seen).into_iter().zip(seen).collect();
     let place = |it: &Observed| (parts.source(it.part), it.at);
     seen.sort_by(|(key, a), (other, b)| key.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b))));
-    seen.into_iter().map(|(_, observed)| observed).collect()
+    let mut numbered: Vec<Observed> = Vec::with_capacity(seen.len());
+    let mut last_key = SortKey::default();
+    for (key, mut observed) in seen {
+        let is_object = observed.what.id().is_some();
+        let earlier = numbered.last().filter(|earlier| key == last_key && name(earlier) == name(&observed));
+        observed.object = earlier.map_or(is_object.then_some(numbered.len()), |earlier| earlier.object);
+        numbered.push(observed);
+        last_key = key;
+    }
+    numbered
 }

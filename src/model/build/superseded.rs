@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::shell::option_value;
 use crate::base::span::{Seen, Span};
 use crate::model::build::chronology::Chronology;
 use crate::model::build::observed::{Observation, Observed, same};
@@ -48,7 +49,15 @@ impl Superseded {
         });
         let mut ready = BTreeSet::new();
         let logged: BTreeSet<&str> = chronology.parts.all.iter().filter_map(|part| part.logged_pod()).collect();
+        let lists_of_pods: BTreeSet<u32> = lists.get(&Kind::Pod).into_iter().flatten().map(|(_, (part, _))| *part).collect();
         for sightings in seen.chunk_by(same) {
+            // Nothing can replace a pod that only the newest list shows, and reading 150,000 of them takes time.
+            if let [Observed { what: Observation::Pod(_), part, .. }] = sightings
+                && logged.is_empty()
+                && lists_of_pods.iter().all(|list| list == part)
+            {
+                continue;
+            }
             let newest = sightings.iter().reduce(|newest, next| if chronology.is_newer(newest.part, next.part) { newest } else { next });
             let Some((last, id)) = newest.and_then(|last| Some((last, last.what.id()?))) else { continue };
             if id.kind == Kind::Pod && logged.contains(id.name.as_str()) && last.what.is_healthy() == Some(true) {
@@ -154,11 +163,10 @@ impl Superseded {
         let mut last_tails = BTreeMap::new();
         for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| part.logged_pod().is_some_and(|pod| ready.contains(pod)))
         {
-            let words = || part.context.typed.text.split([' ', '=']);
-            let Some(lines) = words().skip_while(|word| *word != "--tail").nth(1).and_then(|word| word.parse::<u32>().ok()) else {
-                continue;
-            };
-            if !words().any(|word| matches!(word, "-p" | "--previous" | "|"))
+            let command = &part.context.typed.text;
+            let Some(lines) = option_value(command, &["--tail"]).and_then(|word| word.parse::<u32>().ok()) else { continue };
+            if !command.contains('|')
+                && option_value(command, &["-p", "--previous"]).is_none()
                 && let Some((earlier, fewer)) = last_tails.insert(&part.context.asked, (number, lines))
                 && fewer < lines
                 && chronology.is_newer(number, earlier)

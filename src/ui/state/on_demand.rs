@@ -40,7 +40,7 @@ pub struct Answers {
     pub picture: Option<(LayoutRequest, Sheet)>,
     /// The architecture, laid out for the available space.
     pub diagram: Option<(DiagramRequest, Sheet)>,
-    /// The same scene without states, for the homework.
+    /// The same scene without states, if it arrived during the homework.
     pub quiet_diagram: Option<Sheet>,
     /// The search results, with their query.
     pub found: Option<(String, Rc<Set<ObjectRef>>)>,
@@ -144,7 +144,7 @@ impl AppState {
             None => {
                 let fitted = self.told.diagram.as_ref().map(|(_, scene)| scene);
                 match (fitted, self.hides_states()) {
-                    (Some(_), true) => self.told.quiet_diagram.clone(),
+                    (Some(scene), true) => self.told.quiet_diagram.clone().or_else(|| Some(Sheet(without_states(scene)))),
                     (Some(scene), false) => Some(scene.clone()),
                     (None, _) if self.room.is_some() && self.run == Run::Idle => None,
                     (None, quiet) => self.analysis.as_ref().map(|it| Sheet(if quiet { it.quiet_scene() } else { it.scene.clone() })),
@@ -175,7 +175,7 @@ impl AppState {
             self.told.picture = answers.picture;
         }
         if let Some((request, scene)) = answers.diagram {
-            self.told.quiet_diagram = Some(Sheet(without_states(&scene)));
+            self.told.quiet_diagram = (self.view == View::Lesson).then(|| Sheet(without_states(&scene)));
             self.told.diagram = Some((request, scene));
         }
         if answers.rows.is_some() {

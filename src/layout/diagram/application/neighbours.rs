@@ -9,7 +9,7 @@ use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::map::arrows::Arrow;
-use crate::layout::diagram::map::cards::{object, short_kind};
+use crate::layout::diagram::map::cards::object;
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::diagram::map::symbol::of_object;
 use crate::layout::diagram::wires::Wire;
@@ -113,7 +113,7 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
         return None;
     }
     let mut captions: Vec<Caption> = item.card.captions.iter().take(if subject.pod.is_some() { 1 } else { 2 }).cloned().collect();
-    captions.insert(1, Caption::Verbatim(short_kind(&owner).to_owned()));
+    captions.insert(1, Caption::Verbatim(owner.kind.short_name().to_owned()));
     captions.dedup();
     let is_listed = cluster.others.contains_key(&owner);
     let is_counted = item.count.all > u32::from(!is_listed);

@@ -3,7 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
-use crate::layout::diagram::map::cards::short_kind;
 use crate::layout::scene::Caption;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Link, Relation, State};
@@ -31,7 +30,7 @@ fn brief(link: &Link) -> Phrase {
         Some(Break::NoKey(_)) => phrase!("Key not found", "找不到键"),
         Some(Break::OtherNamespace(_)) => phrase!("Wrong namespace", "命名空间不对"),
         Some(_) if link.relation == Relation::Selects => phrase!("Labels do not match", "标签不匹配"),
-        Some(_) => phrase!("{kind} not found", "找不到 {kind}", kind = short_kind(&link.wanted)),
+        Some(_) => phrase!("{kind} not found", "找不到 {kind}", kind = link.wanted.kind.short_name()),
     }
 }
 

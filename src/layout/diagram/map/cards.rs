@@ -110,22 +110,11 @@ pub(in crate::layout::diagram) fn is_manifest(cluster: &Cluster, card: &Card) ->
     card.objects.first().and_then(|id| cluster.graph.spec(id)).is_some_and(|it| it.form == Form::Manifest)
 }
 
-/// The kind of an object, short enough for a chip.
-pub(crate) fn short_kind(id: &ObjectRef) -> &str {
-    match id.kind {
-        Kind::PersistentVolumeClaim => "PVC",
-        Kind::HorizontalPodAutoscaler => "HPA",
-        Kind::PodDisruptionBudget => "PDB",
-        Kind::Other(ref name) if name.starts_with("clusters.") => "Cluster",
-        _ => id.kind.name().split('.').next().unwrap_or_default(),
-    }
-}
-
 /// The card of any object. A route is titled with its host, and an object that was not pasted is drawn as a placeholder.
 pub(in crate::layout::diagram) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
     let cluster = &report.cluster;
     let (listed, spec) = (cluster.others.get(id), cluster.graph.spec(id));
-    let kind = short_kind(id);
+    let kind = id.kind.short_name();
     let all_hosts: BTreeSet<&str> = cluster.graph.links_from(id).iter().flat_map(|it| cluster.graph.hosts(it)).collect();
     let host =
         all_hosts.first().map(|first| if all_hosts.len() > 1 { format!("{first} +{}", all_hosts.len() - 1) } else { (*first).to_owned() });
@@ -154,8 +143,13 @@ pub(in crate::layout::diagram) fn object(report: &Ranked<'_>, id: &ObjectRef) ->
 
 /// Whether the object is created automatically in every namespace.
 pub(super) fn is_given(id: &ObjectRef) -> bool {
-    // Before Kubernetes 1.22, every pod mounted the Secret with its account's token.
-    id.name.starts_with("default-token-") || ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
+    match id.kind {
+        // Before Kubernetes 1.22, every pod mounted the Secret with its account's token.
+        Kind::Secret => id.name.starts_with("default-token-"),
+        Kind::ServiceAccount => id.name == "default",
+        Kind::ConfigMap => matches!(id.name.as_str(), "kube-root-ca.crt" | "openshift-service-ca.crt"),
+        _ => false,
+    }
 }
 
 /// Whether a pod serves the cluster, and is none of its applications.

@@ -1,44 +1,70 @@
-//! In a large namespace, most healthy workloads are only counted. Their cards list their pods once the namespace is opened.
+//! In a large namespace, one card stands for most of the healthy workloads. They get their own once the namespace is opened.
 
+use std::collections::BTreeSet;
+
+use crate::base::kind::Kind;
 use crate::layout::card::Card;
+use crate::layout::diagram::chips::group;
 use crate::layout::diagram::map::cards::pods_of;
-use crate::layout::diagram::map::inventory::{Inventory, MAX_DOTS};
+use crate::layout::diagram::map::inventory::{Inventory, Item, WORKLOAD_ENDINGS};
 use crate::layout::health::{Ranked, Readiness, pod_health};
-use crate::layout::scene::{Caption, Health};
-use crate::layout::workloads::gather::{Draft, gather_in};
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
+use crate::layout::scene::{Health, Symbol};
+use crate::layout::workloads::gather::{Draft, Drafts, gather_in};
+use crate::model::cluster::Cluster;
 use crate::model::records::record_of_pod;
 
-/// The workloads of a namespace that always list their pods. Its tile has room for fewer.
+/// The workloads of a namespace that always have a card. Its tile has room for fewer.
 const LISTED: usize = 90;
 
-/// A card that lists only the first pod; `None` if the text has more to say about the workload than its count.
-pub(super) fn card(report: &Ranked<'_>, draft: &Draft<'_>, pods: &[&Pod], count: Readiness, position: usize) -> Option<Card> {
-    let first = pods.first().filter(|_| position >= LISTED && (2..=MAX_DOTS).contains(&pods.len()))?;
-    let has_only_pods = draft.place.kind.is_some() && draft.listed.is_none() && draft.sets.values().all(|set| set.listed.is_none());
-    let is_healthy = count.ready as usize == pods.len() && pods.iter().all(|pod| pod_health(report, pod) == Health::Ok);
-    if !has_only_pods || !is_healthy || record_of_pod(first).is_some() {
-        return None;
+/// The namespaces in which an arrow may end at any workload, so that each needs its card.
+pub(super) fn connected_namespaces(cluster: &Cluster) -> BTreeSet<&str> {
+    let linked = cluster.graph.links().iter().flat_map(|link| [&link.from, &link.wanted].into_iter().chain(link.ends().first()));
+    let endpoints = cluster.others.keys().filter(|id| matches!(id.kind, Kind::Endpoints | Kind::EndpointSlice));
+    linked.chain(endpoints).map(|id| id.namespace.as_deref().unwrap_or_default()).collect()
+}
+
+/// The card for the workloads about which the text says only that their pods are ready; `None` if the namespace is small.
+pub(super) fn item(report: &Ranked<'_>, namespace: &str, drafts: &Drafts<'_>) -> Option<Item> {
+    let (mut positions, mut pods) = (Vec::new(), Vec::new());
+    for (position, draft) in drafts.values().enumerate().skip(LISTED) {
+        let own = pods_of(draft);
+        let is_healthy = own.iter().all(|pod| pod_health(report, pod) == Health::Ok && !report.has_finished(pod));
+        if is_healthy && own.first().is_some_and(|pod| record_of_pod(pod).is_none()) && has_only_pods(&report.cluster, namespace, draft) {
+            positions.push(position);
+            pods.extend(own);
+        }
     }
-    let captions = vec![Caption::Name(draft.place.name.clone()), count.caption()];
-    Some(Card { health: Health::Ok, objects: vec![first.id.clone()], ..Card::new(PartId::Pod(first.id.clone()), captions) })
+    let card = Card { health: Health::Ok, ..Card::new(group("counted", namespace), Vec::new()) };
+    let count = Readiness::of(report, pods.into_iter());
+    (!positions.is_empty()).then(|| Item { counted: positions, count, ..Item::new(card, namespace, Symbol::Workload) })
+}
+
+/// A Service may join a workload by its name.
+fn has_only_pods(cluster: &Cluster, namespace: &str, draft: &Draft<'_>) -> bool {
+    let name = draft.place.name.as_str();
+    let stem = WORKLOAD_ENDINGS.iter().rev().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name);
+    draft.listed.is_none()
+        && draft.sets.values().all(|set| set.listed.is_none())
+        && cluster.others_starting(&Kind::Service, Some(namespace).filter(|name| !name.is_empty()), stem).next().is_none()
+}
+
+impl Item {
+    /// How many workloads it stands for.
+    pub(in crate::layout::diagram) fn workloads(&self) -> usize {
+        self.counted.len().max(1)
+    }
 }
 
 impl Inventory {
-    pub(in crate::layout::diagram) fn list_pods(&mut self, report: &Ranked<'_>, namespace: &str) {
-        let counted = self.positions(&|item| item.is_counted && item.namespace == namespace);
-        if counted.is_empty() {
+    /// Gives every workload of a namespace its own card.
+    pub(in crate::layout::diagram) fn unfold(&mut self, report: &Ranked<'_>, namespace: &str) {
+        let Some((slot, positions)) = self.folded.remove(namespace).and_then(|at| Some((at, self.items.get(at)?.counted.clone()))) else {
             return;
-        }
-        let pods: Vec<Vec<&Pod>> = gather_in(report, namespace).values().map(pods_of).collect();
-        for at in counted {
-            let Some(item) = self.items.get_mut(at) else { continue };
-            item.is_counted = false;
-            for pod in item.position.and_then(|position| pods.get(position)).into_iter().flatten() {
-                item.list(&pod.id);
-                item.dots.push((pod.id.clone(), Health::Ok));
-            }
+        };
+        let drafts = gather_in(report, namespace);
+        let mut slot = Some(slot);
+        for (position, draft) in drafts.values().enumerate().filter(|(position, _)| positions.binary_search(position).is_ok()) {
+            self.add_workload(report, namespace, draft, position, slot.take());
         }
     }
 }

@@ -42,6 +42,9 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
     for id in
         focused.chain(faulty).filter(|it| !matches!(it.kind, Kind::Node | Kind::Cluster) && !is_component(it) && !is_other_namespace(it))
     {
+        if all.find(report, id).is_none() {
+            all.unfold(report, id.namespace.as_deref().unwrap_or_default());
+        }
         match all.find(report, id).and_then(|at| all.items.get_mut(at)) {
             Some(item) if !item.card.objects.contains(id) => item.card.objects.push(id.clone()),
             Some(_) => {}

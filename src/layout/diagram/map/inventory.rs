@@ -1,6 +1,6 @@
 //! The cards of the map: one for each workload with its Services, and one for each entry. `arrows` adds what they refer to.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
@@ -31,12 +31,12 @@ use crate::model::query::services::is_external_name;
 use crate::phrase;
 
 /// A workload with more pods shows their number instead of dots.
-pub(super) const MAX_DOTS: usize = 8;
+const MAX_DOTS: usize = 8;
 /// A selector can match thousands of pods. These many are enough to find their workloads.
 pub(super) const MAX_ENDS: usize = 200;
 /// Endings that only repeat the kind of an object.
 const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];
-const WORKLOAD_ENDINGS: [&str; 5] = ["", "-deployment", "-deploy", "-depl", "-app"];
+pub(super) const WORKLOAD_ENDINGS: [&str; 5] = ["", "-deployment", "-deploy", "-depl", "-app"];
 const MAX_PORTS: usize = 2;
 
 /// A card before layout.
@@ -59,8 +59,8 @@ pub(in crate::layout::diagram) struct Item {
     pub rank: Option<usize>,
     pub is_open: bool,
     pub is_muted: bool,
-    /// Whether it does not list its pods yet.
-    pub is_counted: bool,
+    /// The positions of the workloads that it only counts; empty for an ordinary card.
+    pub counted: Vec<usize>,
     /// The Services that only their names join to it.
     pub namesakes: Vec<ObjectRef>,
     /// Both ends of its broken reference.
@@ -102,7 +102,7 @@ impl Item {
             rank: None,
             is_open: false,
             is_muted: false,
-            is_counted: false,
+            counted: Vec::new(),
             namesakes: Vec::new(),
             callout: None,
             reason: Vec::new(),
@@ -146,6 +146,8 @@ pub(in crate::layout::diagram) struct Inventory {
     pub(in crate::layout::diagram) items: Vec<Shared<Item>>,
     pub(in crate::layout::diagram) arrows: Vec<Arrow>,
     index: CardIndex,
+    /// For a large namespace, the card of the workloads that are only counted.
+    pub(super) folded: BTreeMap<String, usize>,
     /// The objects on the cards, before a focus changed any.
     pub(super) listings: Rc<Listings>,
 }
@@ -154,9 +156,15 @@ impl Inventory {
     /// The cards that do not depend on the focus. This visits every pod, so it is done once for a report.
     pub fn new(report: &Ranked<'_>) -> Self {
         let mut all = Self::default();
+        let connected = counted::connected_namespaces(&report.cluster);
         for (namespace, drafts) in gather_each(report) {
-            for (position, draft) in drafts.values().enumerate() {
-                all.add_workload(report, namespace, draft, position);
+            let folded = if connected.contains(namespace) { None } else { counted::item(report, namespace, &drafts) };
+            let counted = folded.as_ref().map_or(&[][..], |item| &item.counted);
+            for (position, draft) in drafts.values().enumerate().filter(|(position, _)| counted.binary_search(position).is_err()) {
+                all.add_workload(report, namespace, draft, position, None);
+            }
+            if let Some(at) = folded.map(|item| all.add(item)) {
+                all.folded.insert(namespace.to_owned(), at);
             }
         }
         all.add_services(report);
@@ -168,7 +176,7 @@ impl Inventory {
     pub(in crate::layout::diagram) fn focused(&self, report: &Ranked<'_>, focus: &Focus<'_>, open: Option<&ObjectRef>) -> Self {
         let mut all = self.clone();
         if let Some(id) = open {
-            all.list_pods(report, id.namespace.as_deref().unwrap_or_default());
+            all.unfold(report, id.namespace.as_deref().unwrap_or_default());
         }
         incident::add_objects(&mut all, report, focus);
         if let Some(item) = open.and_then(|id| all.find(report, id)).and_then(|at| all.items.get_mut(at)) {
@@ -231,12 +239,11 @@ impl Inventory {
         self.index.get(id).or_else(|| self.index.get(&workload_of(report, id)?))
     }
 
-    fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, position: usize) {
+    /// The new card replaces the one at `slot`, or else comes last.
+    pub(super) fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, position: usize, slot: Option<usize>) {
         let (cluster, pods) = (&report.cluster, pods_of(draft));
         let count = readiness(report, draft, &pods);
-        let counted = counted::card(report, draft, &pods, count, position);
-        let is_counted = counted.is_some();
-        let Some(card) = counted.or_else(|| workload(report, draft, count)) else { return };
+        let Some(card) = workload(report, draft, count) else { return };
         let id = object_ref(
             draft.place.kind.clone().unwrap_or(Kind::Deployment),
             Some(namespace).filter(|it| !it.is_empty()),
@@ -260,23 +267,20 @@ impl Inventory {
         let holder = card.objects.iter().take(3).find_map(|id| cluster.graph.workload_of(cluster, id)).map(|it| it.id.clone());
         let is_hook = matches!(id.kind, Kind::Pod | Kind::Job)
             && cluster.graph.spec(&id).is_some_and(|spec| spec.annotation("helm.sh/hook").is_some());
-        let has_dots = !is_counted && pods.len() <= MAX_DOTS && pods.iter().any(|it| it.status.is_some());
+        let has_dots = pods.len() <= MAX_DOTS && pods.iter().any(|it| it.status.is_some());
         let dots = pods.iter().filter(|_| has_dots).map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
         // A pod is found through its workload, unless the kind of that is unknown.
         let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.place.kind.is_none());
+        let at = slot.unwrap_or(self.items.len());
         for id in indexed.chain(&holder).chain([&id]) {
-            self.index.insert(id, self.items.len());
+            self.index.insert(id, at);
         }
-        self.items.push(Shared::new(Item {
-            layer,
-            holder,
-            position: Some(position),
-            dots,
-            count,
-            is_hook,
-            is_counted,
-            ..Item::new(card, namespace, symbol)
-        }));
+        let item =
+            Shared::new(Item { layer, holder, position: Some(position), dots, count, is_hook, ..Item::new(card, namespace, symbol) });
+        match self.items.get_mut(at) {
+            Some(replaced) => *replaced = item,
+            None => self.items.push(item),
+        }
     }
 
     /// A Service joins the card of its only workload. Otherwise it gets a card of its own.

@@ -1,6 +1,5 @@
 //! The nodes on the cluster level.
 
-use crate::base::order::SharedSort;
 use crate::layout::architecture::nodes::heading;
 use crate::layout::card::Card;
 use crate::layout::diagram::Survey;
@@ -30,7 +29,7 @@ pub(super) fn shelf(report: &Ranked<'_>, survey: &Survey, focus: &Focus<'_>) -> 
     let is_listed = !report.cluster.nodes.is_empty() || !report.cluster.on_node.is_empty();
     let mut blocks: Vec<Block> =
         cards.filter(|_| is_listed).map(|card| Block { rank: focus.rank(&card), ..Block::new(card, Symbol::Node) }).collect();
-    blocks.order_by_key(Block::urgency);
+    blocks.sort_by_cached_key(Block::urgency);
     for block in blocks.iter_mut().take(MAX_DETAILED) {
         add_details(report, &mut block.card);
     }

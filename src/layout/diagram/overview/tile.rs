@@ -85,12 +85,13 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
             members,
         ));
     }
-    tiles.order_by_key(|(tile, members)| (tile.is_system, tile.heading.urgency(), Reverse(members.len())));
+    tiles.sort_by_cached_key(|(tile, members)| {
+        (tile.is_system, tile.heading.urgency(), Reverse(members.iter().map(|(_, item)| item.workloads()).sum::<usize>()))
+    });
     for (tile, members) in tiles.iter_mut().take(MAX_LISTED) {
         let (finished, running): (Vec<_>, Vec<_>) = members.iter().copied().partition(|(_, item)| item.has_finished());
-        let mut listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
-        // The workloads that are only counted get no row.
-        tile.counted = listed.extract_if(.., |item| item.is_counted && item.rank.is_none() && item.card.health == Health::Ok).count();
+        let listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
+        tile.counted = members.iter().map(|(_, item)| item.counted.len()).sum();
         let mut rows: Vec<_> = listed.into_iter().map(row).collect();
         rows.order_by_key(|row| (row.urgency(), row.symbol != Symbol::Entry, Reverse(row.card.objects.len())));
         tile.rows = rows.into_iter().chain(finished_jobs(&tile.name, &finished)).collect();

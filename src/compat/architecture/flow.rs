@@ -2,13 +2,13 @@
 
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;
-use crate::layout::measure::{DETAIL, HEAVY, TITLE, beside_width, caption_ems, details_width};
+use crate::layout::measure::{DETAIL, HEAVY, ONE_LINE_CARD, TITLE, beside_width, caption_ems, details_width};
 use crate::layout::scene::{Caption, Drawn};
 
 /// Space between cards.
 pub const GAP: f32 = 8.0;
 /// Height of a card with one line.
-pub const LOW: f32 = 36.0;
+pub const LOW: f32 = ONE_LINE_CARD;
 /// Height of a card with two lines.
 pub const HIGH: f32 = 54.0;
 /// Room for the icon and padding beside a title.
