@@ -139,9 +139,11 @@ pub(crate) fn hash_of<'a>(words: impl Iterator<Item = &'a str>) -> u64 {
     hasher.finish()
 }
 
+pub(crate) const MIGRATION_WORDS: [&str; 4] = ["migrat", "flyway", "liquibase", "alembic"];
+
 /// Whether a name, a command or a message is about migrating a database.
 pub(crate) fn mentions_migration(text: &str) -> bool {
-    ["migrat", "flyway", "liquibase", "alembic"].iter().any(|word| contains_word(text, word))
+    MIGRATION_WORDS.iter().any(|word| contains_word(text, word))
 }
 
 #[cfg(test)]

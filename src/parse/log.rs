@@ -8,6 +8,7 @@ pub mod level;
 pub mod line;
 mod listener;
 mod meaning;
+mod mentions;
 pub mod of_path;
 pub mod owner;
 mod peer;

@@ -166,6 +166,10 @@ fn status(word: &str) -> Option<u16> {
 
 /// `2.1ms`, or a bare amount in the given unit.
 fn millis(amount: &str, unit: &str) -> Option<u32> {
+    // Most words are no number, and each of an access line passes here.
+    if amount.starts_with(char::is_alphabetic) {
+        return None;
+    }
     let number = amount.trim_end_matches(char::is_alphabetic);
     let secs = match amount.get(number.len()..).filter(|own| !own.is_empty()).unwrap_or(unit) {
         "s" | "sec" | "secs" | "seconds" => 1.0,

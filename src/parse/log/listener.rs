@@ -1,11 +1,8 @@
 //! Finds the address on which a program says that it listens.
 
 use core::net::{IpAddr, SocketAddr};
-use std::sync::LazyLock;
 
-use crate::catalogue::literals::Literals;
-
-const VERBS: [&str; 5] = ["listening", "listen", "serving", "running", "started"];
+pub(super) const VERBS: [&str; 5] = ["listening", "listen", "serving", "running", "started"];
 /// The words that may appear between the verb and `on` or `at`: `started the server on port 80`.
 const MAX_FILLERS: usize = 3;
 /// The words after `on` or `at` that may describe the address: `IPv4 address "0.0.0.0", port 5432`.
@@ -13,8 +10,6 @@ const MAX_ADDRESS_WORDS: usize = 5;
 
 /// The port, with the IP address if the line has one. `localhost` is none, because many programs print it whatever they bind to.
 pub(super) fn listener(line: &str) -> Option<(Option<IpAddr>, u16)> {
-    static MARKERS: LazyLock<Literals<'_>> = LazyLock::new(|| Literals::new(VERBS));
-    MARKERS.find_in(line).first()?;
     let is_separator = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | ',' | '=' | '(' | ')');
     let words = line.split(is_separator).map(|it| it.trim_end_matches(['.', '/'])).filter(|it| !it.is_empty());
     let mut words = words.skip_while(|word| !VERBS.iter().any(|it| word.eq_ignore_ascii_case(it))).skip(1);

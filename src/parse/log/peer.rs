@@ -1,9 +1,5 @@
 //! Finds the host that a log line connects to or fails on.
 
-use std::sync::LazyLock;
-
-use crate::catalogue::literals::Literals;
-
 /// After these words and `to`, an address follows soon: `connecting to the database at db:5432`.
 const VERBS: [&str; 5] = ["connect", "connected", "connecting", "connection", "reconnecting"];
 /// The words that may appear between `to` and the address.
@@ -14,10 +10,13 @@ const BEFORE_ADDRESS: [&str; 7] = ["dial tcp ", "ECONNREFUSED ", "ETIMEDOUT ", "
 const BEFORE_HOST: [&str; 7] =
     ["dial tcp: lookup ", "ENOTFOUND ", "EAI_AGAIN ", "UnknownHostException: ", "translate host name \"", "to server at \"", "Pool(host='"];
 
+/// A line without any of these names no peer.
+pub(super) fn markers() -> impl Iterator<Item = &'static str> {
+    VERBS.into_iter().chain(BEFORE_ADDRESS).chain(BEFORE_HOST)
+}
+
 /// The URL, `host:port` or host that a line names as its peer.
 pub(super) fn peer(line: &str) -> Option<&str> {
-    static MARKERS: LazyLock<Literals<'_>> = LazyLock::new(|| Literals::new(VERBS.into_iter().chain(BEFORE_ADDRESS).chain(BEFORE_HOST)));
-    MARKERS.find_in(line).first()?;
     let after = |marker: &&str| words(line.split_once(*marker)?.1).next();
     let has_port = |word: &&str| word.contains(':');
     BEFORE_HOST.iter().find_map(after).or_else(|| BEFORE_ADDRESS.iter().filter_map(after).find(has_port)).or_else(|| {

@@ -128,9 +128,14 @@ fn duration(line: &str) -> Option<u32> {
     if is_of_envoy {
         return millis(unquoted(1).filter(|word| word.parse::<u64>().is_ok()).nth(3)?, "ms");
     }
-    let with_unit = unquoted(0).zip(unquoted(0).skip(1).chain([""])).find_map(|(amount, unit)| millis(amount, unit));
+    let mut words = unquoted(0).peekable();
+    while let Some(amount) = words.next() {
+        if let Some(millis) = millis(amount, words.peek().copied().unwrap_or_default()) {
+            return Some(millis);
+        }
+    }
     // nginx and Rack write seconds.
-    with_unit.or_else(|| unquoted(1).filter(|word| word.contains('.')).find_map(|amount| millis(amount, "s")))
+    unquoted(1).filter(|word| word.contains('.')).find_map(|amount| millis(amount, "s"))
 }
 
 fn backend(line: &str) -> Option<&str> {

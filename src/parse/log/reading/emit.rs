@@ -1,7 +1,6 @@
 //! Turns one line of a log into records: a request, an error, or a sign of normal work.
 
 use crate::base::span::Span;
-use crate::base::strings::mentions_migration;
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
@@ -15,6 +14,7 @@ use crate::parse::log::level::{begins_with_failure, level_of_message};
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::listener::listener;
 use crate::parse::log::meaning::{describes_option, left_out, repeated, signature};
+use crate::parse::log::mentions::{Topic, topics};
 use crate::parse::log::peer::peer;
 use crate::parse::log::reading::{Last, LogReading, MAX_LINES_FOR_RUNS};
 use crate::parse::log::said::{message_of_line, time_of_line};
@@ -120,7 +120,11 @@ impl LogReading {
     /// The addresses and migrations that a line names.
     fn emit_mentions(&mut self, line: &Line<'_>, level: Level, span: Span, sink: &mut dyn Sink) {
         let (of, is_starting) = (self.owner.owner_of(line), self.rows <= MAX_STARTUP_LINES);
-        let may_name_peer = of.name.is_some() && (is_starting || level >= Level::Warning) && self.peers.len() < MAX_PEERS;
+        if !is_starting && level < Level::Warning {
+            return;
+        }
+        let topics = topics(line.rest);
+        let may_name_peer = of.name.is_some() && topics.contains(&Topic::Peer) && self.peers.len() < MAX_PEERS;
         if may_name_peer && let Some(peer) = peer(line.rest).filter(|peer| self.peers.iter().all(|known| known != peer)) {
             self.peers.push(peer.to_owned());
             sink.record(Record::LogPeer(of, peer, span));
@@ -128,11 +132,12 @@ impl LogReading {
         if of.name.is_some()
             && is_starting
             && level < Level::Error
+            && topics.contains(&Topic::Listener)
             && let Some((ip, port)) = listener(line.rest)
         {
             sink.record(Record::LogListener(of, ip, port, span));
         }
-        if is_starting && mentions_migration(line.rest) {
+        if is_starting && topics.contains(&Topic::Migration) {
             sink.record(Record::LogMigration(of, span));
         }
     }
