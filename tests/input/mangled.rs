@@ -176,3 +176,11 @@ fn damage_that_cannot_be_repaired_is_never_called_healthy() {
         }
     }
 }
+
+#[test]
+fn a_log_with_timestamps_is_joined_even_if_only_one_line_was_wrapped() {
+    let text = include_str!("../rules/requests-failing/fires-route-lost.txt");
+    for width in 128..150 {
+        assert_eq!(findings(&wrapped(text, width, str::to_owned)), findings(text), "{width} columns");
+    }
+}

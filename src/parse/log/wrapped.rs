@@ -68,7 +68,9 @@ impl Edge {
         let cut = |at: usize| full(at) && is_continuation(look, at + 1);
         let lines = 1 + (0..MAX_WRAPPED_LINES).take_while(|at| cut(*at)).count();
         // One line may be that long by chance.
-        if lines == 1 || self.0.is_none() && lines == 2 && !(2..look.len()).any(|at| cut(at) && line(look.text(at)).is_some()) {
+        let recurs = || (2..look.len()).any(|at| cut(at) && line(look.text(at)).is_some());
+        let lacks_time = || has_runtime_time(look.text(0)) && has_runtime_time(look.text(2));
+        if lines == 1 || self.0.is_none() && lines == 2 && !lacks_time() && !recurs() {
             return None;
         }
         self.0 = Some(width);
@@ -81,6 +83,12 @@ impl Edge {
         }
         Some((whole, lines))
     }
+}
+
+/// Whether a line begins with the nanoseconds that `--timestamps` puts before every line of a log.
+fn has_runtime_time(line: &str) -> bool {
+    let fraction = line.get("2026-03-04T09:10:00".len()..).and_then(|rest| rest.strip_prefix('.'));
+    fraction.is_some_and(|digits| digits.bytes().take_while(u8::is_ascii_digit).count() == 9)
 }
 
 /// Whether a line can be the rest of the one above.
