@@ -43,6 +43,26 @@ fn every_form_and_its_link_have_the_expected_calls() {
 }
 
 #[test]
+fn a_pasted_secret_shows_a_call_unless_its_name_is_that_of_a_secret() {
+    let imported = "envFrom: [{secretRef: {name: dock}}]";
+    let referenced = |name: &str| format!("env: [{{name: {name}, valueFrom: {{secretKeyRef: {{name: dock, key: url}}}}}}]");
+    for (entries, variables, expected) in [
+        ("stringData: {DATABASE_URL: 'postgres://app:s3cr3tpass@ledger/books'}", imported.to_owned(), "dock ledger:0"),
+        // tides:8080
+        ("data: {url: dGlkZXM6ODA4MA==}", referenced("TIDES_URL"), "dock tides:0"),
+        ("data: {url: dGlkZXM6ODA4MA==}", referenced("TIDES_PASSWORD"), "none"),
+        ("stringData: {DB_PASSWORD: 'ledger:5432', DB_NAME: ledger}", imported.to_owned(), "none"),
+        ("stringData: {DATABASE_URL: 'postgres://elsewhere/books'}", imported.to_owned(), "none"),
+    ] {
+        let secret = format!("apiVersion: v1\nkind: Secret\nmetadata: {{name: dock, namespace: harbour}}\n{entries}");
+        let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: dock, namespace: harbour}\nspec:\n  containers:\n  - name: dock";
+        let report = read(format!("{secret}\n---\n{pod}\n    image: dock:1\n    {variables}\n{SERVICES}"));
+        assert_eq!(listed(&report), [expected], "{entries} {variables}");
+        assert!(!format!("{report:?}").contains("s3cr3tpass"));
+    }
+}
+
+#[test]
 fn a_host_outside_the_cluster_in_a_config_map_can_be_replaced() {
     let config = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  DB_HOST: books.acme.example\n  app.ini: |\n    url=https://pay.acme.example\n";
     let everything = |hide| link_text(config, Scope::Everything, hide);

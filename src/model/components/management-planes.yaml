@@ -164,13 +164,13 @@
   namespaces: [karmada-system]
   images: [karmada-controller-manager, karmada-scheduler, karmada-agent]
   source: karmada-io/website docs/core-concepts/components.md
-  talks: [kube-apiserver]
+  talks: [karmada/apiserver]
   en: [multi-cluster workloads, Distributes workloads to member clusters according to policies., Workloads in member clusters keep running. Changes are not distributed.]
   zh: [多集群分发, 按策略把工作负载分发到成员集群。, 成员集群中的工作负载继续运行，但变更不再分发。]
   parts:
   - names: [apiserver]
     name: Karmada API server
-    talks: [karmada, karmada/etcd, karmada/webhook, karmada/aggregated-apiserver]
+    talks: [karmada/etcd, karmada/webhook, karmada/aggregated-apiserver]
     en: [serves Karmada's API, Handles every request to the Karmada control plane., Karmada objects cannot be read or changed. Member clusters keep running.]
     zh: [多集群 API, 处理发往 Karmada 控制平面的所有请求。, 无法读取或修改 Karmada 对象，成员集群继续运行。]
   - names: [aggregated-apiserver]
@@ -179,7 +179,7 @@
     zh: [代理成员集群, 提供 Cluster 对象，并代理发往成员集群的请求。, 无法通过 Karmada 列出或访问成员集群。]
   - names: [scheduler]
     name: Karmada scheduler
-    talks: [karmada, karmada/scheduler-estimator]
+    talks: [karmada/apiserver, karmada/scheduler-estimator]
     en: [chooses clusters, Chooses the member clusters for each workload., New workloads are not assigned to clusters.]
     zh: [选择集群, 为每个工作负载选择成员集群。, 新的工作负载不会被分配到集群。]
   - names: [scheduler-estimator]
@@ -188,7 +188,7 @@
     zh: [估算可用容量, 计算成员集群的节点还能容纳多少副本。, 副本可能被分配到容纳不下的集群。]
   - names: [descheduler]
     name: Karmada descheduler
-    talks: [karmada, karmada/scheduler-estimator]
+    talks: [karmada/apiserver, karmada/scheduler-estimator]
     en: [reschedules replicas, Triggers rescheduling of replicas that a member cluster cannot schedule., Pending replicas are not moved to another cluster.]
     zh: [重新调度副本, 对成员集群无法调度的副本触发重新调度。, Pending 的副本不会被移到其他集群。]
   - names: [search]
@@ -205,7 +205,7 @@
     zh: [保存多集群对象, 保存 Karmada 控制平面的对象。, 失去法定人数后 Karmada API 不可用，成员集群继续运行。]
   - names: [agent]
     name: Karmada agent
-    talks: [kube-apiserver, karmada]
+    talks: [kube-apiserver, karmada/apiserver]
     en: [pulls manifests, 'Applies manifests from Karmada to this cluster, and reports their status.', 'This cluster receives no changes, and Karmada no longer considers it ready.']
     zh: [拉取清单, 把来自 Karmada 的清单应用到本集群，并上报状态。, 本集群收不到变更，Karmada 也不再认为它处于就绪状态。]
   kinds:

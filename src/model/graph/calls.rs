@@ -16,7 +16,7 @@ use crate::model::graph::{Break, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::records::record_named;
 use crate::model::spec::{Content, Fingerprint, Node, Spec};
-use crate::redact::is_host_variable;
+use crate::redact::{is_host_variable, is_secret_variable};
 
 /// Words in the name of a variable whose address is not called: it is the program's own, or one that it accepts or passes on.
 const NOT_CALLED: [&str; 12] =
@@ -110,22 +110,36 @@ fn expanded(graph: &Graph, caller: &Spec) -> Vec<Link> {
 }
 
 /// The further calls in variables whose value is a pasted Service. Their ports are masked, and so are not checked.
-fn masked(graph: &Graph, known: &[Link]) -> Vec<Link> {
+fn masked<'a>(graph: &'a Graph, known: &[Link]) -> Vec<Link> {
     let hosts: BTreeMap<Span, Fingerprint> = graph.specs().iter().flat_map(|spec| &spec.hosts).copied().collect();
     let qualified = |service: &Spec| Some(format!("{}.{}", service.name(), service.namespace()?));
     let names = graph.of_kind("Service").iter().flat_map(|service| [Some(service.name().to_owned()), qualified(service)]).flatten();
     let names: BTreeMap<Fingerprint, String> = names.filter_map(|name| Some((Fingerprint::of(&name)?, name))).collect();
     let known: BTreeSet<_> = known.iter().map(|call| (&call.from, &call.wanted)).collect();
-    let mut links = Vec::new();
+    let addresses = |variables: &[(&'a str, &'a Node)]| -> Vec<Found<'_>> {
+        let fields = in_use(variables).into_iter().map(|(_, field)| field);
+        fields.filter_map(|field| Some((field, Address::host(names.get(hosts.get(&field.span)?)?)?))).collect()
+    };
+    let mut found = Vec::new();
     for caller in graph.workloads() {
-        for (_, field) in caller.containers().into_iter().flat_map(|container| in_use(&variables(graph, caller, container))) {
-            let Some(address) = hosts.get(&field.span).and_then(|host| Address::host(names.get(host)?)) else { continue };
-            links.extend(
-                link(graph, caller, field, &address).filter(|call| is_pasted(graph, call) && !known.contains(&(&call.from, &call.wanted))),
-            );
+        for container in caller.containers() {
+            let all = [variables(graph, caller, container), secret_variables(graph, caller, container)].concat();
+            found.extend(addresses(&all).into_iter().map(|address| (caller, address)));
         }
     }
-    links
+    found.extend(configured::imported_from_secrets(graph, addresses));
+    let links = found.into_iter().filter_map(|(caller, (field, address))| link(graph, caller, field, &address));
+    links.filter(|call| is_pasted(graph, call) && !known.contains(&(&call.from, &call.wanted))).collect()
+}
+
+/// The variables that a container takes from a pasted Secret, each with its entry there.
+fn secret_variables<'a>(graph: &'a Graph, workload: &Spec, container: &'a Node) -> Vec<(&'a str, &'a Node)> {
+    let resolve = |variable: &'a Node| {
+        let (name, source) = (variable.text_at("name").filter(|name| !is_secret_variable(name))?, variable.at("valueFrom.secretKeyRef")?);
+        let (secret, key) = (graph.find("Secret", workload.namespace(), source.text_at("name")?)?, source.text_at("key")?);
+        Some((name, ["stringData", "data"].into_iter().find_map(|entries| secret.root.get(entries)?.get(key))?))
+    };
+    container.select("env.*").into_iter().filter_map(resolve).collect()
 }
 
 fn is_pasted(graph: &Graph, call: &Link) -> bool {

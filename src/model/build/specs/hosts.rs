@@ -1,10 +1,13 @@
 //! Notes which variables may name a Service, before masking hides their values. Only a fingerprint is kept, so a value that names no
 //! pasted Service stays unknown.
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::model::graph::Address;
-use crate::model::spec::{Fingerprint, Spec};
+use crate::model::spec::{Fingerprint, Node, Spec};
 use crate::redact;
 
 /// Last words of names under which a single word is an address.
@@ -15,7 +18,20 @@ pub(super) fn in_variables(spec: &Spec) -> Vec<(Span, Fingerprint)> {
     let variables = variables.filter_map(|variable| variable.text_at("name").zip(variable.get("value")));
     let entries = spec.root.get("data").filter(|_| spec.id.kind == Kind::ConfigMap).into_iter().flat_map(|data| data.children());
     let all = variables.chain(entries.map(|entry| (entry.key.as_str(), entry)));
-    all.filter_map(|(name, field)| Some((field.span, Fingerprint::of(service_name(name, field.text()?)?)?))).collect()
+    let mut hosts: Vec<_> = all.filter_map(|(name, field)| host_in(name, field, field.text()?)).collect();
+    if spec.id.kind == Kind::Secret {
+        hosts.extend(spec.root.select("stringData.*").into_iter().filter_map(|entry| host_in(&entry.key, entry, entry.text()?)));
+        hosts.extend(spec.root.select("data.*").into_iter().filter_map(|entry| host_in(&entry.key, entry, &decoded(entry)?)));
+    }
+    hosts
+}
+
+fn host_in(variable: &str, field: &Node, value: &str) -> Option<(Span, Fingerprint)> {
+    Some((field.span, Fingerprint::of(service_name(variable, value)?)?))
+}
+
+fn decoded(entry: &Node) -> Option<String> {
+    String::from_utf8(STANDARD.decode(entry.text()?).ok()?).ok()
 }
 
 /// `NAME` or `NAME.NAMESPACE`.

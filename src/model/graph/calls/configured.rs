@@ -1,4 +1,4 @@
-//! The addresses in ConfigMaps that a workload reads whole: as variables with `envFrom`, or as mounted files.
+//! The addresses in ConfigMaps and Secrets that a workload reads whole: as variables with `envFrom`, or as mounted files.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ enum Use<'a> {
     Files(Option<&'a str>),
 }
 
-/// Each caller with an address. Workloads often share one list of all addresses and use a few each, so such a list proves no call.
+/// Each caller with an address.
 pub(super) fn calls(graph: &Graph) -> impl Iterator<Item = (&Spec, Found<'_>)> {
     let mut readers: BTreeMap<(&ObjectRef, Use<'_>), BTreeMap<&ObjectRef, &Spec>> = BTreeMap::new();
     for workload in graph.workloads() {
@@ -31,12 +31,38 @@ pub(super) fn calls(graph: &Graph) -> impl Iterator<Item = (&Spec, Found<'_>)> {
     }
     readers.into_iter().flat_map(move |((config, how), workloads)| {
         let found = graph.spec(config).map(|it| addresses(graph, it, how)).unwrap_or_default();
-        let hosts: BTreeSet<&str> = found.iter().map(|(_, address)| address.host).collect();
-        let readers: Vec<&Spec> = workloads.into_values().collect();
-        let callers = if readers.len() > 1 && hosts.len() > 1 { one_application(readers) } else { readers };
-        let pairs = callers.into_iter().flat_map(|workload| found.iter().map(move |it| (workload, *it)));
-        pairs.filter(|(workload, (field, _))| how != Use::Variables || !overrides(workload, &field.key)).collect::<Vec<_>>()
+        with_callers(workloads.into_values().collect(), how, &found)
     })
+}
+
+/// The same for the Secrets that are imported with `envFrom`. `find` gives the addresses among their masked entries.
+pub(super) fn imported_from_secrets<'g: 'a, 'a>(
+    graph: &'g Graph,
+    find: impl Fn(&[(&'g str, &'g Node)]) -> Vec<Found<'a>>,
+) -> Vec<(&'g Spec, Found<'a>)> {
+    let mut readers: BTreeMap<&ObjectRef, BTreeMap<&ObjectRef, &Spec>> = BTreeMap::new();
+    for workload in graph.workloads() {
+        for name in workload.containers().into_iter().flat_map(|container| container.select("envFrom.*.secretRef.name")) {
+            if let Some(secret) = name.text().and_then(|name| graph.find("Secret", workload.namespace(), name)) {
+                readers.entry(&secret.id).or_default().insert(&workload.id, workload);
+            }
+        }
+    }
+    let mut calls = Vec::new();
+    for (secret, workloads) in readers {
+        let entries = graph.spec(secret).map(|secret| secret.root.select("stringData|data.*")).unwrap_or_default();
+        let variables: Vec<_> = entries.into_iter().map(|entry| (entry.key.as_str(), entry)).collect();
+        calls.extend(with_callers(workloads.into_values().collect(), Use::Variables, &find(&variables)));
+    }
+    calls
+}
+
+/// Workloads often share one list of all addresses and use a few each, so such a list proves no call.
+fn with_callers<'g, 'a>(readers: Vec<&'g Spec>, how: Use<'_>, found: &[Found<'a>]) -> Vec<(&'g Spec, Found<'a>)> {
+    let hosts: BTreeSet<&str> = found.iter().map(|(_, address)| address.host).collect();
+    let callers = if readers.len() > 1 && hosts.len() > 1 { one_application(readers) } else { readers };
+    let pairs = callers.into_iter().flat_map(|workload| found.iter().map(move |it| (workload, *it)));
+    pairs.filter(|(workload, (field, _))| how != Use::Variables || !overrides(workload, &field.key)).collect()
 }
 
 /// The readers that keep running, if they have the same image in any version, as a server, its worker and its canary do.
