@@ -1678,11 +1678,11 @@
     - '(13)Permission denied: AH00072: make_sock: could not bind to address [::]:{address}'
     - 'error while attempting to bind on address (''0.0.0.0'', {address}): permission denied'
   en:
-    title: 'permission denied for {address|a port or socket}'
+    title: 'permission denied to listen on {address|a port or socket}'
     why: Listening on a port below 1024 requires the NET_BIND_SERVICE capability unless net.ipv4.ip_unprivileged_port_start is lowered. Non-root processes usually lack it. For a Unix socket, the container's user needs write access to its path.
     fix: Listen on a high port such as 8080, and point the Service's targetPort to it.
   zh:
-    title: '无权使用 {address|端口或套接字}'
+    title: '无权监听 {address|端口或套接字}'
     why: 除非调低 net.ipv4.ip_unprivileged_port_start，否则监听 1024 以下的端口需要 NET_BIND_SERVICE 能力，非 root 进程通常没有。如果是 Unix 套接字，容器用户需要对其路径有写权限。
     fix: 让程序监听 8080 等高位端口，并让 Service 的 targetPort 指向它。
   next:

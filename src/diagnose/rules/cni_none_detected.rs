@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
-use crate::diagnose::families::pod_network::is_absent;
+use crate::diagnose::families::dns::all_down;
+use crate::diagnose::families::pod_network::{dns_waits, is_absent};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_cni_none_detected as texts;
@@ -19,6 +20,7 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[
         Link::new("node-cni-not-initialised", NETWORK),
+        Link::new("node-not-ready", |_, cause, effect| cause.objects().any(|id| *id == effect.subject).then(|| say!(node_needs))),
         Link::new("coredns-pending-no-cni", NETWORK),
         Link::new("coredns-not-ready", NETWORK),
         Link::new("pod-sandbox-failed", NETWORK),
@@ -66,14 +68,18 @@ const MIN_WORKLOADS: usize = 3;
 
 const NETWORK: Because = |_, _, _| Some(say!(pods_get_no));
 
-fn finding(cluster: &Cluster) -> Option<Candidate> {
+fn finding(cluster: &Input<'_>) -> Option<Candidate> {
+    // A table does not say why a node is NotReady. If DNS has never started either, the cluster has had no network yet.
+    let has_never_worked = dns_waits(cluster, &all_down(cluster));
     let mut nodes = cluster.nodes.values().filter_map(|node| match node_trouble(cluster, node) {
-        Some((Trouble::Network, span)) => Some((node, span)),
+        Some((Trouble::Network, span)) => Some((node, span, say!(note_kubelet_reports))),
+        Some((Trouble::Unknown, span)) if has_never_worked => Some((node, span, say!(note_not_ready))),
         _ => None,
     });
-    let first = nodes.next()?;
-    let all: Vec<_> = std::iter::once(first).chain(nodes).collect();
-    let mut evidence = Proof::new(first.1, say!(note_kubelet_reports));
+    let (node, span, note) = nodes.next()?;
+    let first = (node, span);
+    let all: Vec<_> = std::iter::once(first).chain(nodes.map(|(node, span, _)| (node, span))).collect();
+    let mut evidence = Proof::new(span, note);
     for (_, span) in all.iter().skip(1).take(3) {
         evidence = evidence.and(*span, Wording::Empty);
     }

@@ -1,6 +1,8 @@
 en:
   summary: No network plugin is installed.
   pods_get_no: pods get no IP address without a pod network
+  node_needs: a node becomes Ready only with a pod network
+  note_not_ready: the node is not Ready
   note_kubelet_reports: the kubelet reports that the network is not ready
   title: 'No network plugin is installed: {which} cannot become Ready'
   why: The kubelets are waiting for a pod network, and the full pod list shows no known network plugin. Kubernetes does not ship with one, so this is expected right after `kubeadm init`.
@@ -15,6 +17,8 @@ zh:
   note_no_sandbox: 该 Pod 没有沙箱
   summary: 没有安装网络插件。
   pods_get_no: 没有 Pod 网络，Pod 就得不到地址
+  node_needs: 节点要有 Pod 网络才能就绪
+  note_not_ready: 节点未就绪
   note_kubelet_reports: kubelet 报告没有网络
   title: 没有安装网络插件：{which} 无法变为 Ready
   why: kubelet 在等待 Pod 网络，而所有 Pod 的列表中没有已知的网络插件。Kubernetes 自身不带网络插件：`kubeadm init` 之后这是正常现象。

@@ -102,7 +102,12 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
     // A lone deny-all is usually pasted without the policies that open it again.
     let is_doubtful =
         matches!(block.miss, Miss::NoRules) || is_unchosen(input, policy) || caller.spec.is_some_and(|it| is_working(input, it));
-    let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(input, it));
+    let fails = caller.pods.iter().any(|it| is_failing(input, it));
+    // A chart's test pod is no part of the application, and runs only on request.
+    if !fails && caller.spec.and_then(|spec| spec.annotation("helm.sh/hook")?.text()).is_some_and(|hook| hook.starts_with("test")) {
+        return None;
+    }
+    let is_harmful = !is_doubtful || fails;
     let title = say!(title_networkpolicy_blocks, policy = policy.name(), from = from.name, to = to.name, port);
     let peer = if block.direction == Direction::Ingress { caller } else { callee };
     let (fix, edit) = fix(input, call, peer, &from.name, &to.name);
