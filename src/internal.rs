@@ -55,7 +55,7 @@ pub fn limit_memory(session: &mut crate::session::Session, bytes: usize) {
 
 /// Whether a report judged nothing, because all its manifests need a renderer.
 pub fn has_only_unrendered(report: &crate::report::Report) -> bool {
-    crate::session::has_only_unrendered(&report.sources)
+    crate::session::unread::has_only_unrendered(&report.sources)
 }
 
 /// The caller and the target of a finding's failing call.

@@ -13,6 +13,7 @@ mod selection;
 mod source_report;
 mod stop;
 mod text;
+pub(crate) mod unread;
 mod walk;
 #[cfg(not(target_arch = "wasm32"))]
 mod workers;
@@ -23,7 +24,7 @@ use std::ops::ControlFlow;
 
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
-use crate::base::span::{SourceId, Span};
+use crate::base::span::SourceId;
 use crate::diagnose;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissal;
@@ -35,19 +36,18 @@ use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::{Amounts, Resource};
 use crate::model::cluster::Cluster;
-use crate::model::provenance::Unrendered;
 use crate::parse::correction::Correction;
-use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::redact::hit::{Found, Tally, tally};
 use crate::redact::literals::Literals;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
 use crate::report::excerpt::Totals;
-use crate::report::{BlockReport, Report, SourceReport, stop_notices};
+use crate::report::{Report, SourceReport, stop_notices};
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
-use crate::session::selection::{Selection, renderer};
-use crate::session::text::{Settings, UNRENDERED};
+use crate::session::selection::Selection;
+use crate::session::text::Settings;
+use crate::session::unread::{unread_lines, unrendered};
 
 /// A set of inputs, with the user's corrections and dismissals.
 #[derive(Default)]
@@ -176,7 +176,9 @@ impl Session {
         let unread_lines = unread_lines(&sources);
         let unrendered = unrendered(&sources, self.first);
         let secret_values = builder.secret_values();
+        let of_gaps = stop::gap_notice(builder.collection_gaps());
         let mut clusters = builder.clusters(&digests);
+        self.drop_filled_gaps(of_gaps.as_ref(), &clusters, &mut sources);
         self.recurring = self.recurring_secrets(secret_values, &clusters);
         self.mask_recurring(&mut clusters, &mut sources);
         for cluster in &clusters {
@@ -214,6 +216,18 @@ impl Session {
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
         let others = clusters.collect();
         Report { sources, cluster, diagnosis, others, shown: 0 }
+    }
+
+    /// Removes the notice about outputs that a collection lacked, once a newer collection has them all.
+    fn drop_filled_gaps(&mut self, notice: Option<&Phrase>, clusters: &[Cluster], sources: &mut Vec<SourceReport>) {
+        let has_gaps = clusters.iter().flat_map(|cluster| &cluster.messages).any(|message| message.is_collection_gap());
+        if notice.is_some()
+            && !has_gaps
+            && let Some(at) = sources.iter().position(|source| source.stop_notice() == notice)
+        {
+            sources.remove(at);
+            self.sources.remove(at);
+        }
     }
 
     /// Parses all inputs. Returns the model builder and a report on each source.
@@ -354,33 +368,6 @@ impl Session {
             ControlFlow::Break(())
         });
     }
-}
-
-/// Number of lines that could not be read and may hide a fault: those inside objects and tables, and those that show a failure.
-fn unread_lines(sources: &[SourceReport]) -> usize {
-    let failures = [unused_failure(), damaged_row()];
-    let count = |block: &BlockReport| {
-        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
-    };
-    sources.iter().flat_map(|source| &source.blocks).map(count).sum()
-}
-
-/// The charts and overlays, by the files that mark them.
-fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered> {
-    let markers = (first..).zip(sources).filter(|(_, it)| it.blocks.iter().any(|block| block.format == UNRENDERED));
-    let of_marker = |(id, source): (u32, &SourceReport)| {
-        let span = Span { source: SourceId(id), line: 1, last: 1, ..Span::default() };
-        Some(Unrendered { renderer: renderer(&source.name)?, folder: source.name.rsplit_once('/')?.0.to_owned(), span })
-    };
-    markers.filter_map(of_marker).collect()
-}
-
-/// Whether charts or overlays were skipped, and nothing else was understood.
-#[cfg(feature = "internal")]
-pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
-    let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
-    formats.clone().any(|format| format == UNRENDERED)
-        && formats.all(|format| matches!(format, UNRENDERED | text::KUSTOMIZATION | "unknown"))
 }
 
 #[cfg(test)]

@@ -1,0 +1,35 @@
+//! What the inputs contain that could not be read, and that therefore limits the diagnosis.
+
+use crate::base::span::{SourceId, Span};
+use crate::model::provenance::Unrendered;
+use crate::parse::issue::damage::{damaged_row, unused_failure};
+use crate::report::{BlockReport, SourceReport};
+use crate::session::selection::renderer;
+use crate::session::text::UNRENDERED;
+
+/// Number of lines that could not be read and may hide a fault: those inside objects and tables, and those that show a failure.
+pub(super) fn unread_lines(sources: &[SourceReport]) -> usize {
+    let failures = [unused_failure(), damaged_row()];
+    let count = |block: &BlockReport| {
+        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
+    };
+    sources.iter().flat_map(|source| &source.blocks).map(count).sum()
+}
+
+/// The charts and overlays, by the files that mark them.
+pub(super) fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered> {
+    let markers = (first..).zip(sources).filter(|(_, it)| it.blocks.iter().any(|block| block.format == UNRENDERED));
+    let of_marker = |(id, source): (u32, &SourceReport)| {
+        let span = Span { source: SourceId(id), line: 1, last: 1, ..Span::default() };
+        Some(Unrendered { renderer: renderer(&source.name)?, folder: source.name.rsplit_once('/')?.0.to_owned(), span })
+    };
+    markers.filter_map(of_marker).collect()
+}
+
+/// Whether charts or overlays were skipped, and nothing else was understood.
+#[cfg(feature = "internal")]
+pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
+    let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
+    formats.clone().any(|format| format == UNRENDERED)
+        && formats.all(|format| matches!(format, UNRENDERED | super::text::KUSTOMIZATION | "unknown"))
+}
