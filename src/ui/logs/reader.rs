@@ -1,9 +1,12 @@
 //! Reads logs in the worker. Each request reads one batch, so the page cancels a search by no longer continuing it.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
+use crate::base::strings::hash_of;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
@@ -86,6 +89,7 @@ impl Reader {
                 return self.summary.clone();
             }
             let anchor = (self.query.anchor.source.0, self.query.anchor.line);
+            self.drop_copies(anchor);
             arrange(&mut self.rows, self.query.folds, anchor);
             self.summary.anchor_row = self.rows.iter().position(|row| (row.source, row.line) == anchor);
             (self.summary.is_ready, self.summary.total) = (true, self.rows.len());
@@ -93,6 +97,20 @@ impl Reader {
         let (first_row, end) = request.rows;
         let named = |row: &Row| (self.logs.get(row.log).map(|(name, _)| name.clone()).unwrap_or_default(), row.clone());
         Page { first_row, rows: self.rows.iter().take(end).skip(first_row).map(named).collect(), ..self.summary.clone() }
+    }
+
+    /// While a container waits for its restart, `logs` and `logs --previous` print the same run. The log of the anchor keeps its lines.
+    fn drop_copies(&mut self, anchor: (u32, u32)) {
+        let opened = self.rows.iter().find(|row| (row.source, row.line) == anchor).map(|row| row.log);
+        let key = |row: &Row| Some((&self.logs.get(row.log)?.0, row.time?, hash_of(std::iter::once(row.text.as_str()))));
+        let mut owners = BTreeMap::new();
+        for (key, log) in self.rows.iter().filter_map(|row| Some((key(row)?, row.log))) {
+            let owner = owners.entry(key).or_insert(log);
+            if Some(log) == opened {
+                *owner = log;
+            }
+        }
+        self.rows.retain(|row| key(row).is_none_or(|key| owners.get(&key) == Some(&row.log)));
     }
 
     /// A large source is read again for every call of `lines`, so one call serves all logs that begin within a batch.
@@ -141,6 +159,8 @@ mod tests {
 2026-03-04T09:00:04.5Z ERROR cannot reach postgres://crane:Tr0ub4dor-x9@db/quay
 $ kubectl logs crane-5d8f7c6b94-k7m2p --timestamps
 2026-03-04T09:00:04.25Z INFO starting
+$ kubectl logs crane-5d8f7c6b94-k7m2p --timestamps --previous
+2026-03-04T09:00:04.25Z INFO starting
 $ kubectl logs tally-0 --timestamps
 2026-03-04T09:00:00.5Z INFO counted a crate
 ";
@@ -153,7 +173,7 @@ $ kubectl logs tally-0 --timestamps
         for (search, only_errors, stops, wanted) in [
             ("", false, false, &[(2, 1), (6, 0), (4, 0)][..]),
             ("", true, false, &[(4, 0)]),
-            ("CRATE", false, false, &[(8, 0), (2, 1)]),
+            ("CRATE", false, false, &[(10, 0), (2, 1)]),
             ("Tr0ub4dor", false, false, &[]),
             ("crate", false, true, &[]),
         ] {

@@ -41,6 +41,8 @@ pub enum Request {
     Analyze(AnalysisOptions),
     Scene(LayoutRequest),
     /// Lays out a scene ahead of time, so that a later [`Self::Scene`] is served from the cache.
+    ///
+    /// Only earlier releases send it.
     PrepareScene(LayoutRequest),
     Diagram(DiagramRequest),
     /// Analyses a text on its own, without changing the worker's inputs.

@@ -1,11 +1,14 @@
 //! Table cells: as pasted if possible, otherwise computed from a description or an object as the API server would print them.
 //! Source: pkg/printers/internalversion/printers.go of Kubernetes.
 
+use std::cell::OnceCell;
+
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
+use crate::model::spec::Node as Tree;
 use crate::parse::table::kinds::printed;
 use crate::teach::drill::kubectl::select::of_row;
 use crate::teach::drill::kubectl::{Kubectl, object_cells};
@@ -46,7 +49,17 @@ impl Kubectl {
     }
 
     /// The value of a cell; `None` if the texts do not show it.
-    pub(super) fn cell(&self, it: &Sighting, column: &str) -> Option<String> {
+    pub(super) fn cell(&self, object: &Sighting, column: &str) -> Option<String> {
+        self.cells_of(object)(column)
+    }
+
+    /// [`Self::cell`] for several columns. The object is parsed at most once.
+    pub(super) fn cells_of(&self, object: &Sighting) -> impl Fn(&str) -> Option<String> {
+        let tree = OnceCell::new();
+        move |column| self.read_cell(object, column, &tree)
+    }
+
+    fn read_cell(&self, it: &Sighting, column: &str, tree: &OnceCell<Option<Tree>>) -> Option<String> {
         if let Some(cell) = of_row(it, column) {
             // A list of several kinds prefixes the names: `service/cart`.
             let own = if column == "NAME" { cell.rsplit('/').next().unwrap_or_default() } else { cell };
@@ -56,7 +69,7 @@ impl Kubectl {
             return Some(it.name.clone());
         }
         let now = self.cluster().now.as_ref().map(|now| now.value);
-        let of_object = || object_cells::cell(&self.tree(it)?, &it.kind, column, now);
+        let of_object = || object_cells::cell(tree.get_or_init(|| self.tree(it)).as_ref()?, &it.kind, column, now);
         if it.kind == Kind::Event {
             return of_object();
         }

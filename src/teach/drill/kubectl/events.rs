@@ -86,7 +86,7 @@ impl Kubectl {
         for it in self.pasted.sightings.iter().filter(|it| it.kind == Kind::Event) {
             let namespace = self.id(it).namespace.unwrap_or_default();
             if here(&namespace) {
-                all.push(EventRow { namespace, cells: COLUMNS.map(|column| self.cell(it, column).unwrap_or_default()), at: it.at });
+                all.push(EventRow { namespace, cells: COLUMNS.map(self.cells_of(it)).map(Option::unwrap_or_default), at: it.at });
             }
         }
         if !all.is_empty() {

@@ -204,8 +204,9 @@ impl Kubectl {
         let mut unknown: BTreeSet<&str> = BTreeSet::new();
         for it in all {
             let mut cells: Vec<String> = everywhere.then(|| self.id(it).namespace.unwrap_or_default()).into_iter().collect();
+            let cell_of = self.cells_of(it);
             for column in &columns {
-                let cell = self.cell(it, column);
+                let cell = cell_of(column);
                 if cell.is_none() {
                     unknown.insert(column);
                 }

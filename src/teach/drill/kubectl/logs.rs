@@ -73,13 +73,16 @@ impl Kubectl {
             return Answer::failed(&format!("error: container {container} is not valid for pod {name}"));
         }
         let default = pod.and_then(default_container);
-        let of_pod = logs.iter().filter(|it| it.pod == name && it.previous == previous);
+        let of_run = |previous: bool| logs.iter().rev().filter(move |log| log.previous == previous).filter(|log| log.pod == name);
+        // During a back-off, the kubelet serves the last run with and without `--previous`.
+        let is_backing_off = pod.is_some_and(|pod| waiting_reason(pod, container.or(default)) == Some("CrashLoopBackOff"));
+        let mut of_pod = of_run(previous).chain(of_run(!previous).filter(|_| is_backing_off));
         let fits = |log: &&Log| match (container.or(default), &log.container) {
             (Some(wanted), Some(have)) => wanted == have,
             (Some(wanted), None) => default.is_none_or(|it| it == wanted),
             (None, _) => true,
         };
-        if let Some(log) = of_pod.clone().rev().find(fits) {
+        if let Some(log) = of_pod.find(fits) {
             if container.is_none() && all.len() > 1 && !typed.is("all-containers") {
                 head.push(defaulted(default.unwrap_or_default(), all));
             }
@@ -196,6 +199,12 @@ fn defaulted(default: &str, all: &[Container]) -> String {
     format!("Defaulted container \"{default}\" out of: {}", named(false).chain(named(true)).collect::<Vec<_>>().join(", "))
 }
 
+/// The pod's STATUS reflects only one container, and another may be running.
+fn waiting_reason<'a>(pod: &'a Pod, container: Option<&str>) -> Option<&'a str> {
+    let own = pod.containers.iter().find(|own| Some(own.name.as_str()) == container).filter(|own| own.state.is_some());
+    Some(&own.map_or(pod.status.as_ref(), |own| own.reason.as_ref())?.value)
+}
+
 /// Why a container has no log. Source: the kubelet's `validateContainerLogStatus`.
 fn no_log(pod: &Pod, container: Option<&str>, previous: bool) -> Option<String> {
     let (container, name) = (container?, &pod.id.name);
@@ -208,10 +217,7 @@ fn no_log(pod: &Pod, container: Option<&str>, previous: bool) -> Option<String> 
             None
         };
     }
-    // The pod's STATUS reflects only one container, and another may be running.
-    let own = pod.containers.iter().find(|it| it.name == container).filter(|it| it.state.is_some());
-    let status = own.map_or(pod.status.as_ref(), |it| it.reason.as_ref());
-    let why = match status?.value.as_str() {
+    let why = match waiting_reason(pod, Some(container))? {
         "ErrImagePull" => "image can't be pulled",
         "ImagePullBackOff" => "trying and failing to pull image",
         it @ ("ContainerCreating" | "PodInitializing" | "CreateContainerConfigError" | "InvalidImageName" | "ErrImageNeverPull") => it,
