@@ -22,8 +22,10 @@ pub(crate) mod selectors;
 pub mod spaces;
 pub mod squares;
 pub(crate) mod statements;
+pub(crate) mod strings;
 pub(crate) mod summary;
 pub(crate) mod traffic;
+pub(crate) mod unused;
 pub(crate) mod views;
 pub mod wire;
 #[cfg(feature = "web")]

@@ -1,6 +1,6 @@
 //! An entry of the catalogue.
 
-use crate::base::i18n::{Lang, Phrase};
+use crate::base::i18n::Phrase;
 use crate::base::strings::MASK;
 use crate::catalogue::pattern::is_chinese;
 
@@ -78,14 +78,6 @@ pub struct Command {
 }
 
 impl Entry {
-    /// The texts in one language.
-    pub fn text_in(&self, lang: Lang) -> &EntryText {
-        match lang {
-            Lang::En => &self.en,
-            Lang::Zh => &self.zh,
-        }
-    }
-
     /// One of the texts in both languages, with the slots filled in.
     pub fn phrase(&self, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
         Phrase { en: fill_slots(part(&self.en), value), zh: remove_spaces_in_chinese(&fill_slots(part(&self.zh), value)) }

@@ -11,12 +11,14 @@ use crate::diagnose::unexplained::Unexplained;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::card::{printed_incident, reasons};
+use crate::ui::share::export::saves_file;
 use crate::ui::share::export_menu::export_panel;
 use crate::ui::share::export_strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::strings as whatif_strings;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
+use crate::ui::worker::sharing::Sharing;
 use crate::whatif::failure::Failure;
 
 /// Whether the window is as narrow as a phone's.
@@ -198,4 +200,10 @@ pub fn output_count(app: &App) -> usize {
     let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter());
     let known = sources.flat_map(|it| &it.blocks).filter(|it| it.format != "unknown").count();
     known.max(app.state.inputs.len())
+}
+
+/// A callback that downloads all inputs as a `.porthole` file or, with `as_page`, as a self-contained HTML page.
+#[deprecated(note = "use the Share dialog, `ui::share::view`")]
+pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
+    saves_file(app, as_page, Sharing { hide: app.state.hide, ..Sharing::default() })
 }

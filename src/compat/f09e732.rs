@@ -31,6 +31,7 @@ pub mod explain_glossary {
 }
 
 pub mod explain_words {
+    #[expect(deprecated, reason = "an earlier name of a deprecated function")]
     pub use crate::explain::words::where_to_run as place;
 }
 

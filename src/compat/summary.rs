@@ -6,7 +6,7 @@ use crate::export::summary::summary_text;
 use crate::report::Report;
 
 /// Summarises the incident with this index, without its proof. Without incidents, gives the verdict.
-#[deprecated(note = "use `export::compose::summary::summary`")]
+#[deprecated(note = "it has no proof; `export::compose::summary::summary` gives the blocks of the whole short report")]
 pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     summary_text(report, incident, lang, &|span| Line { source: String::new(), number: span.line, text: String::new() })
 }

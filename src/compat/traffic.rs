@@ -1,6 +1,7 @@
 //! The traffic picture: ingress, load balancer or node port → Service → pods, by namespace. Failing connections are drawn as broken.
 #![allow(deprecated, reason = "these items refer to each other")]
 
+pub(crate) mod backends;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod draw;
 #[deprecated(note = "use `layout::diagram::draw`")]

@@ -34,7 +34,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::speaker::container_of;
 use crate::diagnose::texts::advise as texts;
-use crate::model::comparison::Comparer;
+use crate::model::comparison::{Comparer, is_suspect};
 use crate::model::query::pods::pod_status;
 
 /// Maximum length of a probe's response in a title.
@@ -57,8 +57,8 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
         candidates.iter_mut().enumerate().filter(|(at, it)| (it.is_alarm() || it.fix_commands.is_some()) && !causes.of.contains_key(at))
     {
         lookup.settle(root);
-        if root.subject.kind == Kind::Pod && root.is_alarm() {
-            comparison::add(input, &comparer, root);
+        if let Some(pod) = input.pods.get(&root.subject).filter(|pod| root.is_alarm() && is_suspect(input, pod)) {
+            comparison::add(input, &comparer, pod, root);
         }
         if root.subject.kind == Kind::Pod && root.evidence.iter().any(|line| input.provenance.guessed.contains(&line.span)) {
             root.why = root.why.then(&say!(pod_inferred));

@@ -2,6 +2,7 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
+use crate::base::sentences::sentences;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
@@ -64,8 +65,8 @@ fn named(name: &str) -> Option<Purpose> {
 }
 
 pub(crate) fn first_sentence(text: Phrase) -> Phrase {
-    let first = |text: &str, end: &str| text.split_inclusive(end).next().unwrap_or_default().trim_end().to_owned();
-    Phrase { en: first(&text.en, ". "), zh: first(&text.zh, "。") }
+    let first = |text: &str| sentences(text).first().copied().unwrap_or_default().to_owned();
+    Phrase { en: first(&text.en), zh: first(&text.zh) }
 }
 
 #[cfg(test)]

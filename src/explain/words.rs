@@ -1,7 +1,7 @@
 //! Display names for the core's enums, and durations in words.
 
 use crate::base::i18n::{Phrase, Text, thousands};
-use crate::diagnose::finding::{Confidence, Place, Severity};
+use crate::diagnose::finding::{Confidence, Severity};
 use crate::explain::explanation::Verdict;
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::moment::MomentKind;
@@ -10,6 +10,10 @@ use crate::{phrase, text};
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::explain_words::*;
+
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::unused::where_to_run;
 
 /// A component's role in the cluster.
 pub const fn role(role: Role) -> Text {
@@ -53,14 +57,6 @@ pub const fn confidence(confidence: Confidence) -> Text {
         Confidence::Certain => text!("certain", "确定"),
         Confidence::Likely => text!("likely", "很可能"),
         Confidence::Possible => text!("possible", "可能"),
-    }
-}
-
-/// Where to run a command.
-pub fn where_to_run(place: &Place) -> Phrase {
-    match place {
-        Place::Kubectl => phrase!("from any machine with kubectl access", "任何能用 kubectl 的地方"),
-        Place::Node(node) => phrase!("on node {node}", "在节点 {node} 上", node = node),
     }
 }
 
@@ -199,7 +195,5 @@ mod tests {
         for word in words {
             prose::check(word.en(), word.en(), word.zh());
         }
-        let node = where_to_run(&Place::Node("a".to_owned()));
-        prose::check("place", &node.en, &node.zh);
     }
 }

@@ -64,12 +64,15 @@ fn repeats(line: &str, earlier: &str) -> bool {
     line == earlier || is_long && 3 * words(line).filter(|word| known.contains(word)).count() >= 2 * words(line).count()
 }
 
+pub(crate) fn is_table_header(text: &str) -> bool {
+    text.starts_with("NAME ") || text.starts_with("NAMESPACE ")
+}
+
 /// `field` replaces a key that says nothing by itself.
 fn readable(line: &str, field: Option<&str>) -> String {
     let text = without_log_prefix(line.trim());
     let Some((key, value)) = key_and_value(text) else {
-        let is_header = text.starts_with("NAME ") || text.starts_with("NAMESPACE ");
-        return if is_header || !text.contains(char::is_alphanumeric) { String::new() } else { without_padding(text) };
+        return if is_table_header(text) || !text.contains(char::is_alphanumeric) { String::new() } else { without_padding(text) };
     };
     match (key, field) {
         // A list begins like this.

@@ -37,6 +37,11 @@ pub(crate) enum Purpose {
 }
 
 impl<'a> ShortAnswer<'a> {
+    /// A check comes before the change that it may rule out.
+    pub fn is_check_first(&self) -> bool {
+        self.has_change && matches!(self.step, Some((Purpose::Next, step)) if step.safe)
+    }
+
     /// `open` is the first command of the incident that has not been answered.
     pub(crate) fn new(diagnosis: &'a Diagnosis, incident: &'a Incident, open: Option<&'a Step>) -> Option<Self> {
         let root = diagnosis.findings.get(incident.root)?;

@@ -17,6 +17,10 @@ use crate::report::outputs::Outputs;
 use crate::report::{Report, stop_notices};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::strings::NOT_SHOWN;
+
 /// Longer lines are truncated.
 const MAX_LINE_CHARS: usize = 300;
 /// How many other incidents are named; the rest are counted.
@@ -26,9 +30,6 @@ const SINCE: Text = text!("Since", "开始时间");
 const PROOF: Text = text!("Proof", "依据");
 const ALSO: Text = text!("Other incident", "其他故障");
 const NEXT: Text = text!("Next", "下一步");
-
-/// A value that the text does not show. The summary leaves such rows out.
-pub const NOT_SHOWN: Text = text!("unknown", "未知");
 
 /// Summarises the incident with this index, and names the others. Without incidents, gives the verdict.
 pub(crate) fn summary_text(report: &Report, incident: usize, lang: Lang, quote: Quote<'_>) -> String {

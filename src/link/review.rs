@@ -3,15 +3,15 @@
 use crate::base::visible::reveal_for_page;
 use crate::ingest::link_format::Payload;
 
-/// Each text under its name, then the notes (corrections, dismissals and the cover). Invisible characters are made visible.
+/// The notes (corrections, dismissals and the cover), then each text under its name. Invisible characters are made visible.
 pub fn review_text(payload: &Payload) -> String {
     let mut out = String::new();
-    for text in &payload.texts {
-        out.push_str(&format!("==> {} <==\n{}\n", text.name, text.text));
-    }
     // The first line of the notes is the version.
     if let Some((_, notes)) = payload.notes.split_once('\n') {
-        out.push_str(&format!("==> notes <==\n{notes}\n"));
+        out.push_str(&format!("==> notes <==\n{}\n\n", notes.trim_end()));
+    }
+    for text in &payload.texts {
+        out.push_str(&format!("==> {} <==\n{}\n", text.name, text.text));
     }
     out.trim_end().lines().flat_map(|line| [reveal_for_page(line), "\n".to_owned()]).collect()
 }

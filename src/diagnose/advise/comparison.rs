@@ -4,12 +4,11 @@ use crate::diagnose::advise::change::{blamed, list, name_of};
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_comparison as texts;
-use crate::model::comparison::{Baseline, Comparer, is_suspect};
+use crate::model::comparison::{Baseline, Comparer};
 use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::rollout::template::Difference;
 
-pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, root: &mut Candidate) {
-    let Some(pod) = input.pods.get(&root.subject).filter(|pod| is_suspect(input, pod)) else { return };
+pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, pod: &Pod, root: &mut Candidate) {
     for mut comparison in comparer.compare(pod) {
         // Admission adds such fields to every pod of many clusters, so they count only if the error points at them.
         let is_routine = |difference: &Difference<'_>| {

@@ -13,13 +13,11 @@ use crate::model::component::Role;
 use crate::model::graph::Relation;
 use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::rollout::just_precedes;
+use crate::model::status::SWITCHES;
 use crate::model::writes::{Write, writer_of};
 
 /// The pods of one rollout start within this time of each other.
 const ROLLOUT_SECS: i64 = 600;
-/// The fields that stop a workload or a node on purpose.
-const STOPS: [(&str, &str); 4] =
-    [("spec.replicas", "0"), ("spec.unschedulable", "true"), ("spec.paused", "true"), ("spec.suspend", "true")];
 
 pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_>) {
     if !root.is_alarm() {
@@ -62,7 +60,8 @@ pub(super) fn name_who_stopped(input: &Input<'_>, candidate: &mut Candidate) {
 
 fn who_stopped<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<(&'static str, Write<'a>)> {
     let fields = if id.kind == Kind::Node { &cluster.nodes.get(&id.name)?.fields } else { &cluster.others.get(id)?.fields };
-    let (field, _) = STOPS.into_iter().find(|(field, value)| fields.get(*field).is_some_and(|seen| seen.value == *value))?;
+    let mut switches = SWITCHES.into_iter().chain([("spec.unschedulable", "true")]);
+    let (field, _) = switches.find(|(field, value)| fields.get(*field).is_some_and(|seen| seen.value == *value))?;
     Some((field, writer_of(fields, field)?))
 }
 

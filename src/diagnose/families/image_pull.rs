@@ -45,10 +45,12 @@ pub fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
 /// The registry of an image reference. Source: the distribution reference grammar: a first part with a dot, a colon or
 /// `localhost` is a host, else it is Docker Hub.
 pub fn registry(image: &str) -> &str {
-    match image.split_once('/') {
-        Some((host, _)) if host.contains(['.', ':']) || host == "localhost" => host,
-        _ => "docker.io",
-    }
+    named_registry(image).unwrap_or("docker.io")
+}
+
+pub(crate) fn named_registry(image: &str) -> Option<&str> {
+    let (host, _) = image.split_once('/')?;
+    (host.contains(['.', ':']) || host == "localhost").then_some(host)
 }
 
 /// The command that checks a registry. Docker Hub's API host differs from the host in its image names.

@@ -1,5 +1,6 @@
 //! The objects around a failing one that the text does not show, and that may hold the cause.
 
+use crate::catalogue::mention::missing;
 use crate::diagnose::prelude::*;
 use crate::model::graph::{Relation, State};
 
@@ -19,8 +20,8 @@ pub(crate) fn missing_objects(input: &Input<'_>, candidate: &Candidate) -> Vec<O
 
 /// The object in the API server's error `secret "db" not found`.
 pub(crate) fn not_found_in(message: &str, reporter: &ObjectRef) -> Option<ObjectRef> {
-    let (before, name) = message.split_once("\" not found")?.0.rsplit_once(" \"")?;
-    Some(ObjectRef { kind: Kind::parse(before.rsplit(' ').next()?), namespace: reporter.namespace.clone(), name: name.to_owned() })
+    let (resource, name) = missing(message)?;
+    Some(ObjectRef { kind: Kind::parse(resource), namespace: reporter.namespace.clone(), name: name.to_owned() })
 }
 
 /// The custom resources that an object depends on, and that the text does not show.

@@ -47,8 +47,7 @@ fn of_message(message: &Message<'_>) -> Option<Phrase> {
         });
     }
     if let Some(kind) = missing(words).map(|(resource, _)| Kind::parse(resource)).filter(|kind| !kind.is_custom()) {
-        let kind = if kind == Kind::PersistentVolumeClaim { "PVC" } else { kind.name() };
-        return Some(phrase!("{kind} not found", "找不到 {kind}", kind = kind));
+        return Some(phrase!("{kind} not found", "找不到 {kind}", kind = kind.short_name()));
     }
     match crate::diagnose::phase::of_message(message)? {
         [Phase::Create] => Some(phrase!("Cannot create pods", "无法创建 Pod")),

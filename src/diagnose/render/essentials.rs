@@ -8,6 +8,7 @@ use crate::base::span::Span;
 use crate::catalogue::fixed_words;
 use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::command::fit;
+use crate::diagnose::families::image_pull::named_registry;
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::marks::{Essentials, Gist, Trouble};
 use crate::diagnose::prelude::*;
@@ -187,11 +188,11 @@ fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
         _ => say!(alike),
     };
     let waiting = pod.containers.iter().find(|container| container.reason.is_some()).filter(|_| phases == [Phase::Pull]);
-    let registry = waiting.and_then(|container| container.image.as_ref()?.value.split_once('/')).map(|(host, _)| host);
+    let registry = waiting.and_then(|container| named_registry(&container.image.as_ref()?.value));
     let mut nodes = root.objects().map(|id| Some(input.pods.get(id)?.node.as_ref()?.value.as_str()));
     let node = nodes.next().flatten().filter(|first| *first != "<none>" && nodes.all(|node| node == Some(first)));
     let circumstances = [
-        registry.filter(|host| host.contains(['.', ':'])).map(|host| say!(registry, host)),
+        registry.map(|host| say!(registry, host)),
         node.map(|node| say!(on_node, node)),
         pod.id.namespace.as_ref().map(|namespace| say!(in_namespace, namespace)),
     ];

@@ -35,8 +35,7 @@ impl Composer<'_> {
         self.proofs(&answer);
         self.impact(diagnosis, &answer);
         match answer.step.filter(|(purpose, _)| *purpose == Purpose::Next) {
-            // A check comes before the change that it may rule out.
-            Some((_, step)) if answer.has_change && step.safe => {
+            Some((_, step)) if answer.is_check_first() => {
                 self.step(words::NEXT, step);
                 self.fix(&answer);
             }
@@ -128,5 +127,6 @@ impl Composer<'_> {
 
 /// A command that makes the change shows the old and the new value too.
 fn shows_diff(answer: &ShortAnswer<'_>) -> bool {
-    answer.fix.is_some() && !answer.has_change
+    let makes_change = |part: &FixPart<'_>| matches!(part, FixPart::Command { makes_changes: true, .. });
+    answer.fix.is_some_and(|fix| !short_fix_parts(&fix.en).iter().any(makes_change))
 }

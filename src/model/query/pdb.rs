@@ -1,12 +1,10 @@
 //! The numbers and the selector of a `PodDisruptionBudget`.
 
 use crate::model::cluster::Other;
-use crate::model::query::storage::storage_field;
 
-/// A number of its status, by any of its names.
-pub fn status_number(budget: &Other, names: [&str; 3]) -> Option<u32> {
-    storage_field(budget, names).and_then(|it| it.value.parse().ok())
-}
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::unused::status_number;
 
 /// Current, desired and total pods, if known.
 pub fn pod_counts(budget: &Other) -> (Option<u32>, Option<u32>, Option<u32>) {

@@ -3,17 +3,17 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{QUESTION, UNSEEN};
+
 pub const BEFORE: Text = text!("Earlier evidence", "此前的依据");
 pub const AFTER: Text = text!("New evidence", "新的依据");
 
-#[doc(hidden)]
-pub const QUESTION: Text = text!("Does the output show what is wrong?", "从输出中能看出问题所在吗？");
 pub const YES: Text = text!("Yes", "是");
 pub const NO: Text = text!("No", "否");
 #[doc(hidden)]
 pub const SEEN: Text = text!("shows the cause", "已看出原因");
-#[doc(hidden)]
-pub const UNSEEN: Text = text!("shows nothing wrong", "没有异常");
 
 #[cfg(feature = "web")]
 pub(crate) const NARROWED: Text = text!("changes the advice", "建议已更新");

@@ -3,19 +3,17 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{ANOTHER, INTO_PAGE, PICTURE, one_of};
+
 pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
 /// The last line of a summary whose link would be too long.
 pub const LONG: Text = text!("(too large for a link: ask for the file)", "（内容太多，无法放进链接：请索取文件）");
-#[doc(hidden)]
-pub const INTO_PAGE: Text = text!("Paste into any Porthole page: ", "粘贴到任意 Porthole 页面：");
 pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
 pub const WHY: Text = text!("Why", "原因与依据");
 /// Replaces the label "Cause" if the root finding is only a symptom.
 pub const SEEN: Text = text!("Symptom", "现象");
-#[doc(hidden)]
-pub const ANOTHER: Text = text!("Next incident", "查看下一起");
-#[doc(hidden)]
-pub const PICTURE: Text = text!("Go to diagram", "查看图");
 pub const TRAIL: Text = text!("Results so far", "各次输出的结论");
 /// Newer output proves a hypothesis.
 pub const CONFIRMED: Text = text!("confirmed", "已证实");
@@ -27,12 +25,6 @@ pub const REFUTED: Text = text!("ruled out", "已排除");
 pub const RECOVERED: Text = text!("recovered", "已恢复");
 pub const FOUND: Text = text!("found", "新发现");
 pub const NOTHING: Text = text!("no new findings", "已读取，没有新的结论");
-
-/// `Incident 1 of 4`. `at` is 0-based.
-#[doc(hidden)]
-pub fn one_of(at: usize, count: usize) -> Phrase {
-    phrase!("Incident {at} of {count}", "第 {at} 起故障，共 {count} 起", at = at + 1, count = count)
-}
 
 /// `12 min`, `3 h` or `5 days`, rounded down.
 pub fn duration(secs: i64) -> Phrase {

@@ -5,7 +5,8 @@ use crate::explain::incident::State;
 use crate::text;
 
 #[doc(hidden)]
-pub const TAB: Text = text!("Fault", "故障");
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::strings::TAB;
 
 /// The name of a state, for screen readers.
 pub const fn state(state: State) -> Text {

@@ -9,6 +9,10 @@ pub use crate::export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{EFFECT, SHOW_STEPS};
+
 pub const DIFF: Text = text!("Suggested change", "建议的修改");
 pub const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
 
@@ -21,11 +25,7 @@ pub const DETAILS: Text = text!("How this works, and all evidence", "原理与�
 pub const DETAILS_AND_CAUSES: Text = text!("Other causes, and all evidence", "其他原因与全部依据");
 pub const FURTHER: Text = text!("More commands", "更多命令");
 pub const EVIDENCE: Text = text!("Evidence", "依据");
-#[doc(hidden)]
-pub const SHOW_STEPS: Text = text!("Show steps in diagram", "在图中标出各个步骤");
 pub const CAUSE: Text = text!("Cause", "根因");
-#[doc(hidden)]
-pub const EFFECT: Text = text!("so", "于是");
 pub const PASTE_IT: Text = text!("Paste output", "粘贴输出");
 pub const GAPS_WHY: Text = text!("Paste the output of these commands to find out.", "执行以下命令并粘贴输出，即可判断。");
 pub const UNREAD_FILES: Text = text!("Unread files", "未读取的文件");

@@ -154,9 +154,7 @@ fn next(app: &App, answer: &ShortAnswer<'_>) -> Html {
         }
     };
     let command: Html = answer.step.map(command).unwrap_or_default();
-    // A check comes before the change that it may rule out.
-    let is_check_first = is_question && answer.has_change && answer.step.is_some_and(|(_, step)| step.safe);
-    if is_check_first {
+    if answer.is_check_first() {
         html! { <>{ command }{ fix }</> }
     } else {
         html! { <>{ fix }{ command }</> }

@@ -4,6 +4,10 @@ use crate::base::i18n::{Phrase, Text};
 use crate::ui::lesson::class_state::Switch;
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{ETCD, others};
+
 pub const BEGIN: Text = text!("Teach with this cluster", "用这个集群上课");
 pub const BEGIN_WHY: Text = text!(
     "A class of up to 45 minutes. Step through it with the space bar or a clicker. Answers stay hidden until you reveal them.",
@@ -67,13 +71,4 @@ pub fn passed(minutes: u32, planned: u32) -> Phrase {
         minutes = minutes,
         planned = planned
     )
-}
-
-#[doc(hidden)]
-pub const ETCD: Text = text!("All etcd members", "全部 etcd 成员");
-
-/// The number of pods on a node that the lesson does not name.
-#[doc(hidden)]
-pub fn others(n: usize) -> Phrase {
-    phrase!("+{n} other ‹Pod|Pods›", "另有 {n} 个 Pod", n = n)
 }

@@ -3,8 +3,11 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::strings::BUTTON;
+
 pub const SAVED_SESSIONS: Text = text!("Saved sessions", "已保存的会话");
-pub const BUTTON: Text = text!("Sessions", "会话");
 pub const NAME: Text = text!("Session name", "会话名称");
 pub const SAVE: Text = text!("Save", "保存");
 pub const OPEN: Text = text!("Open", "打开");

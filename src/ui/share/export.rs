@@ -28,6 +28,10 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::clipboard::copy;
 use crate::ui::worker::sharing::{Sharing, SharingRequest};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::components::hands_over;
+
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = porthole, js_name = pictureStyle)]
@@ -91,12 +95,8 @@ pub enum ExportTarget {
     Copy,
 }
 
-/// A callback that downloads all inputs as a `.porthole` file or, with `as_page`, as a self-contained HTML page.
-pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
-    saves_file(app, as_page, Sharing { hide: app.state.hide, ..Sharing::default() })
-}
-
-pub(super) fn saves_file(app: &App, as_page: bool, sharing: Sharing) -> Callback<MouseEvent> {
+/// A callback that downloads the inputs as a `.porthole` file or, with `as_page`, as a self-contained HTML page.
+pub(crate) fn saves_file(app: &App, as_page: bool, sharing: Sharing) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
         let (app, sharing) = (app.clone(), sharing.clone());
@@ -112,7 +112,7 @@ pub(super) fn saves_file(app: &App, as_page: bool, sharing: Sharing) -> Callback
     })
 }
 
-/// Like [`hands_over`], for a drill. The file name does not reveal the cluster.
+/// A callback that downloads a drill. The file name does not reveal the cluster.
 pub fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
     let (app, made) = (app.clone(), made.clone());
     Callback::from(move |_| save(&app, "", "drill", &made.payload, as_page))

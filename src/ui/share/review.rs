@@ -81,11 +81,6 @@ async fn fetch(app: &App, shared: &Handover, of_files: Option<Sharing>) -> Optio
         Some(sharing) => client.shared_text(SharingRequest::FileText(sharing)).await.ok()?,
         None => review_text(&Payload::of_link(&shared.payload).ok()?),
     };
-    // What the sender has added comes first, where it is seen and never cut off.
-    if let Some(at) = text.rfind("\n==> notes <==\n") {
-        let notes = text.split_off(at + 1);
-        text = format!("{notes}\n{text}");
-    }
     let is_cut = text.len() > MAX_SHOWN;
     text.truncate(text.floor_char_boundary(MAX_SHOWN));
     Some(Content { text: text.into(), is_cut, counts: client.mask_counts().await.ok()? })

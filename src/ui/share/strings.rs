@@ -3,6 +3,10 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::strings::OPENED;
+
 pub const SHARE: Text = text!("Share", "分享");
 pub const LINK_WHY: Text = text!(
     "Anyone with the link sees this diagram, the findings and their evidence. All data is in the link: nothing is uploaded, and \
@@ -97,10 +101,6 @@ pub const PAGE_WHY: Text =
 pub const FILE: Text = text!("Porthole file", "Porthole 文件");
 pub const FILE_WHY: Text =
     text!("A small file. Drop it on a Porthole page, or open it with the CLI.", "体积小。拖到 Porthole 页面上，或交给命令行程序读取。");
-pub const OPENED: Text = text!(
-    "This diagnosis comes from a link or a file. It was recomputed here from the included lines. Add output to continue.",
-    "这份诊断来自链接或文件，已根据随附的文本行在此重新计算。可以继续添加输出。"
-);
 
 pub const BROKEN: Text = text!("This link cannot be opened", "这个链接无法显示内容");
 pub const BROKEN_WHY: Text =

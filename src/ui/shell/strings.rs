@@ -6,6 +6,10 @@ use crate::base::i18n::Text;
 pub use crate::compat::views::{TRAFFIC, WORKLOADS};
 use crate::text;
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{LANGUAGE, MORE};
+
 pub const TITLE: Text = text!("Porthole: see a cluster from its kubectl output", "Porthole：从 kubectl 输出看懂集群");
 pub const HOME: Text = text!("Porthole", "Porthole");
 /// The name of a pasted input.
@@ -21,8 +25,6 @@ pub const CLOSE: Text = text!("Close", "关闭");
 pub const COPY: Text = text!("Copy", "复制");
 pub const COPIED: Text = text!("Copied", "已复制");
 pub const COPY_RESULT: Text = text!("Copy my result", "复制我的结果");
-#[doc(hidden)]
-pub const LANGUAGE: Text = text!("Language", "语言");
 pub const THEME_SYSTEM: Text = text!("Theme: system", "主题：跟随系统");
 pub const THEME_LIGHT: Text = text!("Theme: light", "主题：浅色");
 pub const THEME_DARK: Text = text!("Theme: dark", "主题：深色");
@@ -48,6 +50,5 @@ pub const LEAVE_FULL_SCREEN: Text = text!("Exit full screen", "退出全屏");
 pub const NAMESPACE: Text = text!("Filter by namespace", "按命名空间筛选");
 pub const ALL_NAMESPACES: Text = text!("All namespaces", "所有命名空间");
 pub const YOUR_TEXT: Text = text!("Your text", "原文");
-pub const MORE: Text = text!("more", "更多");
 /// Separates a label from its value.
 pub const COLON: Text = text!(": ", "：");

@@ -85,12 +85,6 @@ impl Analysis {
         })
     }
 
-    /// The part at the root of an incident.
-    pub fn root_part(&self, incident: usize) -> Option<PartId> {
-        let root = self.brief.diagnosis.incidents.get(incident)?.root;
-        self.finding(root).and_then(|finding| self.part_of_finding(finding))
-    }
-
     /// The part that a finding is about.
     pub fn part_of_finding(&self, finding: &Finding) -> Option<PartId> {
         finding.objects().find_map(|object| self.part_of(object))

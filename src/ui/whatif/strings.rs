@@ -4,6 +4,10 @@ use crate::base::i18n::{Phrase, Text};
 use crate::whatif::failure::What;
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::strings::{END, LEAVE};
+
 pub const HEADING: Text = text!("What if something fails?", "如果发生故障？");
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");
 pub const WEAK: Text = text!("Single points of failure", "单点故障");
@@ -19,14 +23,10 @@ pub(super) const UNRANKED: Text = text!(
 pub const CHOOSE: Text = text!("Choose what fails", "选择故障对象");
 pub const NODE_ACTION: Text = text!("What happens to the node", "对节点的操作");
 pub const OR_STOP: Text = text!("Or stop a component", "或停止一个组件");
-#[doc(hidden)]
-pub const LEAVE: Text = text!("Exit what-if", "退出故障模拟");
 pub const CHOOSE_MORE: Text = text!("For other failures, select a part in the diagram.", "要模拟其他故障，请在图中选择一个部分。");
 pub const TAB: Text = text!("What if?", "故障模拟");
 pub const UNDO: Text = text!("Undo", "撤销");
 pub const TRY: Text = text!("Simulate a failure", "故障模拟");
-#[doc(hidden)]
-pub const END: Text = text!("Close", "关闭");
 pub const RUN: Text = text!("Play", "播放");
 pub const PAUSE: Text = text!("Pause", "暂停");
 pub const BACK: Text = text!("Previous step", "上一步");

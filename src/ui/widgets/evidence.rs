@@ -7,6 +7,7 @@ use crate::base::i18n::Phrase;
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::render::quote::shorten_quote;
+use crate::export::proof::is_table_header;
 use crate::export::proof::proofs;
 use crate::export::short::ShortAnswer;
 use crate::export::telling::{highlights, pieces};
@@ -71,7 +72,7 @@ pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
     let quote = match first_line(app, evidence).1.as_deref().map(str::trim) {
         None => html! { <code>{ app.t(sources::LOADING) }</code> },
         // The header of a table proves only that a row is absent, which the note says.
-        Some(text) if !note.is_empty() && (text.starts_with("NAME ") || text.starts_with("NAMESPACE ")) => Html::default(),
+        Some(text) if !note.is_empty() && is_table_header(text) => Html::default(),
         Some(text) => html! { <code>{ marked(&shorten_quote(text, MAX_QUOTE_BYTES)) }</code> },
     };
     html! {

@@ -1,5 +1,6 @@
 //! Looks up the name of an object, a key or a host.
 
+use crate::base::shell::option_value;
 use crate::base::span::Span;
 use crate::catalogue::mention::missing;
 use crate::catalogue::schema::{Role, Speaker};
@@ -156,9 +157,7 @@ impl<'a> Lookup<'a> {
 /// Two commands without `-n` are about the same namespace.
 fn list_of_context(cluster: &Cluster, message: &Message<'_>, wanted: &ObjectRef) -> Option<Span> {
     let is_in_context = |origin: &Origin| {
-        let has_flag =
-            origin.command.split_whitespace().any(|word| ["-n", "--namespace", "-A", "--all-"].iter().any(|flag| word.starts_with(flag)));
-        !origin.verb.is_empty() && !has_flag
+        !origin.verb.is_empty() && option_value(&origin.command, &["-n", "--namespace", "-A", "--all-namespaces"]).is_none()
     };
     if wanted.namespace.is_some() && !message.origin.is_some_and(is_in_context) {
         return None;

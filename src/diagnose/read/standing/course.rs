@@ -2,6 +2,8 @@
 //!
 //! "Over" needs a positive sign. The order of the lines is always there; times refine it, and none is required.
 
+use std::cell::LazyCell;
+
 use crate::base::order::equal_range;
 use crate::base::span::Span;
 use crate::base::time::{Clock, Stamp};
@@ -125,7 +127,7 @@ pub(super) fn age(cluster: &Cluster, line: Span, time: Clock, is_utc: bool) -> O
 /// The earliest time at which a log can have been read, by the outputs above it. A collector also reads the logs below it without
 /// a pause, up to its next list, and needs at most a second for each.
 fn read_at(cluster: &Cluster, line: Span) -> Option<i64> {
-    let next_list = cluster.scope.listings.iter().map(|list| list.span).filter(|list| *list > line).min();
+    let next_list = LazyCell::new(|| cluster.scope.listings.iter().map(|list| list.span).filter(|list| *list > line).min());
     let times = equal_range(&cluster.provenance.times, |time| time.span.source.cmp(&line.source));
     let (above, below) = times.split_at(times.partition_point(|time| time.span <= line));
     let same_run = below.iter().take_while(|time| cluster.provenance.is_collected(line) && next_list.is_none_or(|list| time.span < list));

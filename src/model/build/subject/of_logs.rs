@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::base::shell::option_value;
 use crate::base::span::Span;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;
@@ -55,7 +56,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
 fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
     let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
     let workload = part.logged_pod().and_then(|target| target.split_once('/')).map(|(_, name)| name);
-    let labels = selector_in(&context.typed.text).and_then(|typed| printed_selector("selector", typed, part.first));
+    let labels = option_value(&context.typed.text, &["-l", "--selector"]).and_then(|typed| printed_selector("selector", typed, part.first));
     if workload.is_none() && labels.is_none() {
         return None;
     }
@@ -70,15 +71,6 @@ fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
     let first = pods.next()?;
     pods.all(|pod| pod.id.namespace == first.id.namespace && group_name(pod) == group_name(first) && pod.is_well() == first.is_well())
         .then_some(first)
-}
-
-fn selector_in(command: &str) -> Option<&str> {
-    let (_, rest) = command.split_once(" --selector").or_else(|| command.split_once(" -l"))?;
-    let value = rest.trim_start_matches([' ', '=']);
-    match value.strip_prefix(['"', '\'']) {
-        Some(quoted) => quoted.split(['"', '\'']).next(),
-        None => value.split(' ').next(),
-    }
 }
 
 /// The only failing workload that fits, else the failing pod that the command before the log has examined.
