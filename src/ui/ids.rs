@@ -24,6 +24,9 @@ pub const REFERENCE_HEADING: &str = "entry";
 /// The search field.
 pub const SEARCH_FIELD: &str = "find";
 
+/// The top of the findings column.
+pub(crate) const VERDICT: &str = "verdict";
+
 /// The current moment of a what-if.
 pub const WHATIF_NOW: &str = "whatif-now";
 

@@ -1,5 +1,7 @@
 //! The lesson: a class for a projector, homework and worksheets.
 
+#[cfg(any(feature = "web", test))]
+mod asked_columns;
 #[cfg(feature = "web")]
 pub(crate) mod bilingual;
 #[cfg(feature = "web")]

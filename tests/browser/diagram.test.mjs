@@ -103,3 +103,12 @@ test('the chip for the nodes opens their level, and Back leaves it', async (t) =
   await page.goBack();
   await part(page, /^3 nodes, .*collapsed/).waitFor();
 });
+
+test('"Show less" folds what a chip has opened', async (t) => {
+  const { page } = await openPage(t, { viewport: windows[0] });
+  const rows = Array.from({ length: 70 }, (_, at) => `yard   crate${at}-5d8f7c6b94-x2x4z   1/1   Running   0   9d`);
+  await paste(page, ['NAMESPACE   NAME   READY   STATUS   RESTARTS   AGE', ...rows].join('\n'));
+  await part(page, /more.*collapsed/).click();
+  await part(page, /^Show less/).click();
+  await part(page, /more.*collapsed/).waitFor();
+});

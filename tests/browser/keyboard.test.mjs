@@ -83,3 +83,13 @@ async function explore(page, entry) {
   );
   return new Map(ways);
 }
+
+test('the skip link leads to the verdict', async (t) => {
+  const { page } = await openPage(t);
+  await paste(page, await corpus('09a-oomkilled'));
+  await page.locator('.dg-part').first().waitFor();
+  await page.locator('.skip').focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  assert.equal(await page.locator('.verdict :focus').count(), 1);
+});

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import { test } from 'node:test';
 import { page as pageFile } from '../../scripts/serve.mjs';
 import { eventually, openPage, paste, titleBecomes, watchedPage } from './browser.mjs';
-import { press } from './lesson.mjs';
+import { details, part, press } from './lesson.mjs';
 
 const input = await readFile(new URL('../sharing/cover.txt', import.meta.url), 'utf8');
 
@@ -46,6 +46,18 @@ test('a link opens at the incident and the log of its sender, with the note, and
   const { page: reply } = await openPage(t, { url: await linkWith(recipient, 'dock-1') });
   assert.equal(await reply.locator('.shared-cover').innerText(), 'The sender added: 1 node');
   await titleBecomes(reply, title);
+});
+
+test('a link with a selected card shows the verdict and the note above the inspector', async (t) => {
+  const { page: sender } = await openPage(t);
+  await paste(sender, input);
+  await part(sender, /crane/).click();
+  await details(sender).locator('.explanation').waitFor();
+  await press(sender, 'Share a link');
+  await sender.getByLabel('Your note').fill('Look at this one');
+  const { page } = await openPage(t, { url: await linkWith(sender, 'Look at this one') });
+  await details(page).getByText('Look at this one').waitFor();
+  assert.match(await details(page).locator('.shared-headline').innerText(), /crane-0/);
 });
 
 test('while half of the page has arrived, it shows the headline and its progress, but no headline for homework', async (t) => {

@@ -10,6 +10,7 @@ use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, pod, quorum, sentences, unknown};
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::Role;
+use crate::model::hosting::hosting;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
@@ -278,6 +279,15 @@ fn not_shown(draft: &mut Draft<'_>, product: &str, node: &str) {
         return unknown(draft, product);
     }
     let name = products::name(product);
+    let is_core = products::product(product).is_some_and(|product| product.role.is_control_plane());
+    if let Some(hosting) = hosting(draft.cluster()).filter(|_| is_core) {
+        draft.title(on(name, node), hosting.phrase());
+        return draft.add_sentence(phrase!(
+            "The control plane is {hosting}, so it appears in no Pod list.",
+            "控制平面{hosting}，因此不会出现在 Pod 列表中。",
+            hosting = hosting.phrase()
+        ));
+    }
     draft.title(on(name, node), phrase!("not shown", "未显示"));
     draft.add_sentence(phrase!(
         "No pasted list covers this component, so its state is unknown.",

@@ -76,7 +76,9 @@ impl ControlPlane {
         let components = members.iter().flat_map(|it| it.column.control_plane.iter().map(|(_, card)| card).chain([&it.column.node]));
         let is_here = |site| matches!(site, Site::Kubectl | Site::ApiServer | Site::Etcd);
         let by_site = focus.findings.iter().take(1).any(|(_, place)| place.is_some_and(|it| is_here(it.at))).then_some(0);
-        let core = components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).min();
+        // A managed control plane has no nodes, so a request can only point at its chips.
+        let chips = strip.iter().filter(|_| members.is_empty());
+        let core = components.chain(of_access).chain(chips).filter_map(|it| focus.rank(it)).chain(by_site).min();
         let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count()
             + [Section::ControlPlane, Section::EveryNode].into_iter().filter_map(|it| focus.lights(it)).count();
         // The control plane and the workers both fit only if the components are folded.

@@ -41,6 +41,12 @@ impl Marks {
         self.fates.is_off(part)
     }
 
+    /// Whether the part still runs in a simulated failure, but cannot do its work.
+    #[cfg(feature = "web")]
+    pub(crate) fn is_stuck(&self, part: &Part) -> bool {
+        self.fates.is_stuck(part)
+    }
+
     /// Whether the part only appears later in a simulated failure. Such a part is not painted.
     #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
     pub(crate) fn is_ahead(&self, part: &Part) -> bool {

@@ -90,6 +90,12 @@ impl Fates {
         if part.id == PartId::Quorum {
             return self.of_quorum() == Some(Fate::Stuck);
         }
+        // An agent that was placed by counting lists the pods of all nodes.
+        if let PartId::Component { node, .. } = &part.id
+            && self.of.get(&ObjectRef::node(node.as_str())) == Some(&Fate::Stopped)
+        {
+            return true;
+        }
         let members = members(part);
         let is_off = |id: &ObjectRef| match self.of.get(id) {
             Some(Fate::Stopped | Fate::Out | Fate::Stuck) => true,
@@ -117,7 +123,7 @@ impl Fates {
                 Fate::Stuck => (Trend::Worse, "▼", text!("quorum lost", "失去法定人数")),
                 fate => mark_style(fate, false),
             };
-            return Some(Mark { trend, sign, words: words.phrase(), low: true });
+            return Some(Mark { trend, sign, words: words.phrase(), low: false });
         }
         let members = members(part);
         let found: Vec<Fate> = members.iter().filter_map(|id| self.of.get(id)).copied().collect();
@@ -218,6 +224,17 @@ mod tests {
         assert_eq!(after(Fate::Stopped, &["web-1"]), (false, "1 of 2 stopped".to_owned()));
         assert_eq!(after(Fate::Stopped, &["web-1", "web-2"]), (true, "2 of 2 stopped".to_owned()));
         assert_eq!(after(Fate::Replaced, &["web-1", "web-2"]), (false, "2 of 2 replaced".to_owned()));
+    }
+
+    #[test]
+    fn an_agent_is_off_with_its_node() {
+        let mut of = Map::new();
+        of.insert(ObjectRef::node("a"), Fate::Stopped);
+        let (fates, pods) = (Fates::new(of, false), ["proxy-1", "proxy-2"].map(|name| ObjectRef::pod(Some("kube-system"), name)));
+        for (node, is_off) in [("a", true), ("b", false)] {
+            let agent = PartId::Component { product: "kube-proxy".to_owned(), node: node.to_owned() };
+            assert_eq!(shown(&fates, agent, pods.to_vec()).0, is_off, "{node}");
+        }
     }
 
     #[test]

@@ -88,6 +88,7 @@ pub fn Picture(props: &PictureProps) -> Html {
             (!dim && props.emphasis.lifts(&part.id)).then_some("is-lifted"),
             selected.then_some("is-selected"),
             props.emphasis.marks.is_off(part).then_some("is-off"),
+            props.emphasis.marks.is_stuck(part).then_some("is-stuck"),
             is_arrival(part).then_some("is-arrival"),
         );
         let inner = content(scene, part, props.lang);

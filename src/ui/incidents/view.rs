@@ -10,6 +10,7 @@ use crate::report::{SourceReport, skimmed_lines};
 use crate::ui::compare::view::compared;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::VERDICT;
 use crate::ui::incidents::background::{has_many_unread_files, history, reasoning, unread_files};
 use crate::ui::incidents::card::reasons;
 use crate::ui::incidents::dismissal::dismissed;
@@ -43,7 +44,7 @@ pub fn findings(app: &App) -> Html {
     let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
     html! {
         <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
-            <header class="verdict">
+            <header class="verdict" id={VERDICT} tabindex="-1">
                 { stop_notice(app, sources) }
                 { shared_notice(app) }
                 if !comparing { { trail(app) } }

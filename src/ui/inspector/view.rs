@@ -16,6 +16,7 @@ use crate::ui::inspector::summary::summary;
 use crate::ui::reference::strings::REFERENCE;
 use crate::ui::reference::view::reference;
 use crate::ui::route::part_word;
+use crate::ui::share::notice::above_inspector;
 use crate::ui::shell::notice_strings;
 use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
@@ -35,6 +36,7 @@ pub fn details(app: &App) -> Html {
     html! {
         <aside id={INSPECTOR} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
             if open { { back(app, Msg::Select(None)) } }
+            if explanation.is_some() { { above_inspector(app) } }
             { match explanation {
                 Some(it) => html! { <Inspector key={part_word(&it.part)} app={app.clone()} explanation={Rc::clone(it)} /> },
                 None if is_pending => html! { <p class="soft">{ app.t(notice_strings::UNTOLD) }</p> },

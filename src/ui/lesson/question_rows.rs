@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::teach::lesson::Question;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
+use crate::ui::lesson::asked_columns::asked_columns;
 
 /// A table with up to this many lines is shown whole, because a question may be about what it lacks.
 const MAX_WHOLE_LINES: u32 = 60;
@@ -24,10 +25,22 @@ pub(super) fn question_rows(app: &App, question: &Question) -> Html {
         let start = first + (span.line - first) / length * length;
         outputs.entry((span.source.0, first)).or_default().extend((start..=last.min(start + length - 1)).chain([first]));
     }
-    outputs
-        .iter()
-        .map(|((source, _), lines)| html! { <pre class="question-rows" tabindex="0">{ text_of(app, *source, lines) }</pre> })
-        .collect()
+    let choices = question.choices.iter().map(|choice| choice.text.en.as_str());
+    let words = choices.chain([question.ask.en.as_str()]).collect::<Vec<_>>().join(" ");
+    let output = |((source, _), lines): (&(u32, u32), &BTreeSet<u32>)| {
+        let text = text_of(app, *source, lines);
+        match asked_columns(&text, &words) {
+            Some(rows) => {
+                html! { <div class="question-rows" tabindex="0"><table>{ for rows.iter().map(|cells| row(cells)) }</table></div> }
+            }
+            None => html! { <pre class="question-rows" tabindex="0">{ text }</pre> },
+        }
+    };
+    outputs.iter().map(output).collect()
+}
+
+fn row(cells: &[&str]) -> Html {
+    html! { <tr>{ for cells.iter().map(|cell| html! { <td>{ *cell }</td> }) }</tr> }
 }
 
 fn text_of(app: &App, source: u32, lines: &BTreeSet<u32>) -> String {

@@ -29,9 +29,15 @@ pub fn shared_notice(app: &App) -> Html {
                 if let Some(excerpt) = &excerpt { <strong>{ app.p(excerpt) }</strong>{ " " } }
                 <span class="soft">{ app.p(&share::shared_by(version)) }</span>
             </details>
-            { from_sender(app) }
+            if app.state.told.explanation.is_none() { { from_sender(app) } }
         </>
     }
+}
+
+/// A link can open with a card selected. The inspector then covers the verdict and the sender's note, so it repeats them.
+pub(crate) fn above_inspector(app: &App) -> Html {
+    let Some(headline) = app.state.shared_by.as_ref().and_then(|_| app.state.headline()) else { return Html::default() };
+    html! { <><p class="shared-headline">{ app.p(&headline.title) }</p>{ from_sender(app) }</> }
 }
 
 /// Offers a link that was pasted beside kubectl output.

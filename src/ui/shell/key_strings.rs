@@ -12,10 +12,10 @@ pub const KEYS: [(&str, Text); 11] = [
     ("/", text!("search the diagram and the reference", "在图中和参考手册中查找")),
     ("←  ↑  ↓  →", text!("move between parts of the diagram", "在图中各部分之间移动")),
     ("+  -  0", text!("zoom in, zoom out, zoom to fit", "放大、缩小、显示全部")),
-    ("Tab", text!("move between parts", "在各部分之间移动")),
+    ("Tab", text!("move between controls, and into and out of the diagram", "在控件之间移动，进入或离开架构图")),
     ("Enter", text!("show the part's details", "查看该部分的详情")),
     ("Esc", text!("close the top panel, exit full screen", "关闭最上层的面板，退出全屏")),
     ("Ctrl V", text!("paste more output, anywhere", "在任意位置粘贴更多输出")),
-    ("Ctrl Z", text!("undo the last removal", "恢复刚才移除的内容")),
+    ("Ctrl Z", text!("undo the last paste or removal", "撤销上一次粘贴或移除")),
     ("?", text!("show this list", "显示本列表")),
 ];

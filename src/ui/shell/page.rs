@@ -8,6 +8,7 @@ use crate::ui::drill::gallery::gallery_overlay;
 use crate::ui::drill::make::drill_overlay;
 use crate::ui::drill::view::drill_screen;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::VERDICT;
 use crate::ui::lesson::class::class_screen;
 use crate::ui::reference::view::reference_page;
 use crate::ui::saved::view::saved_overlay;
@@ -48,7 +49,7 @@ pub fn page(app: &App) -> Html {
             // A drill hides the user's own inputs.
             if drill.is_none() { { handout(app) } }
             // A button, because a link would overwrite the URL fragment, which holds the view.
-            <button type="button" class="skip" onclick={Callback::from(|_: MouseEvent| focus("main"))}>{ app.t(page::SKIP) }</button>
+            <button type="button" class="skip" onclick={Callback::from(|_: MouseEvent| skip_to_result())}>{ app.t(page::SKIP) }</button>
             { top_bar(app) }
             if drill.is_none() {
                 <div class="notices">
@@ -81,4 +82,10 @@ pub fn page(app: &App) -> Html {
             }
         </div>
     }
+}
+
+/// The verdict takes the focus only if it is on the screen.
+fn skip_to_result() {
+    focus("main");
+    focus(VERDICT);
 }

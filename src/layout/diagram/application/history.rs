@@ -16,13 +16,14 @@ const MAX_LINES: usize = 7;
 const MAX_LINE_BYTES: usize = 260;
 
 pub(super) fn panel(subject: &Subject<'_>) -> Option<Panel> {
-    let (_, mut statements) = sources(&subject.report.cluster, subject.id);
     let is_logged = subject.message.as_ref().is_some_and(|message| message.carrier == Carrier::Log);
-    let (carrier, title) = if is_logged || statements.iter().all(|statement| statement.carrier != Carrier::Event) {
-        (Carrier::Log, phrase!("From the log", "日志摘录"))
-    } else {
-        (Carrier::Event, phrase!("Latest events", "最近的事件"))
-    };
+    let log = || of_carrier(subject, Carrier::Log, phrase!("From the log", "日志摘录"));
+    let events = || of_carrier(subject, Carrier::Event, phrase!("Latest events", "最近的事件"));
+    if is_logged { log().or_else(events) } else { events().or_else(log) }
+}
+
+fn of_carrier(subject: &Subject<'_>, carrier: Carrier, title: Phrase) -> Option<Panel> {
+    let (_, mut statements) = sources(&subject.report.cluster, subject.id);
     statements.retain(|statement| statement.carrier == carrier && !statement.text.is_empty());
     statements.dedup_by_key(|statement| statement.text);
     // The container has this line already.

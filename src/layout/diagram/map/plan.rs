@@ -46,7 +46,7 @@ pub(in crate::layout::diagram) struct Plan {
 /// The plans that are worth choosing from, each higher and better than the one before. The last has `most` cards, or all.
 pub(super) fn plans(selection: &Selection, most: usize, width: f32) -> Vec<Plan> {
     let all = selection.unfolded.min(most);
-    let mut counts: Vec<usize> = COUNTS.into_iter().filter(|it| *it > selection.essential || *it == 2).collect();
+    let mut counts = COUNTS.to_vec();
     counts.extend([selection.essential, selection.essential / 2]);
     counts.retain(|it| (1..all).contains(it));
     counts.sort_unstable();
