@@ -241,8 +241,11 @@ fn explain_failures(input: &Input<'_>, checks: Vec<Candidate>, mut meanings: Vec
         let is_first = objects.is_empty();
         duplicates::absorb(entry, &rule, objects);
         entry.severity = if is_first { rule.severity } else { entry.severity.max(rule.severity) };
-        // A generic cause does not say what failed, but the rule does.
-        if let Some(reading) = entry.reading.as_mut().filter(|it| it.chain.inner.is_none() && entry.depth == Depth::GenericCause) {
+        // A generic cause or a message that is usually harmless does not say what failed, but the rule does.
+        if let Some(reading) = entry.reading.as_mut()
+            && reading.chain.inner.is_none()
+            && (entry.depth == Depth::GenericCause || reading.chain.harm() == Harm::None && rule.is_alarm())
+        {
             reading.is_only_reason = true;
             (entry.title, entry.why, entry.fix, entry.next) = (rule.title, rule.why, rule.fix, rule.next);
         }

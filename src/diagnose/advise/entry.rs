@@ -49,7 +49,10 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     let why = Wording::of_entry(advisor.entry, |text| text.why, &wording);
     let core = entry_title::without_subject(input, message, chain);
     if reading.is_only_reason {
-        candidate.title = candidate.title.clone().with_reason(core);
+        // The title of such an entry would call the failure harmless.
+        if chain.harm() != Harm::None {
+            candidate.title = candidate.title.clone().with_reason(core);
+        }
         // A rule that supersedes an entry has read more than the line.
         if !chain.cause().entry.is_superseded_by(candidate.id) && !chain.is_doubted() {
             (candidate.why, candidate.fix, candidate.hazards) = (why, fix(advisor, &wording), hazards(advisor, &wording));

@@ -3,7 +3,7 @@ en:
   note_status: STATUS is {state}
   note_kubelet_error: the kubelet's error
   runtime_error: the runtime's error
-  name_missing_object: the name of the missing object or key
+  name_missing_object: the kubelet's error, which usually names a missing object or key
   why_container_cannot_said: 'The container cannot be created: `{said}`.'
   fix_fix_error_message: Fix the error in the message. The kubelet retries automatically.
   why_container_runtime: The container runtime cannot create the container. Usually an old container still holds its name, or its command or a mounted path does not exist.
@@ -17,7 +17,7 @@ zh:
   note_status: STATUS 为 {state}
   note_kubelet_error: kubelet 报告的原因
   runtime_error: 容器运行时报告的原因
-  name_missing_object: 缺失对象的名称
+  name_missing_object: kubelet 报告的原因，通常会指出缺失的对象或键
   why_container_cannot_said: 无法创建容器：`{said}`。
   fix_fix_error_message: 修复消息中的错误；kubelet 会自行重试。
   why_container_runtime: 容器运行时无法创建容器。通常是旧容器仍占用该名称，或者启动命令、挂载路径不存在。
