@@ -15,7 +15,7 @@ use crate::whatif::left::{End, Left};
 use crate::whatif::loss::Lost;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::{EVICTION_INTERVAL, SLOW_EVICTION_INTERVAL};
-use crate::whatif::volumes::is_shown;
+use crate::whatif::volumes::{is_shown, lacks_claim};
 use crate::whatif::{Course, Fate, Moment, clock, sources};
 
 /// Adds the moments from the node failure to the last replaced or stuck pod.
@@ -213,6 +213,10 @@ fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Cour
     }
     let movable = || lost.left.iter().filter(|it| matches!(it.end, End::Moves(_) | End::NoRoom(_) | End::Waits));
     assume_no_disks(s, movable().map(|it| it.pod), course);
+    if lost.left.iter().any(|left| left.end == End::Held && lacks_claim(s.known.cluster, left.pod)) {
+        let ask = command!("kubectl get pvc -A").step(phrase!("the access mode of each claim", "各个 PVC 的访问模式"));
+        course.assume(phrase!("Claims that are not shown are ReadWriteOnce.", "未显示的 PVC 都是 ReadWriteOnce。"), Some(ask));
+    }
     lost.gaps.assume(course);
     if lost.left.iter().any(|it| it.end == End::Job && job_waits(s.known.cluster, it.pod).is_none()) {
         let ask = command!("kubectl get jobs -A -o yaml")

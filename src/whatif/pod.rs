@@ -67,15 +67,7 @@ pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
         let role = pod.component.as_ref().map(|it| it.role);
         loss.grave = loss.grave.max(u32::from(matches!(role, Some(Role::Dns | Role::Ingress))));
         let name = workload.name;
-        sentences.push(if role == Some(Role::Storage) {
-            phrase!(
-                "New volumes may be delayed until the only {name} pod restarts.",
-                "在 {name} 唯一的 Pod 重启之前，新的卷可能需要等待。",
-                name = name
-            )
-        } else {
-            phrase!("{name} is down until its only pod restarts.", "{name} 在其唯一的 Pod 重启之前不可用。", name = name)
-        });
+        sentences.push(phrase!("{name} is down until its only pod restarts.", "{name} 在其唯一的 Pod 重启之前不可用。", name = name));
     }
     (loss, sentences)
 }

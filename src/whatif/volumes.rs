@@ -105,6 +105,11 @@ pub fn volume(cluster: &Cluster, pod: &Pod) -> Volume {
     claims(cluster, pod).into_iter().map(|it| it.map_or(Volume::OneNode, |claim| of_claim(cluster, claim))).max().unwrap_or(Volume::None)
 }
 
+/// Whether the pod names a claim that is not in the paste.
+pub(super) fn lacks_claim(cluster: &Cluster, pod: &Pod) -> bool {
+    claims(cluster, pod).iter().any(Option::is_none)
+}
+
 /// The claims of a pod; `None` for one that is not in the paste.
 fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
     let namespace = &pod.id.namespace;
