@@ -119,7 +119,7 @@ fn state_of(pod: &Pod, found: Option<Severity>, cut_off: bool) -> PodState {
         (Some(Severity::Info) | None, Some(false)) => Health::Look,
         (Some(Severity::Info) | None, None) => Health::Unknown,
     };
-    let serving = if cut_off || pod.is_over() || pod.unmet_readiness_gate().is_some() { Some(false) } else { well };
+    let serving = if cut_off || pod.is_over() || pod.is_completed() || pod.unmet_readiness_gate().is_some() { Some(false) } else { well };
 
     PodState { health, serving, unreachable: cut_off && well == Some(true), finished: pod.is_done() }
 }

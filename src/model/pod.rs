@@ -3,7 +3,7 @@
 use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
-use crate::model::component::Recognised;
+use crate::model::component::{Placement, Recognised};
 use crate::model::details::Fields;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
@@ -168,7 +168,13 @@ impl Pod {
 
     /// Whether counts of ready pods leave it out: it has finished, or is the pod of a Job that succeeded after a restart.
     pub(crate) fn is_done(&self) -> bool {
-        self.has_finished() || self.status.as_ref().is_some_and(|status| status.value == "Completed") && self.is_well() == Some(true)
+        let is_agent = self.component.as_ref().is_some_and(|component| component.placement != Placement::Replicas);
+        self.has_finished() || self.is_completed() && !is_agent
+    }
+
+    /// Whether its containers have exited with code 0, for good or until the kubelet restarts them.
+    pub(crate) fn is_completed(&self) -> bool {
+        self.status.as_ref().is_some_and(|status| status.value == "Completed")
     }
 
     /// Whether the pod has terminated permanently. Such a pod needs no resources and serves no requests.

@@ -148,3 +148,18 @@ fn a_compared_namespace_is_no_card() {
     let scene = draw(&read(PODS), &DiagramRequest { incident: None, objects: vec![namespace.clone()], ..laptop() });
     assert_eq!(place(&scene, &PartId::Pod(namespace)), None);
 }
+
+#[test]
+fn an_agent_that_has_exited_still_counts_as_not_ready() {
+    let rows =
+        "kube-system  cilium-x2x4z  0/1  Completed  40  9d\nkube-system  cilium-k7m2p  0/1  Init:CreateContainerConfigError  0  9m\n";
+    let words = super::application::words(&draw(&read(PODS.to_owned() + rows), &laptop()));
+    assert!(words.contains("0 of 2"), "{words}");
+}
+
+#[test]
+fn a_ready_workload_with_a_warning_is_not_drawn_as_broken() {
+    let report = read(PODS.to_owned() + "tides  gauge-5d8f7c6b94-x2x4z  1/1  Running  28 (41m ago)  41h\n");
+    let scene = draw(&report, &DiagramRequest { incident: Some(0), ..laptop() });
+    assert_eq!(scene.parts.iter().map(|part| part.health).max(), Some(Health::Look));
+}

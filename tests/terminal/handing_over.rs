@@ -36,7 +36,8 @@ fn other_log_lines_are_shared_only_on_request() {
 
 #[test]
 fn an_export_has_the_verdict_the_steps_and_a_legend() {
-    for (format, step, legend) in [("svg", "dg-step-number", ">broken "), ("mermaid", "① ", "Legend: "), ("drawio", "① ", "Legend: ")] {
+    for (format, step, legend) in [("svg", "dg-step-number", ">warning "), ("mermaid", "① ", "Legend: "), ("drawio", "① ", "Legend: ")]
+    {
         let file = out(&run(&["draw", "-o", format, RECORDING]));
         assert!(["Porthole", "authentication failed", step, legend].iter().all(|it| file.contains(it)), "{file}");
         assert!(!file.contains("class=\"dg-fold\""), "{file}");

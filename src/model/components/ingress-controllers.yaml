@@ -26,7 +26,6 @@
 - id: default-http-backend
   name: Ingress default backend
   role: AddOn
-  drawn_as: LoadBalancer
   placement: replicas
   prefixes: [default-http-backend]
   images: [defaultbackend, defaultbackend-amd64]

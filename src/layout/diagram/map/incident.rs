@@ -86,9 +86,11 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
         }
     }
     let cause = all.find(report, &root.subject);
-    let breaks_nothing = !is_live(&report.cluster) && affected.is_empty() && root.severity < Severity::Critical;
+    let is_mild = affected.is_empty() && root.severity < Severity::Critical;
     for root in std::iter::once(root).chain(&focus.alike).filter(|root| root.severity > Severity::Info) {
         let Some(item) = all.find(report, &root.subject).and_then(|at| all.items.get_mut(at)) else { continue };
+        let is_ready = item.count.all > 0 && item.count.ready == item.count.all;
+        let breaks_nothing = is_mild && (is_ready || !is_live(&report.cluster));
         item.card.health = item.card.health.max(if breaks_nothing { Health::Look } else { Health::Broken });
         item.rank = item.rank.or(Some(focus.objects.len()));
         item.brief = root.essentials().and_then(|essentials| essentials.brief.clone());
