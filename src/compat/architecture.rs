@@ -5,11 +5,11 @@
 pub mod bands;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod columns;
+pub(crate) mod content;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod flow;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod grid;
-pub(crate) mod plan;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod pools;
 #[deprecated(note = "use `layout::diagram::draw`")]

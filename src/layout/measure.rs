@@ -14,7 +14,7 @@ pub use crate::compat::f09e732::layout_measure::*;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::plan::NODE_NAME;
+pub use crate::compat::architecture::content::NODE_NAME;
 
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;

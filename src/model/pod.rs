@@ -172,7 +172,7 @@ impl Pod {
         self.has_finished() || self.is_completed() && !is_agent
     }
 
-    /// Whether its containers have exited with code 0, for good or until the kubelet restarts them.
+    /// Whether its containers have exited with code 0, permanently or until the kubelet restarts them.
     pub(crate) fn is_completed(&self) -> bool {
         self.status.as_ref().is_some_and(|status| status.value == "Completed")
     }

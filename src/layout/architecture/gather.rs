@@ -17,7 +17,7 @@ use crate::report::Report;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::plan::PARTS_CAP;
+pub use crate::compat::architecture::content::PARTS_CAP;
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
 pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {

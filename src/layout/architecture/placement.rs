@@ -16,7 +16,7 @@ use crate::model::query::workload::group_name;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::plan::place;
+pub use crate::compat::architecture::content::place;
 
 /// A card that is placed by counting lists the pods of all nodes, so with more nodes their product is drawn once.
 const MAX_COUNTED_NODES: usize = 200;

@@ -5,7 +5,7 @@ use crate::model::component::Role;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::architecture::plan::{Plan, Pool};
+pub use crate::compat::architecture::content::{Plan, Pool};
 
 /// A node drawn in detail.
 #[derive(Clone, Debug)]
