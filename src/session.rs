@@ -65,6 +65,8 @@ pub struct Session {
     stopped_at: Option<usize>,
     /// Why reading stopped in the session that this one is a copy of.
     inherited_notices: Vec<Phrase>,
+    /// The notice of the last read about outputs that were not collected.
+    gap_notice: Option<Phrase>,
     /// Replaces the default limit for memory, in bytes.
     pub(crate) max_memory: Option<usize>,
     /// The estimated size of what was read, in bytes.
@@ -176,9 +178,8 @@ impl Session {
         let unread_lines = unread_lines(&sources);
         let unrendered = unrendered(&sources, self.first);
         let secret_values = builder.secret_values();
-        let of_gaps = stop::gap_notice(builder.collection_gaps());
         let mut clusters = builder.clusters(&digests);
-        self.drop_filled_gaps(of_gaps.as_ref(), &clusters, &mut sources);
+        self.drop_filled_gaps(&clusters, &mut sources);
         self.recurring = self.recurring_secrets(secret_values, &clusters);
         self.mask_recurring(&mut clusters, &mut sources);
         for cluster in &clusters {
@@ -219,12 +220,10 @@ impl Session {
     }
 
     /// Removes the notice about outputs that a collection lacked, once a newer collection has them all.
-    fn drop_filled_gaps(&mut self, notice: Option<&Phrase>, clusters: &[Cluster], sources: &mut Vec<SourceReport>) {
+    fn drop_filled_gaps(&mut self, clusters: &[Cluster], sources: &mut Vec<SourceReport>) {
+        let Some(notice) = &self.gap_notice else { return };
         let has_gaps = clusters.iter().flat_map(|cluster| &cluster.messages).any(|message| message.is_collection_gap());
-        if notice.is_some()
-            && !has_gaps
-            && let Some(at) = sources.iter().position(|source| source.stop_notice() == notice)
-        {
+        if !has_gaps && let Some(at) = sources.iter().position(|source| source.stop_notice() == Some(notice)) {
             sources.remove(at);
             self.sources.remove(at);
         }
@@ -275,7 +274,8 @@ impl Session {
         }
         let last = self.inputs.len().saturating_sub(1);
         reading.notices.extend(self.inherited_notices.iter().map(|notice| (last, notice.clone())));
-        let of_gaps = stop::gap_notice(reading.builder.collection_gaps()).filter(|it| !self.inherited_notices.contains(it));
+        self.gap_notice = stop::gap_notice(reading.builder.collection_gaps());
+        let of_gaps = self.gap_notice.clone().filter(|it| !self.inherited_notices.contains(it));
         reading.notices.extend(of_gaps.map(|notice| (last, notice)));
         reading.builder.is_partial = !reading.notices.is_empty();
         reading.notices.extend(stop::fold_notice(reading.folded_events).map(|notice| (last, notice)));

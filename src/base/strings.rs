@@ -146,6 +146,11 @@ pub(crate) fn mentions_migration(text: &str) -> bool {
     MIGRATION_WORDS.iter().any(|word| contains_word(text, word))
 }
 
+/// The cells of a row, which two or more spaces separate.
+pub(crate) fn cells_of(row: &str) -> impl Iterator<Item = &str> {
+    row.split("  ").map(str::trim).filter(|cell| !cell.is_empty())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

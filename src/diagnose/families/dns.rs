@@ -7,7 +7,6 @@ use crate::diagnose::texts::families_dns as texts;
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
-use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
 
@@ -20,7 +19,7 @@ pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
         return running;
     }
     // A DNS server never completes normally. If all have, they were not restarted after their node went down.
-    all().filter(|pod| pod_status(pod) == "Completed" && pod.deleted.is_none()).collect()
+    all().filter(|pod| pod.is_completed() && pod.deleted.is_none()).collect()
 }
 
 const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];

@@ -29,7 +29,7 @@ pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wordin
         let fresh = pod.age_secs.as_ref().is_some_and(|age| age.value < GRACE_SECS) && !pod_reason(pod).contains("BackOff");
         // The state of a pod on a silent node is unknown, unless its log has a fatal error.
         let unknown = node_down && log_findings::worst_line(input, &pod.id).is_none_or(|it| it.level < Level::Fatal);
-        if fresh || unknown || pod_status(pod) == "Completed" {
+        if fresh || unknown || pod.is_completed() {
             continue;
         }
         let alone = others == 0 || matches!(role, Role::ApiServer | Role::Etcd);

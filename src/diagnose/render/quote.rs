@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use crate::base::order::SharedSort;
-use crate::base::strings::contains_word;
+use crate::base::strings::{cells_of, contains_word};
 use crate::catalogue::fixed_words;
 use crate::catalogue::schema::Role;
 use crate::diagnose::read::innermost_error::innermost;
@@ -123,7 +123,7 @@ pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
 
 /// The line with at most two spaces between the columns of a table.
 pub(crate) fn without_padding(line: &str) -> String {
-    line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("  ")
+    cells_of(line).collect::<Vec<_>>().join("  ")
 }
 
 /// Consecutive parts that make up the line, each with the punctuation and the space at its end.

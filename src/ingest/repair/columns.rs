@@ -1,5 +1,6 @@
 //! Tables inside a description, whose gaps a wrap may split or remove.
 
+use crate::base::strings::cells_of;
 use crate::ingest::clean::indent;
 use crate::ingest::repair::Line;
 use crate::ingest::repair::section::is_describe_key;
@@ -57,7 +58,7 @@ pub(super) fn realign(lines: &mut [Line<'_>]) {
 
 /// Aligns the cells with the header; `None` if a cell is missing, because its column is unknown.
 fn aligned(rows: &[&str]) -> Option<Vec<String>> {
-    let rows: Vec<Vec<&str>> = rows.iter().map(|row| row.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()).collect();
+    let rows: Vec<Vec<&str>> = rows.iter().map(|row| cells_of(row).collect()).collect();
     let count = rows.first()?.len();
     let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..count.saturating_sub(1)).map(widest).collect();

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use memchr::memmem::Finder;
 
 use crate::ingest::window::Lookahead;
+use crate::parse::log::clock::date_time;
 use crate::parse::log::shapes::line;
 use crate::parse::outline::of_mount;
 
@@ -87,8 +88,8 @@ impl Edge {
 
 /// Whether a line begins with the nanoseconds that `--timestamps` puts before every line of a log.
 fn has_runtime_time(line: &str) -> bool {
-    let fraction = line.get("2026-03-04T09:10:00".len()..).and_then(|rest| rest.strip_prefix('.'));
-    fraction.is_some_and(|digits| digits.bytes().take_while(u8::is_ascii_digit).count() == 9)
+    let fraction = date_time(line).and_then(|(time, _)| time.rsplit_once('.'));
+    fraction.is_some_and(|(_, digits)| digits.bytes().take_while(u8::is_ascii_digit).count() == 9)
 }
 
 /// Whether a line can be the rest of the one above.

@@ -1,5 +1,6 @@
 //! Joins lines into one text and remembers their positions.
 
+use crate::base::scan::lines;
 use crate::base::span::Span;
 use crate::base::tree::Place;
 use crate::ingest::window::Lookahead;
@@ -56,8 +57,8 @@ impl Lines {
 impl Places for Lines {
     fn span(&self, place: Place) -> Span {
         // For a block scalar (`message: |-`), point at its first line rather than at the key.
-        let line = self.text.get(place.start..).and_then(|rest| rest.split('\n').next()).filter(|_| place.end > 0).unwrap_or_default();
-        let below = matches!(line.rsplit(' ').next(), Some("|" | "|-" | "|+" | ">" | ">-" | ">+"));
+        let line = self.text.get(place.start..).and_then(|rest| lines(rest).next()).filter(|_| place.end > 0).unwrap_or_default();
+        let below = line.ends_with(['|', '>', '-', '+']) && matches!(line.rsplit(' ').next(), Some("|" | "|-" | "|+" | ">" | ">-" | ">+"));
         self.spans.get(place.line + usize::from(below)).copied().unwrap_or_else(|| self.last())
     }
 }

@@ -1,13 +1,14 @@
 //! Reduces a table that is too wide for the homework's column to the names and the columns that a question is about.
 
+use crate::base::strings::cells_of;
+
 /// A narrower table is shown as it was printed.
 const MAX_WIDTH: usize = 60;
 
 /// The cells of each row, the header first. `words` are those of the question and its choices.
 /// `None` if the text is narrow or no plain table, or if the words point at no column.
 pub(super) fn asked_columns<'a>(table: &'a str, words: &str) -> Option<Vec<Vec<&'a str>>> {
-    let cells = |line: &'a str| line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>();
-    let rows: Vec<Vec<&str>> = table.lines().map(cells).collect();
+    let rows: Vec<Vec<&str>> = table.lines().map(|line| cells_of(line).collect()).collect();
     let header = rows.first()?;
     let name = header.iter().position(|title| *title == "NAME")?;
     if table.lines().all(|line| line.len() <= MAX_WIDTH) || rows.iter().any(|row| row.len() != header.len() && *row != ["…"]) {

@@ -103,14 +103,16 @@ impl Reader {
     fn drop_copies(&mut self, anchor: (u32, u32)) {
         let opened = self.rows.iter().find(|row| (row.source, row.line) == anchor).map(|row| row.log);
         let key = |row: &Row| Some((&self.logs.get(row.log)?.0, row.time?, hash_of(std::iter::once(row.text.as_str()))));
+        let keys: Vec<_> = self.rows.iter().map(key).collect();
         let mut owners = BTreeMap::new();
-        for (key, log) in self.rows.iter().filter_map(|row| Some((key(row)?, row.log))) {
+        for (key, log) in keys.iter().zip(&self.rows).filter_map(|(key, row)| Some(((*key)?, row.log))) {
             let owner = owners.entry(key).or_insert(log);
             if Some(log) == opened {
                 *owner = log;
             }
         }
-        self.rows.retain(|row| key(row).is_none_or(|key| owners.get(&key) == Some(&row.log)));
+        let mut keys = keys.into_iter();
+        self.rows.retain(|row| keys.next().flatten().is_none_or(|key| owners.get(&key) == Some(&row.log)));
     }
 
     /// A large source is read again for every call of `lines`, so one call serves all logs that begin within a batch.

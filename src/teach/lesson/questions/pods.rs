@@ -154,7 +154,7 @@ pub fn completed(input: &Input<'_>) -> Option<Case> {
         let number = |part: &str| part.len() == 8 && part.bytes().all(|it| it.is_ascii_digit());
         pod.owner.as_ref().map_or_else(|| pod.id.name.split('-').any(number), |it| it.value.kind == Kind::Job)
     }
-    one(input, |pod| pod_status(pod) == "Completed" && restarts(pod) == 0 && of_job(pod)).map(about)
+    one(input, |pod| pod.is_completed() && restarts(pod) == 0 && of_job(pod)).map(about)
 }
 
 /// Which pod is the youngest?
