@@ -1,9 +1,12 @@
 //! Evidence: quoted lines of the input. Clicking one opens the drawer at that line.
 
+use std::cell::Cell;
+
 use yew::prelude::*;
 
 use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use crate::base::i18n::Phrase;
+use crate::base::strings::cells_of;
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::render::quote::shorten_quote;
@@ -51,7 +54,12 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
 
 /// The proofs of a short answer, each below its note.
 pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
-    let line_of = |span| first_line(app, &Evidence { span, note: Phrase::default() }).1;
+    let is_loading = Cell::new(false);
+    let line_of = |span| {
+        let (_, line) = first_line(app, &Evidence { span, note: Phrase::default() });
+        is_loading.set(is_loading.get() || line.is_none());
+        line
+    };
     let quote = |(evidence, text): (&Evidence, String)| {
         let note = app.p(&evidence.note);
         html! {
@@ -62,7 +70,13 @@ pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
         }
     };
     let shown_edits = if answer.fix.is_some() { answer.root.edits() } else { &[] };
-    proofs(answer, shown_edits, &line_of).into_iter().map(quote).collect()
+    let known = proofs(answer, shown_edits, &line_of);
+    html! {
+        <>
+            { for known.into_iter().map(quote) }
+            if is_loading.get() { <p class="evidence-note">{ app.t(sources::LOADING) }</p> }
+        </>
+    }
 }
 
 /// The most informative of these lines as a plain quote, with its note.
@@ -148,5 +162,5 @@ pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes:
 
 /// Splits a row into cells at runs of two or more spaces.
 pub fn cells(line: &str) -> Vec<&str> {
-    line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()
+    cells_of(line).collect()
 }
