@@ -19,11 +19,13 @@ mod section;
 mod sentences;
 mod tone;
 
+use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::explain::explanation::Explanation;
 use crate::explain::panel::draft::Draft;
 use crate::model::part::PartId;
 use crate::report::Report;
+use crate::report::excerpt::is_excerpt;
 use crate::text;
 
 /// Explains a part of a report. A part that the report does not have is explained as unknown.
@@ -53,7 +55,15 @@ pub fn explain(report: &Report, part: &PartId) -> Explanation {
 
 /// Explains a part that the text does not show.
 fn unknown(draft: &mut Draft<'_>, name: &str) {
-    draft.title(crate::base::i18n::Phrase::untranslated(name), text!("not in this text", "不在这段文本中"));
+    if is_excerpt(&draft.report().sources) {
+        draft.title(Phrase::untranslated(name), text!("not in this excerpt", "不在这份节选中"));
+        draft.add_sentence(text!(
+            "The link has only what its incidents need. To see this object, ask the sender to share a file.",
+            "此链接只包含故障所需的内容。如需查看该对象，请让发送者改用文件分享。"
+        ));
+        return;
+    }
+    draft.title(Phrase::untranslated(name), text!("not in this text", "不在这段文本中"));
     draft.inspection().is_down = true;
     draft.add_sentence(text!("This object does not appear in the pasted text.", "粘贴的文本中没有它的信息。"));
 }

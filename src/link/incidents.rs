@@ -39,7 +39,7 @@ pub fn payload(report: &Report, all: &Payload, best: &Payload, length: usize) ->
     without_needless(payload.clone(), remains).filter(|it| fits(it, MOST))
 }
 
-fn fits(payload: &Payload, max_len: usize) -> bool {
+pub(super) fn fits(payload: &Payload, max_len: usize) -> bool {
     payload.link_length(max_len) <= max_len
 }
 

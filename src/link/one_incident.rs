@@ -9,12 +9,14 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::strings::{without_generated, without_ordinal};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Confidence, Severity};
+use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::{chain_steps, glance};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
+use crate::link::MOST;
 use crate::link::free_text::{drop_free_text, proof_spans, unread_lines};
+use crate::link::incidents::fits;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::outline::Outline;
 use crate::link::reduce::{Lines, Selection};
@@ -32,7 +34,7 @@ const CHAT_PAYLOAD: usize = 3_850;
 const REPLICAS: [&str; 4] = ["spec.replicas", "status.readyReplicas", "status.desiredNumberScheduled", "status.numberReady"];
 
 pub(super) fn fits_chat(payload: &Payload) -> bool {
-    payload.link_length(CHAT_PAYLOAD) <= CHAT_PAYLOAD
+    fits(payload, CHAT_PAYLOAD)
 }
 
 /// `whole` reduced to one incident of `original`. `None` if `report`, which is that of `whole`, does not show that incident.
@@ -55,6 +57,9 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     let objects = objects::Objects::new(report, incident, &selection);
     selection.widen(objects.steps(&selection));
     drop_free_text(&mut selection, report);
+    if !names_fit_link(findings()) {
+        return Some(selection.payload());
+    }
     for cut in details::CUTS {
         let payload = selection.payload();
         if fits_chat(&payload) {
@@ -73,6 +78,13 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
         selection.refine(details::steps(&selection, &objects, cut), kind_and_key);
     }
     Some(selection.payload())
+}
+
+/// Whether the names of an incident's objects alone fit into any link. If not, the analyses that leave out fields cannot help.
+fn names_fit_link<'a>(findings: impl Iterator<Item = &'a Finding>) -> bool {
+    let names: BTreeSet<&str> = findings.flat_map(Finding::objects).map(|id| id.name.as_str()).collect();
+    let text = names.into_iter().collect::<Vec<_>>().join("\n");
+    fits(&Payload { texts: vec![Named { name: String::new(), text }], ..Payload::default() }, MOST)
 }
 
 fn is_about_same(one: &Report, its: &Incident, other: &Report, others: &Incident) -> bool {

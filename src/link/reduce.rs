@@ -57,17 +57,26 @@ impl<'a> Selection<'a> {
         }
     }
 
-    /// Splits the steps that were needed by `part_of`, and keeps only the needed parts. Each part costs an analysis, so a long excerpt tries only some.
+    /// Splits the steps that were needed by `part_of`, and keeps only the needed parts. Each attempt costs an analysis, so a long
+    /// excerpt gets only some. The attempts grow while they succeed, so that a long run of needless parts takes few.
     pub(super) fn refine<Step, Part: Ord>(&mut self, steps: Steps<Step>, part_of: impl Fn(&Lines) -> Part) {
         let kept_lines = self.dropped.iter().filter(|is_dropped| !**is_dropped).count();
         let mut parts = Steps::new();
         for lines in steps.into_values().flatten().filter(|lines| self.is_kept(lines)) {
             parts.entry(part_of(&lines)).or_default().push(lines);
         }
-        for part in parts.values().take(MAX_REFINED_LINES / kept_lines.max(1)) {
-            // It may have gone with the field around it.
-            if part.iter().any(|lines| self.is_kept(lines)) {
-                self.try_without(part.iter());
+        let parts: Vec<Vec<Lines>> = parts.into_values().collect();
+        let (mut untried, mut dropped_in_a_row) = (parts.as_slice(), 0);
+        for _ in 0..MAX_REFINED_LINES / kept_lines.max(1) {
+            if untried.is_empty() {
+                return;
+            }
+            let (tried, rest) = untried.split_at((dropped_in_a_row / 2).clamp(1, untried.len()));
+            // They may have gone with the field around them.
+            let is_dropped = !tried.iter().flatten().any(|lines| self.is_kept(lines)) || self.try_without(tried.iter().flatten());
+            dropped_in_a_row = if is_dropped { dropped_in_a_row + tried.len() } else { 0 };
+            if is_dropped || tried.len() == 1 {
+                untried = rest;
             }
         }
     }

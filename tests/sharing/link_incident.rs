@@ -1,11 +1,13 @@
 //! The link for one incident gives the sender's answer, and fits into a chat message.
 
 use porthole::base::i18n::Lang;
+use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::internal::{Scope, is_incident_excerpt};
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::link::notes::Notes;
+use porthole::model::part::PartId;
 use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 
@@ -116,4 +118,20 @@ fn a_count_of_all_pods_does_not_keep_them_in_the_link() {
     let (_, received) = opened(&Scope::Incident(at).link(&session, &report, &Notes::default(), HideOptions::default()));
     assert_eq!(answer(&received, 0), answer(&report, at));
     assert!(received.cluster.pods.len() < 1_000, "{}", received.cluster.pods.len());
+}
+
+#[test]
+fn other_faults_stay_out_if_no_other_namespace_has_pods() {
+    let mut text = "$ kubectl get pods -A\nNAMESPACE   NAME     READY   STATUS             RESTARTS   AGE\n".to_owned();
+    text += "shop        cart-0   0/1     CrashLoopBackOff   9          25m\n";
+    text += "$ kubectl get jobs -n batch\nNAME       STATUS   COMPLETIONS   DURATION   AGE\n";
+    for n in 0..40 {
+        text += &format!("export{n:02}   Failed   0/1           20m        20m\n");
+    }
+    let (session, report) = read(&vec![("paste".to_owned(), text.into_bytes())]);
+    let (_, received) = opened(&Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default()));
+    assert_eq!(answer(&received, 0), answer(&report, 0));
+    assert_eq!(received.cluster.others.len(), 1);
+    let left_out = PartId::Pod(report.cluster.others.keys().next_back().unwrap().clone());
+    assert_eq!(explain(&received, &left_out).subtitle.en, "not in this excerpt");
 }

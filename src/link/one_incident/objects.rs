@@ -134,7 +134,7 @@ impl<'a> Objects<'a> {
                 add(match of_kind {
                     None if id.kind == Kind::Node => Step::Nodes,
                     _ if callers.contains(&own) => Step::Callers,
-                    None if second_namespace == Some(own) => Step::SecondNamespace,
+                    _ if second_namespace == Some(own) => Step::SecondNamespace,
                     None if self.cause.is_some_and(|(namespace, _)| namespace == own.0) => Step::SameNamespace,
                     None => Step::OtherDrawn,
                     Some(_) if matches!(id.kind, Kind::PersistentVolume | Kind::PersistentVolumeClaim | Kind::Lease) => {
@@ -174,20 +174,24 @@ impl<'a> Objects<'a> {
         direct.iter().flat_map(|id| graph.links_from(id)).flat_map(|link| link.targets.iter()).chain(direct.iter().copied()).collect()
     }
 
-    /// Titles name the namespace only if the text has several. If the incident has just one, this is the smallest healthy group of another.
+    /// Titles name the namespace only if the text has several. If the incident has just one, this is the smallest healthy group of another,
+    /// or without pods there, any of its objects.
     fn second_namespace(&self) -> Option<Group<'a>> {
-        let involved = self.cluster.pods.keys().filter(|id| self.involved.contains(&group(self.cluster, id)));
+        let involved =
+            self.cluster.pods.keys().chain(self.cluster.others.keys()).filter(|id| self.involved.contains(&group(self.cluster, id)));
         let mut namespaces = involved.filter_map(|id| id.namespace.as_deref());
         let own = namespaces.next().filter(|first| namespaces.all(|other| other == *first))?;
+        let is_elsewhere = |id: &ObjectRef| id.namespace.as_deref().is_some_and(|other| other != own);
         let mut costs: BTreeMap<Group<'a>, (bool, bool, usize)> = BTreeMap::new();
-        for pod in self.cluster.pods.values().filter(|pod| pod.id.namespace.as_deref().is_some_and(|other| other != own)) {
+        for pod in self.cluster.pods.values().filter(|pod| is_elsewhere(&pod.id)) {
             let (fails, is_platform, pods) = costs.entry(group(self.cluster, &pod.id)).or_default();
             *fails |= pod.is_well() != Some(true);
             // A lone part of the platform leads to conclusions about the others.
             *is_platform |= pod.component.is_some();
             *pods += 1;
         }
-        costs.into_iter().min_by_key(|(_, cost)| *cost).map(|(group, _)| group)
+        let cheapest = costs.into_iter().min_by_key(|(_, cost)| *cost).map(|(group, _)| group);
+        cheapest.or_else(|| Some(group(self.cluster, self.cluster.others.keys().find(|id| is_elsewhere(id))?)))
     }
 }
 

@@ -107,7 +107,7 @@ fn link(options: &Options) -> Result<u8, Phrase> {
         "only recognised secrets are masked; check the link's contents with --review and mask more with --mask",
         "只对能识别的敏感信息做了脱敏；请用 --review 检查链接中的文本，用 --mask 对其他内容脱敏",
     );
-    for message in std::iter::once(reminder).chain(length_warning(link.len())) {
+    for message in std::iter::once(reminder).chain(length_warning(link.len(), options.scope)) {
         notice(&message, options.lang);
     }
     Ok(0)
@@ -123,7 +123,7 @@ fn hosted_page(options: &Options) -> Result<String, Phrase> {
     }
 }
 
-fn length_warning(length: usize) -> Option<Phrase> {
+fn length_warning(length: usize, scope: Scope) -> Option<Phrase> {
     let risk = match length {
         _ if length > MOST => {
             phrase!("browsers can lose one of more than {n}", "超过 {n} 个字符时浏览器可能丢失链接", n = thousands(MOST as u64))
@@ -133,9 +133,18 @@ fn length_warning(length: usize) -> Option<Phrase> {
         }
         _ => return None,
     };
+    let advice = if matches!(scope, Scope::Incident(_)) {
+        phrase!("add --save cluster.porthole for a file", "加上 --save cluster.porthole 可改用文件分享")
+    } else {
+        phrase!(
+            "add --incident 1 for a shorter link, or --save cluster.porthole for a file",
+            "加上 --incident 1 可缩短链接，加上 --save cluster.porthole 可改用文件分享"
+        )
+    };
     Some(phrase!(
-        "this link has {length} characters, and {risk}; add --incident 1 for a shorter link, or --save cluster.porthole for a file",
-        "此链接有 {length} 个字符，{risk}；加上 --incident 1 可缩短链接，加上 --save cluster.porthole 可改用文件分享",
+        "this link has {length} characters, and {risk}; {advice}",
+        "此链接有 {length} 个字符，{risk}；{advice}",
+        advice = advice,
         length = thousands(length as u64),
         risk = risk
     ))
