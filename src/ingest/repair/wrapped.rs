@@ -8,6 +8,7 @@
 //!
 //! The width is that of the longest line. It counts as a wrap only if lines that reach it are followed by text that fits nowhere else.
 
+use crate::base::strings::cells_of;
 use crate::ingest::clean::indent;
 use crate::ingest::repair::columns::{ends_with_cell, is_row, realign, second_column, split_header};
 use crate::ingest::repair::section::{Form, is_describe_key, yaml_key};
@@ -117,7 +118,7 @@ impl Wrap {
             return Some((wrap, 1));
         }
         // The longest line is often the last one, or an event whose message has several lines.
-        let is_sure = only.is_inside && !is_event(above) || is_fragment(below);
+        let is_sure = only.is_inside && !is_event(above) || is_fragment(below) && !only.shifts_columns();
         let words = [above.rsplit(' ').next(), below.split(' ').next()];
         let keeps_words = !below.starts_with(' ') && words.iter().flatten().any(|word| WHOLE_WORDS.contains(word));
         is_sure.then_some((Self { keeps_words, ..wrap }, 1))
@@ -148,9 +149,10 @@ impl Wrap {
         let mut in_chain = false;
         lines.iter().zip(lines.iter().skip(1)).enumerate().filter_map(move |(at, (above, below))| {
             in_chain = !above.is_blank() && (!is_stray(above) || in_chain && self.width_of(above) >= MIN_WINDOW);
-            let is_inside =
-                || lines.iter().skip(at + 2).take(8).find(|it| !is_stray(it)).is_some_and(|it| self.inner(it).starts_with("  "));
-            (in_chain && is_stray(below)).then(|| Break { above, below, is_inside: is_inside() })
+            (in_chain && is_stray(below)).then(|| {
+                let next = lines.iter().skip(at + 2).take(8).find(|it| !is_stray(it));
+                Break { above, below, next, is_inside: next.is_some_and(|it| self.inner(it).starts_with("  ")) }
+            })
         })
     }
 
@@ -243,8 +245,18 @@ impl Wrap {
 struct Break<'l> {
     above: &'l Line<'l>,
     below: &'l Line<'l>,
+    /// The next line that is not stray.
+    next: Option<&'l Line<'l>>,
     /// Whether indented lines follow, so that the output has not ended here.
     is_inside: bool,
+}
+
+impl Break<'_> {
+    /// kubectl aligns the events below a message of several lines separately. A terminal's wrap moves no column.
+    fn shifts_columns(&self) -> bool {
+        let message_column = |line: &Line<'_>| line.text.rfind(cells_of(&line.text).nth(EVENT_COLUMNS - 1)?);
+        message_column(self.above).zip(self.next.and_then(message_column)).is_some_and(|(above, next)| above != next)
+    }
 }
 
 fn first_word(text: &str) -> &str {
@@ -281,7 +293,7 @@ fn quotes_output(text: &str) -> bool {
 
 /// Whether a line is a table row that may have more columns.
 fn is_open_row(text: &str) -> bool {
-    let columns = || text.split("  ").filter(|it| !it.trim().is_empty()).take(EVENT_COLUMNS).count();
+    let columns = || cells_of(text).take(EVENT_COLUMNS).count();
     text.len() <= *WIDTHS.end() && is_row(text) && (!is_event(text) || columns() < EVENT_COLUMNS)
 }
 

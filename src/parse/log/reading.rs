@@ -283,6 +283,11 @@ impl Reading for LogReading {
         lines
     }
 
+    /// A container's script may trace its commands with `set -x`, or print some as indented instructions.
+    fn is_inside_object(&self, look: Lookahead<'_>) -> bool {
+        self.how == LogEvidence::Block && !self.ended && look.text(0).starts_with(['+', ' ', '\t'])
+    }
+
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         std::mem::take(&mut self.units).emit(&self.context, sink);
         let (unmarked_failure, short_limit) = (self.unmarked_failure.take(), self.short_limit());

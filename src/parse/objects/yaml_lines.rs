@@ -24,6 +24,8 @@ pub use crate::parse::objects::yaml_key::split_yaml_key;
 const MAX_ISSUES: usize = 5;
 /// How many bytes of a list are parsed again for the anchors that its items share.
 const MAX_REREAD_BYTES: usize = 8 << 20;
+/// The keys that every object has exactly once.
+const OPENING_KEYS: [&str; 3] = ["apiVersion", "kind", "metadata"];
 
 pub struct YamlLines {
     context: Context,
@@ -49,6 +51,8 @@ pub struct YamlLines {
     /// The earlier items of the list that define anchors.
     anchored: Lines,
     reread_bytes: usize,
+    /// Which of `OPENING_KEYS` the current document has, in its order.
+    opening: Vec<&'static str>,
 }
 
 impl YamlLines {
@@ -72,6 +76,7 @@ impl YamlLines {
             has_marks: false,
             anchored: Lines::default(),
             reread_bytes: 0,
+            opening: Vec::new(),
         }
     }
 
@@ -187,6 +192,13 @@ impl YamlLines {
         (next.is_some_and(|line| line.starts_with("---")) || self.has_marks && is_last) && !self.lines.text.trim_end().ends_with(':')
     }
 
+    /// The opening key on the first line ahead. Where indentation is lost, inner keys are at the left edge too, so `metadata` needs its block.
+    fn opening_key(&self, look: Lookahead<'_>) -> Option<&'static str> {
+        let text = Some(look.text(0)).filter(|text| indent(text) == self.base)?;
+        let (key, _) = split_yaml_key(text.trim_start())?;
+        OPENING_KEYS.into_iter().find(|known| *known == key && (key != "metadata" || indent(look.text(1)) > self.base))
+    }
+
     /// Ends a document, and emits the items that were waiting for the kind of their list.
     fn end(&mut self, sink: &mut dyn Sink) {
         self.flush(false, sink);
@@ -194,6 +206,7 @@ impl YamlLines {
             (self.lines, self.items) = (lines, Some(0));
             self.flush(true, sink);
         }
+        self.opening.clear();
     }
 
     /// Updates the state of the list from a line, and flushes the previous item if the line ends it.
@@ -211,12 +224,7 @@ impl YamlLines {
             }
         }
         // An array without a List around it: `yq '.items'`.
-        let object = || {
-            inner
-                .get(2..)
-                .and_then(|it| split_yaml_key(it.trim_start()))
-                .is_some_and(|(name, _)| matches!(name, "apiVersion" | "kind" | "metadata"))
-        };
+        let object = || inner.get(2..).and_then(|it| split_yaml_key(it.trim_start())).is_some_and(|(name, _)| OPENING_KEYS.contains(&name));
         if self.items.is_none() && self.lines.is_empty() && dash && depth == self.base && object() {
             self.items = Some(depth);
         }
@@ -256,10 +264,17 @@ impl Reading for YamlLines {
         if !self.is_in_block(text) {
             self.block = None;
         }
+        // Outputs and files are often joined without `---`.
+        let key = self.opening_key(look);
+        let begins_another = self.opening.len() == OPENING_KEYS.len() && self.opening.first() == key.as_ref();
         // Each list is a separate part, because it has its own kind, which follows its items.
-        if is_mark(text) && self.objects.list {
+        if (is_mark(text) || begins_another) && self.objects.list {
             return 0;
         }
+        if begins_another {
+            self.end(sink);
+        }
+        self.opening.extend(key.filter(|key| !self.opening.contains(key)));
         self.span = self.span.to(look.span(0));
         if is_mark(text) {
             self.is_interrupted = text.starts_with('.') && !self.lines.is_empty() && !self.is_document_end(look);
