@@ -108,12 +108,17 @@ fn name_container(input: &Input<'_>, candidate: &mut Candidate) {
     }
 }
 
-/// Whether the pod that a command enters is running, as far as the text shows.
+/// Whether the pod that a command enters or measures is running, as far as the text shows.
 fn can_run(cluster: &Cluster, command: &Command) -> bool {
-    if !matches!(command.first().and_then(Call::verb), Some("exec" | "cp" | "port-forward" | "attach")) {
+    let verb = command.first().and_then(Call::verb);
+    if !matches!(verb, Some("exec" | "cp" | "port-forward" | "attach" | "top")) {
         return true;
     }
     let pod = command.words().take_while(|word| *word != "--").skip(2).find_map(|word| cluster.pod_named(command.namespace(), word));
+    // A pod can have metrics between its crashes, but none once it has ended.
+    if verb == Some("top") {
+        return !pod.is_some_and(Pod::has_ended);
+    }
     pod.is_none_or(|pod| matches!(pod_status(pod), "" | "Running" | "NotReady") || pod_status(pod).starts_with("Terminating"))
 }
 

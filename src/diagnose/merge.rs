@@ -167,6 +167,10 @@ fn better_check(
     let chain = &reading.chain;
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
+    // The entry can be the reason only of a rule that quotes its line.
+    if let Some((at, _)) = ids.iter().find_map(|id| rules(on_line).into_iter().find(|(_, check)| check.id == *id)) {
+        return Some(at);
+    }
     let node = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id)?.node.as_ref());
     let is_about_node = |at: &&usize| {
         checks
@@ -179,7 +183,7 @@ fn better_check(
             return index.with_id(id).first().copied();
         }
         let named = chain.outer.slots.iter().filter_map(|(_, value)| index.first_naming(id, value));
-        let near = on_line.iter().chain(on_workload).chain(on_node.iter().filter(is_about_node)).copied();
+        let near = on_workload.iter().chain(on_node.iter().filter(is_about_node)).copied();
         near.filter(|at| checks.get(*at).is_some_and(|check| check.id == *id)).chain(named).min()
     })
 }

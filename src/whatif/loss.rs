@@ -99,6 +99,12 @@ pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
 /// What is lost, in words: what users lose, then the control plane, then add-ons.
 pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
     let mut sentences = lost.impact.sentences.clone();
+    let cluster = s.known.cluster;
+    let is_all_off =
+        !s.off.is_empty() && cluster.scope.covers_all(&Kind::Node) && cluster.nodes.keys().all(|name| s.off.contains(name.as_str()));
+    if is_all_off {
+        sentences.insert(0, phrase!("Every pod stops: no node is left.", "所有 Pod 都会停止：没有剩余的节点。"));
+    }
     if s.failures.iter().any(|it| it.what == What::Dns) {
         sentences.push(phrase!(
             "DNS lookups in the cluster fail. Existing connections stay open.",
@@ -127,7 +133,9 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
             phrase!("Down for about {long}: {names}.", "约 {long}内不可用：{names}。", long = long, names = names)
         });
     }
-    if !s.control.writes() {
+    if !s.control.writes() && is_all_off {
+        sentences.push(why(s));
+    } else if !s.control.writes() {
         sentences.push(phrase!(
             "{why} Surviving pods keep running, but nothing can be changed or rescheduled.",
             "{why}未受影响的 Pod 继续运行，但无法做任何更改或重新调度。",

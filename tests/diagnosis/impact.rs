@@ -25,7 +25,7 @@ fn a_lost_node_affects_its_pods_but_not_other_replicas() {
         impact(text),
         [
             vec![
-                "3 of the 4 listed pods are unavailable, across 2 workloads in namespace shop.",
+                "This fault makes 3 of the 4 listed pods unavailable, across 2 workloads in namespace shop.",
                 "shop/cart is down: 0 of 2 pods are ready."
             ],
             vec!["Ready nodes: 1 of 2.", "shop/web still has 1 of 2 pods ready."],

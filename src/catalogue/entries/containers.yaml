@@ -1824,11 +1824,11 @@
     - '{probe} probe failed: … malformed HTTP response'
     - '{probe} probe failed: … malformed HTTP status code'
   en:
-    title: the probe gets a 400 or a malformed response, often from sending HTTP to an HTTPS port
+    title: the probe gets a 400 or a malformed response, often because of its Host header or HTTP on an HTTPS port
     why: A port that uses TLS, gRPC or another protocol does not accept plain HTTP.
     fix: 'Set `scheme: HTTPS` on the probe, or use a `grpc` or `tcpSocket` probe. If the application rejects unknown hostnames, set `Host` in `httpHeaders`.'
   zh:
-    title: 探针收到 400 或格式错误的响应，常见原因是向 HTTPS 端口发送 HTTP
+    title: 探针收到 400 或格式错误的响应，常见原因是 Host 头被拒绝，或向 HTTPS 端口发送 HTTP
     why: 使用 TLS、gRPC 或其他协议的端口不接受明文 HTTP。
     fix: '在探针上设置 `scheme: HTTPS`，或改用 `grpc` 或 `tcpSocket` 探针。如果应用会拒绝未知的主机名，请在 `httpHeaders` 中设置 `Host`。'
   next:

@@ -189,6 +189,7 @@
   patterns:
     - 'image "{image}": … pull access denied'
     - 'image "{image}": … requested access to the resource is denied'
+    - 'image "{image}": … error from registry: denied'
     - 'image "{image}": … insufficient_scope: authorization failed'
     - "pull access denied for {image}, repository does not exist or may require"
     - 'requested access to the resource is denied'
@@ -228,6 +229,7 @@
     - "Error response from daemon: pull access denied for shop/web, repository does not exist or may require 'docker login': denied: requested access to the resource is denied"
     - 'Failed to pull image "shop/web:1.4.2": rpc error: code = Unknown desc = reading manifest 1.4.2 in docker.io/shop/web: requested access to the resource is denied'
     - 'Failed to pull image "shop/web": Error: image shop/web not found'
+    - 'Failed to pull image "ghcr.io/shop/web:1.4": Error response from daemon: error from registry: denied'
 
 - id: harbor-no-right
   source: goharbor/harbor src/server/middleware/v2auth/auth.go

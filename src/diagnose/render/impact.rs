@@ -180,8 +180,8 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
     let (pods, known) = (down.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
     match (counts.as_slice(), workloads) {
         ([], _) => phrase!(
-            "{pods} of the {known} listed pods are unavailable.",
-            "列出的 {known} 个 Pod 中有 {pods} 个不可用。",
+            "This fault makes {pods} of the {known} listed pods unavailable.",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用。",
             pods = pods,
             known = known
         ),
@@ -192,16 +192,16 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
             namespace = namespace,
         ),
         ([(namespace, _)], _) => phrase!(
-            "{pods} of the {known} listed pods are unavailable, across {workloads} workloads in namespace {namespace}.",
-            "列出的 {known} 个 Pod 中有 {pods} 个不可用，涉及命名空间 {namespace} 中的 {workloads} 个工作负载。",
+            "This fault makes {pods} of the {known} listed pods unavailable, across {workloads} workloads in namespace {namespace}.",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用，涉及命名空间 {namespace} 中的 {workloads} 个工作负载。",
             pods = pods,
             known = known,
             workloads = workloads,
             namespace = namespace,
         ),
         _ => phrase!(
-            "{pods} of the {known} listed pods are unavailable, across {workloads} ‹workload|workloads› ({which}).",
-            "列出的 {known} 个 Pod 中有 {pods} 个不可用，涉及 {workloads} 个工作负载（{which}）。",
+            "This fault makes {pods} of the {known} listed pods unavailable, across {workloads} ‹workload|workloads› ({which}).",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用，涉及 {workloads} 个工作负载（{which}）。",
             pods = pods,
             known = known,
             workloads = workloads,

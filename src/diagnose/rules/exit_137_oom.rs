@@ -56,7 +56,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
     let broken = group.pods().any(|pod| failing(pod) && pod.is_ready() != Some(true) || pod.is_ready() == Some(false));
     // If the text has only this pod, the user is asking about it.
     let known = cluster.pods.len() == 1 || group.pods().any(|pod| ended_ago(cluster, pod).is_some());
-    let has_ended_long_ago = |pod: &Pod| pod.has_ended() && pod.printed_age_secs() > Some(24 * HOUR_SECS);
+    let has_ended_long_ago = |pod: &Pod| pod.has_ended() && ended_ago(cluster, pod).or(pod.printed_age_secs()) > Some(24 * HOUR_SECS);
     let severity = match (broken, known) {
         // A task that ran once, days ago, is not restarted, and nothing waits for it now.
         (true, _) if group.pods().all(has_ended_long_ago) => Severity::Warning,
@@ -71,19 +71,14 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
         None => say!(why_kernel_killed),
     };
     let of = namespace_flag(&pod.id);
-    let mut finding = Candidate::with_severity(
-        severity,
-        group.one_or_several(say!(title_ran_out, name), |n, workload| say!(title_pods_ran, n, workload)),
-    )
-    .about(&pod.id)
-    .also(group.also())
-    .why(why)
-    .fix(say!(fix));
-    // Only a running pod has metrics.
-    if !has_ended_long_ago(pod) {
-        finding = finding.run(command!("kubectl top pod{of} {name} --containers", of, name).suggest(say!(shows_current_memory)));
-    }
-    finding.run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_limits_last))).proof(evidence)
+    Candidate::with_severity(severity, group.one_or_several(say!(title_ran_out, name), |n, workload| say!(title_pods_ran, n, workload)))
+        .about(&pod.id)
+        .also(group.also())
+        .why(why)
+        .fix(say!(fix))
+        .run(command!("kubectl top pod{of} {name} --containers", of, name).suggest(say!(shows_current_memory)))
+        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_limits_last)))
+        .proof(evidence)
 }
 
 /// The row that shows the kill before the pod's current back-off.

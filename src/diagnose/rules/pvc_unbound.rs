@@ -38,7 +38,11 @@ fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Candidate {
         tail,
         why: say!(why),
         fix: if absent { say!(fix_create_claim) } else { say!(fix_check_claim) },
-        next: vec![command!("kubectl describe pvc{scope} {name}", scope, name).suggest(say!(shows))],
+        next: vec![if absent {
+            command!("kubectl get pvc -A").suggest(say!(shows_similar))
+        } else {
+            command!("kubectl describe pvc{scope} {name}", scope, name).suggest(say!(shows))
+        }],
     };
     let mut finding = crate::diagnose::families::pending::finding(cluster, stuck, words);
     if let Some(name) = claim {

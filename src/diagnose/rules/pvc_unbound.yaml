@@ -7,6 +7,7 @@ en:
   fix_create_claim: Create the claim, or correct its name in the pod.
   fix_check_claim: Check the claim's events to see why it is Pending.
   shows: why the claim is Pending
+  shows_similar: whether the claim has another name or is in another namespace
 zh:
   summary: Pod 在等待尚未绑定卷的 PVC。
   title: 它的 PVC {claim} 不存在
@@ -16,3 +17,4 @@ zh:
   fix_create_claim: 创建该 PVC，或更正 Pod 中的名称。
   fix_check_claim: 查看该 PVC 的事件，了解它为何在等待。
   shows: PVC 为何在等待
+  shows_similar: 该 PVC 是否使用了其他名称，或位于其他命名空间

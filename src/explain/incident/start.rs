@@ -281,7 +281,7 @@ pub(crate) fn states(pod: Option<&Pod>, statements: &[Statement<'_>]) -> Vec<(St
     let state = |stage: Stage| {
         let reported_failure = statements.iter().filter_map(stage_of).find(|(of, _)| *of == stage).map(|(_, fails)| fails);
         match &progress {
-            Some(it) if stage == Stage::StaysUp && restarted_recently && it.from > stage => State::Look,
+            Some(it) if stage == Stage::StaysUp && (restarted_recently || reported_failure == Some(true)) && it.from > stage => State::Look,
             Some(_) if serves => {
                 if reported_failure == Some(true) {
                     State::Look

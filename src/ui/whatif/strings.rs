@@ -12,8 +12,8 @@ pub const HEADING: Text = text!("What if something fails?", "如果发生故障�
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");
 pub const WEAK: Text = text!("Single points of failure", "单点故障");
 pub const NONE: Text = text!(
-    "None found in this text. Node failures are checked for the pods whose node is shown, as with `-o wide`.",
-    "文本中未发现。节点故障只针对显示了所在节点的 Pod 进行检查，例如 `-o wide` 的输出。"
+    "None found among the control plane, DNS, ingress and storage. Node failures are checked for the pods whose node is shown, as with `-o wide`.",
+    "控制平面、DNS、入口和存储中未发现。节点故障只针对显示了所在节点的 Pod 进行检查，例如 `-o wide` 的输出。"
 );
 #[cfg(feature = "web")]
 pub(super) const UNRANKED: Text = text!(
