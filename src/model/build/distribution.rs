@@ -112,8 +112,8 @@ const POD_SIGNS: &[PodSign] = &[
     PodSign {
         id: "k3s",
         certainty: Certainty::Likely,
-        is_on: |pod| named(pod, &["helm-install-traefik-", "svclb-traefik-"]),
-        what: text!("the bundled Traefik installation", "以它的方式安装的 Traefik"),
+        is_on: |pod| named(pod, &["helm-install-traefik-", "svclb-"]),
+        what: text!("the bundled Traefik or ServiceLB", "存在它自带的 Traefik 或 ServiceLB"),
     },
     PodSign {
         id: "kubeadm",

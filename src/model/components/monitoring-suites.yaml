@@ -120,7 +120,7 @@
 - id: zabbix
   name: Zabbix
   role: Monitoring
-  placement: per-node
+  placement: replicas
   prefixes: [zabbix-agent, zabbix-proxy, zabbix-server, zabbix-web, zabbix-zabbix]
   namespaces: [zabbix]
   images: [zabbix-agent, zabbix-agent2]

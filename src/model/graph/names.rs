@@ -240,5 +240,13 @@ fn is_counterpart(link: &Link, candidate: &Spec, is_unused: bool) -> bool {
     // `httpbin-gateway-old` for `httpbin-gateway`. A name of one word, such as that of the release, begins many names.
     let extends =
         name.contains('-') && wanted.strip_prefix(name).and_then(|rest| rest.strip_prefix('-')).is_some_and(|it| !it.contains('-'));
-    is_unused && !is_placeholder(name) && (has_keys || (is_similar(wanted, name) || extends) && !lacks_keys)
+    is_unused
+        && !is_placeholder(name)
+        && (has_keys || (is_similar(wanted, name) || extends || lacks_release(link, candidate)) && !lacks_keys)
+}
+
+/// Whether a workload calls a Service of its own Helm release without the release's prefix: `redis` for `shop-redis`.
+fn lacks_release(link: &Link, service: &Spec) -> bool {
+    let Some(release) = service.labels().and_then(|labels| labels.get("app.kubernetes.io/instance")?.text()) else { return false };
+    link.relation == Relation::Calls && link.from.name.starts_with(release) && service.name() == format!("{release}-{}", link.wanted.name)
 }
