@@ -12,6 +12,8 @@ use crate::ui::diagram::locate::Located;
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MAX_MARKERS: usize = 6;
+/// The findings of one step that are looked for in a scene.
+pub(super) const MAX_TRIED: usize = 4 * MAX_MARKERS;
 /// Radius of a number's circle, in pixels.
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
@@ -30,7 +32,7 @@ pub struct Step {
 
 /// The markers, as pairs of step index and location. A step that the scene does not show has none.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
-    let wanted = steps.iter().flat_map(|it| it.about.iter().take(MAX_MARKERS * 4)).flatten();
+    let wanted = steps.iter().flat_map(|it| it.about.iter().take(MAX_TRIED)).flatten();
     let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.map(|object| (object, None)).collect();
     if found.is_empty() {
         return Vec::new();
@@ -67,16 +69,19 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
     };
     for (at, step) in steps.iter().enumerate() {
         let before = places.len();
-        for about in &step.about {
+        for about in step.about.iter().take(MAX_TRIED) {
+            if places.len() - before == MAX_MARKERS {
+                break;
+            }
             let Some(located) = place_of(about, &places) else { continue };
             let place = (at, kubelet_at_fault(scene, located).filter(|_| step.after.is_none()).unwrap_or(located));
-            if places.len() - before < MAX_MARKERS && !places.contains(&place) {
+            if !places.contains(&place) {
                 places.push(place);
             }
         }
         // Every step needs its number somewhere, even on a card that already has one.
         if places.len() == before {
-            places.extend(step.about.iter().find_map(|about| place_of(about, &[])).map(|located| (at, located)));
+            places.extend(step.about.iter().take(MAX_TRIED).find_map(|about| place_of(about, &[])).map(|located| (at, located)));
         }
     }
     places

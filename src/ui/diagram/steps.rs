@@ -11,7 +11,7 @@ use crate::layout::scene::{Caption, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 use crate::text;
-use crate::ui::diagram::chain::{Step, places};
+use crate::ui::diagram::chain::{MAX_TRIED, Step, places};
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;
@@ -20,7 +20,12 @@ const MAX_OBJECTS: usize = 8;
 pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     let Some(incident) = diagnosis.incidents.get(at) else { return Vec::new() };
     let about = |findings: &[usize]| -> Vec<Vec<ObjectRef>> {
-        findings.iter().filter_map(|at| diagnosis.findings.get(*at)).map(|it| it.objects().take(MAX_OBJECTS).cloned().collect()).collect()
+        findings
+            .iter()
+            .take(MAX_TRIED)
+            .filter_map(|at| diagnosis.findings.get(*at))
+            .map(|it| it.objects().take(MAX_OBJECTS).cloned().collect())
+            .collect()
     };
     let mut members = vec![vec![incident.root]];
     let mut steps = vec![Step { after: None, about: about(&[incident.root]) }];
@@ -39,7 +44,7 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     }
     let affected = &incident.affected;
     // The entry is the last in that list, and must get one of the few markers.
-    let ends = affected.iter().rev().take(1).chain(affected);
+    let ends = affected.iter().rev().take(1).chain(affected).take(MAX_TRIED);
     steps.extend((!affected.is_empty()).then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
     steps
 }

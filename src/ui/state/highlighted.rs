@@ -27,7 +27,9 @@ impl AppState {
         let traced = self.analysis.as_ref().zip(self.incident).filter(|_| elsewhere);
         // Other views have different parts, so they highlight the incident by its objects.
         let found = self.found().or_else(|| traced.map(|(analysis, incident)| Rc::new(analysis.objects_of_incident(incident))));
-        let numbered = if is_architecture { self.drawn_incident() } else { self.incident.filter(|_| self.tracing) };
+        // Until the next scene arrives, the old one keeps its own numbers.
+        let of_scene = |open: usize| self.told.diagram.as_ref().and_then(|(request, _)| request.incident).unwrap_or(open);
+        let numbered = if is_architecture { self.drawn_incident().map(of_scene) } else { self.incident.filter(|_| self.tracing) };
         let steps = self.analysis.as_ref().zip(numbered).map(|(analysis, incident)| analysis.chain(incident));
         let marks = self.analysis.as_ref().map(|it| it.marks.clone()).unwrap_or_default();
         Emphasis { highlighted, found, searched: self.query().is_some(), steps: steps.unwrap_or_default(), marks, failed: None }
