@@ -69,12 +69,12 @@ pub(crate) fn rightwards(nodes: &[Node], edges: &[Edge], spacing: Spacing) -> Op
     }
 
     let gaps = count.saturating_sub(1) as f32;
-    let mut labels = vec![0.0_f32; count];
-    for edge in edges {
+    let mut labels = vec![place::Labels::default(); count];
+    for edge in edges.iter().filter(|edge| edge.label > 0.0) {
         let gap = layering.of_node[edge.from].max(layering.of_node[edge.to]).saturating_sub(1);
-        labels[gap] = labels[gap].max(edge.label - spacing.between.0);
+        labels[gap].add(edge.label);
     }
-    let free = spacing.width - labels.iter().sum::<f32>() - all.iter().sum::<f32>();
+    let free = spacing.width - labels.iter().map(|labels| labels.room(spacing.between.0)).sum::<f32>() - all.iter().sum::<f32>();
     if free < gaps * spacing.between.0 {
         return None;
     }

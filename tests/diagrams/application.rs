@@ -53,3 +53,19 @@ fn the_fault_of_a_recording_is_red_and_says_why() {
         assert_shows(&std::fs::read(format!("lab/recordings/{name}.fault.txt.gz")).unwrap(), wanted);
     }
 }
+
+#[test]
+fn each_path_of_a_route_is_beside_its_own_target() {
+    let names = ["berths", "cranes", "pilots", "tides", "tugs"];
+    let mut text =
+        "apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata:\n  name: quay\nspec:\n  rules:\n  - http:\n      paths:\n".to_owned();
+    for name in names {
+        text += &format!("      - {{path: /{name}, pathType: Prefix, backend: {{service: {{name: {name}, port: {{number: 80}}}}}}}}\n");
+    }
+    let scene = draw(&read(text.as_bytes()), &DiagramRequest { width: 1005, height: 656, incident: Some(0), ..DiagramRequest::default() });
+    let rect_of = |title: &str| scene.parts.iter().find(|part| caption_text(&part.captions[0], Lang::En) == title).expect(title).rect;
+    for name in names {
+        let (label, card) = (rect_of(&format!("/{name}")), rect_of(name));
+        assert!((card.y..card.bottom()).contains(&label.center().y), "{name}: {label:?} beside {card:?}");
+    }
+}

@@ -52,7 +52,8 @@ pub(super) fn card(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Svg {
     let area = part.rect;
     let titles = titles(scene, part, face, lang);
     let is_alone = area.h < HIGH || part.captions.len() == 1 && part.cells.is_none() && titles.len() == 1;
-    let middle = if is_alone { area.center().y } else { area.y + 14.5 };
+    // A callout may fill the card below its head.
+    let middle = if is_alone { area.y + area.h.min(HIGH) / 2.0 } else { area.y + 14.5 };
     let opens = part.captions.last() == Some(&Caption::Fold(true));
     let mut painted = vec![frame(part, face, middle)];
     painted.extend(opens.then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(area.right() - 15.0), n(middle - 4.0)))));

@@ -39,12 +39,18 @@ pub(super) fn panel(part: &Part, face: Face, lang: Lang) -> Svg {
     let Some((title, details)) = texts.split_first() else { return Svg::default() };
     let (x, room) = (area.x + Face::INDENT, area.w - Face::INDENT - 8.0);
     let detail = fitting(details, room).or_else(|| Some(fit(details.first()?, room, SMALL)));
-    let reason = part.reason().map(|words| text("dg-reason is-large", area.x + Face::PAD, area.y + HIGH + 22.0, caption_text(words, lang)));
-    let top = area.y + Face::panel_head(&part.captions);
+    let (first_line, second_line) = match Face::wrapped_name(&part.captions, area.w) {
+        Some([first, second]) => (reveal_for_page(&first), Some(reveal_for_page(&second))),
+        None => (fit_name(title, room, BOLD), None),
+    };
+    let (left, y) = if second_line.is_some() { (area.x + Face::PAD, area.y + Face::LINE) } else { (x, area.y) };
+    let reason = part.reason().map(|words| text("dg-reason is-large", area.x + Face::PAD, y + HIGH + 22.0, caption_text(words, lang)));
+    let top = area.y + Face::panel_head(&part.captions, area.w);
     svg![
         frame(part, face, area.y + 16.0),
-        text("dg-title", x, area.y + 20.5, fit_name(title, room, BOLD)),
-        detail.map(|words| text("dg-detail", x, area.y + 37.5, words)),
+        text("dg-title", x, area.y + 20.5, first_line),
+        second_line.map(|words| text("dg-title", left, y + 20.5, words)),
+        detail.map(|words| text("dg-detail", left, y + 37.5, words)),
         reason,
         settings(part, top, lang)
     ]

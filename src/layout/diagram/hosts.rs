@@ -1,8 +1,9 @@
-//! The node level: the control plane and the components on each node. Below the nodes are the workloads that the focus touches, and the
-//! add-ons for which the text shows no node.
+//! The node level: the control plane and the components on each node. Below the nodes are the workloads that the focus touches, or else
+//! those with other faults, and the add-ons for which the text shows no node.
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -32,14 +33,22 @@ use crate::phrase;
 const MAX_ROWS: usize = 4;
 
 pub(super) fn draw(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, focus: &Focus<'_>, room: Size) -> Scene {
-    let mut on_nodes = OnNodes::new(report, survey, focus);
+    let mut on_nodes = OnNodes::new(report, survey, &focus.objects);
     let agents = on_nodes.agents();
     let control = ControlPlane::new(report, focus, &mut on_nodes);
     let machines = Machines::new(report, focus, &survey.workers, &mut on_nodes);
     let products = areas::products(inventory);
     let applications = inventory.items.iter().zip(&products).filter(|(_, product)| product.is_none()).map(|(item, _)| &**item);
     let (touched, others): (Vec<&Item>, Vec<&Item>) = applications.partition(|item| item.rank.is_some());
-    let (affected, add_ons) = (affected(&touched), add_ons(report, &areas::by_product(inventory, &products), &agents, focus));
+    let add_ons = add_ons(report, &areas::by_product(inventory, &products), &agents, focus);
+    let (faulty, others): (Vec<&Item>, Vec<&Item>) = others
+        .into_iter()
+        .partition(|item| focus.is_plain() && touched.is_empty() && item.symbol.is_workload() && item.card.health >= Health::Look);
+    let affected = if faulty.is_empty() {
+        workloads(phrase!("Workloads involved", "相关工作负载"), &touched)
+    } else {
+        workloads(phrase!("Workloads with other faults", "有其他故障的工作负载"), &faulty)
+    };
     let others = Line::other_workloads(others.into_iter(), &Level::Cluster);
     let is_unlisted = focus.is_about_node() && focus.objects.first().is_some_and(|id| !survey.node_names.contains(&id.name));
     let (close, reason, note) = (Line::close(focus.request), Reason::new(focus, is_unlisted), Line::note(report, focus));
@@ -55,14 +64,10 @@ pub(super) fn draw(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, 
     scene
 }
 
-fn affected(items: &[&Item]) -> Shelf {
+fn workloads(title: Phrase, items: &[&Item]) -> Shelf {
     let mut blocks: Vec<Block> = items.iter().map(|item| Block::of_workload(item)).collect();
     blocks.order_by_key(Block::urgency);
-    Shelf {
-        title: Card::new(group("workloads", "+"), vec![words(phrase!("Workloads involved", "相关工作负载"))]),
-        blocks,
-        fold: group("namespace", "+"),
-    }
+    Shelf { title: Card::new(group("workloads", "+"), vec![words(title)]), blocks, fold: group("namespace", "+") }
 }
 
 /// A lesson asks about every add-on, and a picture without an incident or a height limit has room for all.

@@ -57,7 +57,8 @@ pub(super) struct OnNodes<'a> {
 }
 
 impl<'a> OnNodes<'a> {
-    pub fn new(report: &'a Ranked<'a>, survey: &Survey, focus: &Focus<'_>) -> Self {
+    /// In a large cluster, only the control plane and the nodes among the `focused` objects get cards for their agents.
+    pub fn new(report: &'a Ranked<'a>, survey: &Survey, focused: &[ObjectRef]) -> Self {
         let (cluster, names) = (&report.cluster, &survey.node_names);
         let members = &cluster.topology.control_plane;
         let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
@@ -70,11 +71,10 @@ impl<'a> OnNodes<'a> {
                 by_name.entry(node).or_default().push(pod);
             }
         }
-        let focused: BTreeSet<&String> = focus.objects.iter().filter(|id| id.kind == Kind::Node).map(|id| &id.name).collect();
+        let focused: BTreeSet<&String> = focused.iter().filter(|id| id.kind == Kind::Node).map(|id| &id.name).collect();
         let is_detailed = |name: &String| {
             names.len() <= MAX_DETAILED + members.len() || focused.contains(name) || members.iter().any(|it| it.node == *name)
         };
-        // Only these nodes show their pods as cards.
         let (detailed, small): (Vec<&String>, Vec<&String>) = names.iter().partition(|name| is_detailed(name));
         pods.extend(detailed.into_iter().flat_map(|name| cluster.pods_on(name)));
         pods.retain(|it| !core.contains(&&it.id));

@@ -73,7 +73,11 @@ impl Map {
         // The failing path stays whole, wherever it leads.
         let focused = all.positions(&|item| item.rank.is_some());
         if focused.iter().any(|at| own.binary_search(at).is_ok()) {
-            members.extend(focused);
+            // Someone who opens one namespace of a wide outage does not need the unconnected victims of the others.
+            let is_chosen = Level::of_request(focus.request).is_some();
+            let connected: BTreeSet<usize> = all.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]).collect();
+            let is_cause = |at: usize| all.items.get(at).is_some_and(|item| item.rank == Some(0));
+            members.extend(focused.into_iter().filter(|at| !is_chosen || connected.contains(at) || is_cause(*at)));
         }
         if is_whole {
             members.extend(all.positions(&|item| item.layer == Layer::Application && item.counted.is_empty()));

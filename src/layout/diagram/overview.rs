@@ -84,7 +84,7 @@ pub(super) struct Overview {
 
 impl Overview {
     pub fn new(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, focus: &Focus<'_>) -> Self {
-        let control = ControlPlane::new(report, focus, &mut OnNodes::new(report, survey, focus));
+        let control = ControlPlane::new(report, focus, &mut OnNodes::new(report, survey, &[]));
         let products = areas::products(inventory);
         let workloads = areas::by_product(inventory, &products);
         let nodes = nodes::shelf(report, survey, focus);

@@ -88,6 +88,11 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
         // Without such a place, a label is easier to attribute on its own line than across another.
         let on_line = || places_on(&edge.points, width).into_iter().find(is_free);
         let Some(rect) = clear.or_else(on_line).or(beside.first().copied()) else { continue };
+        // A path across another arrow of the same route would read as that arrow's.
+        let mut siblings = scene.edges.iter().filter(|other| other.from == edge.from && other.to != edge.to).flat_map(covered_by);
+        if matches!(label, Caption::Verbatim(_)) && edge.is_reference() && siblings.any(|line| line.overlaps(rect)) {
+            continue;
+        }
         taken.push(rect);
         let Card { id, captions, presence, objects, .. } = Card::new(group("label", &at.to_string()), vec![label.clone()]);
         let (shape, health) = (Shape::Label, edge.health);

@@ -16,21 +16,47 @@ const SWEEPS: usize = 9;
 /// The weight of keeping a passing edge straight. Keeping a card beside its neighbours has the weight 1.
 const TRACK_WEIGHT: f32 = 4.0;
 
+/// The labels in the gap between two layers.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Labels {
+    count: usize,
+    widest: f32,
+}
+
+impl Labels {
+    pub fn add(&mut self, width: f32) {
+        self.count += 1;
+        self.widest = self.widest.max(width);
+    }
+
+    /// Several labels among curves cannot be told apart, so their lines end in a straight run of this length.
+    fn run(self) -> f32 {
+        if self.count > 1 { self.widest.floor() } else { 0.0 }
+    }
+
+    /// The width that they need beyond the `least` gap.
+    pub fn room(self, least: f32) -> f32 {
+        self.run().max(self.widest - least)
+    }
+}
+
+/// The distance after a layer, and the part at its end in which lines are straight.
+struct Gap {
+    width: f32,
+    run: f32,
+}
+
 /// `free` is the width that the gaps between the layers can share, beyond what each needs for its `labels`.
-pub(super) fn rightwards(slots: &Slots, sizes: &[Size], spacing: Spacing, free: f32, labels: &[f32]) -> Drawing {
+pub(super) fn rightwards(slots: &Slots, sizes: &[Size], spacing: Spacing, free: f32, labels: &[Labels]) -> Drawing {
     let (least, most) = spacing.between;
     // Lines that fan out need a wider gap to stay apart.
     let extra: Vec<f32> = slots.layers.iter().map(|layer| (lines_after(slots, layer) - 1.0).max(0.0) + 0.5).collect();
     let gaps = extra.len().saturating_sub(1);
     let share = (free - gaps as f32 * least) / extra[..gaps].iter().sum::<f32>();
     let gap = |extra: &f32| (least + (extra * share).min(extra * 16.0 + (most - least) / 2.0).min(2.0 * most - least)).floor();
-    draw(
-        slots,
-        sizes,
-        spacing.within,
-        &extra.iter().zip(labels).map(|(extra, label)| gap(extra).max((least + label).floor())).collect::<Vec<_>>(),
-        f32::INFINITY,
-    )
+    let with_labels =
+        |(extra, labels): (&f32, &Labels)| Gap { width: (gap(extra) + labels.run()).max(labels.widest.floor()), run: labels.run() };
+    draw(slots, sizes, spacing.within, &extra.iter().zip(labels).map(with_labels).collect::<Vec<_>>(), f32::INFINITY)
 }
 
 fn lines_after(slots: &Slots, layer: &[usize]) -> f32 {
@@ -39,7 +65,8 @@ fn lines_after(slots: &Slots, layer: &[usize]) -> f32 {
 
 pub(super) fn downwards(slots: &Slots, sizes: &[Size], spacing: Spacing) -> Drawing {
     let sizes: Vec<Size> = sizes.iter().map(|it| Size { w: it.h, h: it.w }).collect();
-    let gaps: Vec<f32> = slots.layers.iter().map(|layer| spacing.between.0 + 3.0 * lines_after(slots, layer).min(12.0)).collect();
+    let gaps: Vec<Gap> =
+        slots.layers.iter().map(|layer| Gap { width: spacing.between.0 + 3.0 * lines_after(slots, layer).min(12.0), run: 0.0 }).collect();
     let Drawing { size, cards, lines } = draw(slots, &sizes, spacing.within, &gaps, spacing.width);
     Drawing {
         size: Size { w: size.h, h: size.w },
@@ -54,22 +81,21 @@ pub(super) fn widest_layer(slots: &Slots, sizes: &[Size], within: f32) -> f32 {
     slots.layers.iter().map(|layer| layer.iter().map(room).sum::<f32>() - within).fold(0.0, f32::max)
 }
 
-/// `gaps` has the distance after each layer.
-fn draw(slots: &Slots, sizes: &[Size], within: f32, gaps: &[f32], max_height: f32) -> Drawing {
+fn draw(slots: &Slots, sizes: &[Size], within: f32, gaps: &[Gap], max_height: f32) -> Drawing {
     let (middle, height) = middles(slots, sizes, within, max_height);
     let mut boxes = vec![Rect::default(); slots.count()];
-    // The left and right edge of the layer of each slot.
+    // The left and right edge of the layer of each slot, with the straight run before it.
     let mut limits = vec![(0.0, 0.0); slots.count()];
-    let (mut x, mut width) = (0.0, 0.0);
+    let (mut x, mut width, mut run) = (0.0, 0.0, 0.0);
     for (layer, gap) in slots.layers.iter().zip(gaps) {
         let w = layer.iter().filter_map(|it| sizes.get(*it)).map(|it| it.w).fold(0.0, f32::max);
         for &slot in layer {
             let Size { w: own, h } = sizes.get(slot).copied().unwrap_or(Size { w, h: 0.0 });
             boxes[slot] = Rect { x, y: (middle[slot] - h / 2.0).floor().max(0.0), w: own, h };
-            limits[slot] = (x, x + w);
+            limits[slot] = (x - run, x + w);
         }
         width = x + w;
-        x = width + gap;
+        (x, run) = (width + gap.width, gap.run);
     }
     let ports = ports(slots, &boxes, false).into_iter().zip(ports(slots, &boxes, true));
     let line = |((route, is_reversed), (start, end)): (&(Vec<usize>, bool), (f32, f32))| {
@@ -79,7 +105,7 @@ fn draw(slots: &Slots, sizes: &[Size], within: f32, gaps: &[f32], max_height: f3
         corners.extend(
             route[1..route.len() - 1].iter().flat_map(|it| [(limits[*it].0 - tail, boxes[*it].y), (limits[*it].1 + lead, boxes[*it].y)]),
         );
-        corners.extend([(boxes[last].x - tail, end), (boxes[last].x, end)]);
+        corners.extend([(limits[last].0 - tail, end), (boxes[last].x, end)]);
         if *is_reversed {
             corners.reverse();
         }

@@ -63,11 +63,18 @@ impl Face {
     }
 
     /// The height of a panel above its settings.
-    pub(crate) fn panel_head(captions: &[Caption]) -> f32 {
+    pub(crate) fn panel_head(captions: &[Caption], width: f32) -> f32 {
+        let second_line = if Self::wrapped_name(captions, width).is_some() { Self::LINE } else { 0.0 };
         if captions.iter().any(|caption| matches!(caption, Caption::Reason(_))) {
-            return HIGH + 38.0;
+            return second_line + HIGH + 38.0;
         }
-        if matches!(captions.get(1), Some(Caption::Setting(_))) { Self::SMALL } else { HIGH }
+        second_line + if matches!(captions.get(1), Some(Caption::Setting(_))) { Self::SMALL } else { HIGH }
+    }
+
+    /// The two lines of a panel's name, if it needs them.
+    pub(crate) fn wrapped_name(captions: &[Caption], width: f32) -> Option<[String; 2]> {
+        let Some(Caption::Name(name)) = captions.first() else { return None };
+        Self::title_lines(name, width).try_into().ok()
     }
 
     pub(crate) fn badge(node_ports: &str) -> String {

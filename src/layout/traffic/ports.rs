@@ -1,6 +1,7 @@
 //! The ports of a Service, from any output format.
 
 use crate::base::kind::Kind;
+use crate::diagnose::finding::Severity;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::objects::find_object;
@@ -8,6 +9,7 @@ use crate::layout::scene::{Caption, Health};
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
+use crate::model::spec::Form;
 use crate::report::Report;
 
 /// Its own ports: `80, 53/UDP`.
@@ -43,7 +45,11 @@ pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
         _ => return None,
     };
     let address = it.at("status.loadBalancer.ingress").map(|it| it.value.as_str());
-    let pending = address.is_some_and(|it| it.contains("pending"));
+    // Only a table prints `<pending>`.
+    let is_in_fault = report.findings_about(&it.id).any(|finding| finding.severity > Severity::Info);
+    let is_live = report.cluster.graph.spec(&it.id).is_some_and(|spec| spec.form != Form::Manifest);
+    let lacks_address = kind == "LoadBalancer" && address.is_none() && it.below("status.loadBalancer").next().is_none();
+    let pending = address.is_some_and(|it| it.contains("pending")) || is_in_fault && is_live && lacks_address;
     let captions = if kind == "LoadBalancer" {
         let address = address.filter(|it| *it != "<none>").map(|it| it.split(' ').next().unwrap_or(it).to_owned());
         std::iter::once(Caption::Verbatim(kind.to_owned())).chain(address.map(Caption::Verbatim)).collect()

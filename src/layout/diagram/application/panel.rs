@@ -58,7 +58,7 @@ pub(super) fn draw_column(
                 card.captions.push(Caption::Setting(Box::new(setting.clone())));
             }
         }
-        h += Face::panel_head(&card.captions) + if h > 0.0 { 4.0 } else { 0.0 };
+        h += Face::panel_head(&card.captions, area.w) + if h > 0.0 { 4.0 } else { 0.0 };
         canvas.add(parent, Rect { y, h, ..area }, Shape::App(Face::new(panel.symbol, Format::Panel)), &card);
         (y, previous) = (y + h + PAD, panel.wire.as_ref());
     }

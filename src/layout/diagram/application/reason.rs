@@ -10,6 +10,7 @@ use crate::layout::diagram::application::{containers, refusals};
 use crate::layout::diagram::chips::group;
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::map::cards::is_manifest;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::geometry::Rect;
 use crate::layout::health::Ranked;
@@ -30,7 +31,10 @@ pub(in crate::layout::diagram) fn add_reason(report: &Ranked<'_>, inventory: &mu
             (focus.request.height > 0 && (report.diagnosis.causes.contains(&incident.root) || inventory.items.get(at)?.brief.is_none()))
                 .then(|| vec![cause(root)])
         };
-        Some((at, settings(report, inventory, focus, inventory.items.get(at)?).or_else(in_words)?))
+        let item = inventory.items.get(at)?;
+        let failing = settings(report, inventory, focus, item);
+        // A manifest has no state or message that says what is wrong with the setting.
+        Some((at, if is_manifest(&report.cluster, &item.card) { in_words().or(failing) } else { failing.or_else(in_words) }?))
     });
     if let Some((at, settings)) = found
         && let Some(item) = inventory.items.get_mut(at)

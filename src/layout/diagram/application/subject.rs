@@ -68,7 +68,8 @@ pub(in crate::layout::diagram) fn evident<'a>(
     }
     let card = inventory.find(report, id);
     let focused = inventory.positions(&|item| item.rank.is_some() && item.symbol.is_workload());
-    if focus.objects.first() == Some(id) && focused.len() == 1 && pod.as_ref().is_some_and(|pod| !pod.containers.is_empty()) {
+    let is_described = pod.as_ref().is_some_and(|pod| !pod.containers.is_empty() && pod.status.is_some());
+    if focus.objects.first() == Some(id) && focused.len() == 1 && is_described {
         return Some(id);
     }
     let is_only_described = || {

@@ -10,6 +10,7 @@ use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::callout::callout;
+use crate::layout::diagram::map::cards::is_manifest;
 use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::layout::diagram::opening::is_live;
 use crate::layout::health::Ranked;
@@ -42,12 +43,12 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
     for id in
         focused.chain(faulty).filter(|it| !matches!(it.kind, Kind::Node | Kind::Cluster) && !is_component(it) && !is_other_namespace(it))
     {
-        if all.find(report, id).is_none() {
+        let found = all.find(report, id).or_else(|| {
             all.unfold(report, id.namespace.as_deref().unwrap_or_default());
-        }
-        match all.find(report, id).and_then(|at| all.items.get_mut(at)) {
-            Some(item) if !item.card.objects.contains(id) => item.card.objects.push(id.clone()),
-            Some(_) => {}
+            all.find(report, id)
+        });
+        match found.and_then(|at| all.items.get_mut(at)) {
+            Some(item) => item.list(id),
             None => {
                 let at = all.add_object(report, id, near.filter(|_| focus.has(id)));
                 all.items.get_mut(at).into_iter().for_each(|it| it.layer = Layer::Application);
@@ -90,7 +91,7 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     for root in std::iter::once(root).chain(&focus.alike).filter(|root| root.severity > Severity::Info) {
         let Some(item) = all.find(report, &root.subject).and_then(|at| all.items.get_mut(at)) else { continue };
         let is_ready = item.count.all > 0 && item.count.ready == item.count.all;
-        let breaks_nothing = is_mild && (is_ready || !is_live(&report.cluster));
+        let breaks_nothing = is_mild && (is_ready || !is_live(&report.cluster) || is_manifest(&report.cluster, &item.card));
         item.card.health = item.card.health.max(if breaks_nothing { Health::Look } else { Health::Broken });
         item.rank = item.rank.or(Some(focus.objects.len()));
         item.brief = root.essentials().and_then(|essentials| essentials.brief.clone());

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::diagram::map::shared::Shared;
-use crate::layout::scene::Symbol;
+use crate::layout::scene::{Caption, Symbol};
 
 const MIN_SHARING: usize = 3;
 
@@ -12,7 +12,13 @@ const MIN_SHARING: usize = 3;
 pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) -> Option<String> {
     let workloads = items.iter().filter(|item| item.symbol.is_workload() && !item.is_outside);
     let names: Vec<&str> = workloads.filter_map(|item| item.name()).collect();
-    let prefix = shared_prefix(&names)?.to_owned();
+    let mut reserved: Vec<&str> = items.iter().filter(|item| item.symbol == Symbol::Service).filter_map(|item| item.name()).collect();
+    for caption in items.iter().filter_map(|item| item.callout.as_ref()).flatten() {
+        if let Caption::Verbatim(name) = caption {
+            reserved.push(name);
+        }
+    }
+    let prefix = shared_prefix(&names, &reserved)?.to_owned();
     let words = u8::try_from(prefix.matches('-').count()).ok()?;
     for item in items.iter_mut().filter(|item| item.symbol != Symbol::Entry && !item.is_outside) {
         if item.name().is_some_and(|name| prefixes(name).any(|own| own == prefix)) {
@@ -22,13 +28,13 @@ pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) -> Option<String> {
     Some(prefix)
 }
 
-/// Of the prefixes that most names have, the one that saves most.
-fn shared_prefix<'a>(names: &[&'a str]) -> Option<&'a str> {
+/// Of the prefixes that most names have, the one that saves most. No name may become another one, or one that is `reserved`.
+fn shared_prefix<'a>(names: &[&'a str], reserved: &[&str]) -> Option<&'a str> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for prefix in names.iter().flat_map(|name| prefixes(name)) {
         *counts.entry(prefix).or_default() += 1;
     }
-    let all: BTreeSet<&str> = names.iter().copied().collect();
+    let all: BTreeSet<&str> = names.iter().chain(reserved).copied().collect();
     let makes_namesakes = |prefix: &str| names.iter().any(|name| name.strip_prefix(prefix).is_some_and(|rest| all.contains(rest)));
     counts.retain(|prefix, count| *count >= MIN_SHARING && 2 * *count > names.len() && !makes_namesakes(prefix));
     counts.into_iter().max_by_key(|(prefix, count)| prefix.len() * count).map(|(prefix, _)| prefix)
@@ -48,9 +54,10 @@ mod tests {
             ("eu-shop-web eu-shop-api eu-shop-db eu-redis", Some("eu-shop-")),
             ("shop-web shop-api", None),
             ("shard-1 shard-2 shard-3", None),
+            ("shop-web shop-api shop-cache", None),
             ("old-web old-api old-db web", None),
         ] {
-            assert_eq!(super::shared_prefix(&names.split(' ').collect::<Vec<_>>()), expected, "{names}");
+            assert_eq!(super::shared_prefix(&names.split(' ').collect::<Vec<_>>(), &["cache"]), expected, "{names}");
         }
     }
 }

@@ -52,7 +52,12 @@ pub(super) enum Detail {
 
 /// The applications first, and among them the faulty and the large.
 pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Option<&Product>], focus: &Focus<'_>) -> Vec<Tile> {
-    let product = |at: usize| products.get(at).copied().flatten();
+    let own_product = |at: usize| products.get(at).copied().flatten();
+    // The load balancer of an add-on belongs to it.
+    let is_balancer = |at: usize| inventory.items.get(at).is_some_and(|item| item.symbol == Symbol::Entry && item.card.objects.is_empty());
+    let exposed: BTreeMap<usize, usize> =
+        inventory.arrows.iter().filter(|arrow| is_balancer(arrow.from)).map(|arrow| (arrow.from, arrow.to)).collect();
+    let product = |at: usize| own_product(exposed.get(&at).copied().unwrap_or(at));
     // Beside real nodes, this level shows what runs. A manifest may be no more than an example in a log.
     let is_quoted = |item: &Item| {
         !cluster.nodes.is_empty() && item.count.all == 0 && item.card.health < Health::Look && is_manifest(cluster, &item.card)
@@ -65,7 +70,8 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
     for (name, mut members) in namespaces {
         let has_application = members.iter().any(|(at, item)| item.symbol.is_workload() && !item.has_finished() && product(*at).is_none());
         let has_add_ons = members.iter().any(|(at, _)| product(*at).is_some());
-        let is_system = is_system_namespace(name) || !has_application && has_add_ons;
+        let is_of_product = members.iter().filter_map(|(at, _)| product(*at)).any(|product| product.namespaces.contains(&name));
+        let is_system = is_system_namespace(name) || is_of_product || !has_application && has_add_ons;
         // An add-on has a card of its own, which opens into its parts.
         members.retain(|(at, _)| product(*at).is_none());
         if is_system && !members.iter().any(|(_, item)| item.symbol.is_workload() || item.card.health >= Health::Look) {
