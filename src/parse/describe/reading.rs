@@ -10,6 +10,7 @@ use crate::parse::describe::damage::{misplaced_failure, remove_stray_lines};
 use crate::parse::describe::keys::{CONTAINER, SECOND, TOP, is_heartbeats, resource_from_fields, split_key};
 use crate::parse::describe::unflatten::{is_flat, unflatten};
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
+use crate::parse::formats::event_rows::is_typed_row;
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::lost_indentation;
@@ -114,6 +115,9 @@ impl DescribeReading {
     /// Whether a line continues the description.
     fn belongs(&self, look: Lookahead<'_>, at: usize) -> bool {
         let text = look.text(at);
+        if self.is_loose_event(text) {
+            return false;
+        }
         let depth = indent(text);
         let near = self.lines.get((self.lines.len() + 1).saturating_sub(MAX_MOUNT_LINES)..).unwrap_or_default();
         let event = near.iter().rposition(|it| it.trim_start().starts_with("Warning ")).and_then(|at| near.get(at..));
@@ -133,6 +137,12 @@ impl DescribeReading {
             .map(ahead)
             .take_while(|text| !text.trim().is_empty() && prompted(text).is_none())
             .any(|text| self.clearly_belongs(text))
+    }
+
+    /// Whether an event directly follows a field, as after `grep`. Events without their heading are a format of their own.
+    fn is_loose_event(&self, text: &str) -> bool {
+        let follows_field = || self.lines.last().is_some_and(|line| !is_typed_row(line) && split_key(line.trim_start()).is_some());
+        is_typed_row(text) && follows_field() && !self.lines.iter().any(|line| line.trim_start().starts_with("Events:"))
     }
 
     /// Adds several lines as one field. It is quoted by its last line, where a program says why it exits.

@@ -237,6 +237,11 @@ fn legacy_row(text: &str) -> Option<[&str; 5]> {
     Some([kind, reason, seen[1], from.trim_matches(['{', ',', '}']), message])
 }
 
+/// Whether a line is an event that begins with its type.
+pub(crate) fn is_typed_row(line: &str) -> bool {
+    line.split_whitespace().next().is_some_and(|word| CellKind::EventType.proves(word)) && row(line).is_some()
+}
+
 /// The cells of an event's line.
 fn row(line: &str) -> Option<[&str; 5]> {
     let text = line.trim();
