@@ -81,8 +81,8 @@ fn of_state(root: &Candidate, pod: &Pod) -> Option<Phrase> {
         return None;
     }
     if let Some(refusal) = refusal(pod) {
-        let scarce =
-            refusal.reasons.iter().find_map(|reason| reason.resource()).filter(|_| refusal.closest() == RefusalReason::Insufficient);
+        let commonest = refusal.reasons.iter().rev().filter(|reason| reason.resource().is_some()).max_by_key(|reason| reason.nodes);
+        let scarce = commonest.and_then(|reason| reason.resource()).filter(|_| refusal.closest() == RefusalReason::Insufficient);
         return Some(match scarce {
             Some("cpu") => phrase!("Not enough CPU", "CPU 不足"),
             Some("memory") => phrase!("Not enough memory", "内存不足"),

@@ -94,6 +94,11 @@
   en: [scrapes metrics, Scrapes Prometheus metrics and sends them to Cloud Monitoring., 'Metrics are missing from Cloud Monitoring, so alerts on them may not fire.']
   zh: [抓取指标, 抓取 Prometheus 指标并发送到 Cloud Monitoring。, Cloud Monitoring 中的指标缺失，相关告警可能不会触发。]
   parts:
+  - names: [collector]
+    name: Managed Prometheus collector
+    talks: [kube-apiserver, pods, backend]
+    en: [scrapes one node, Scrapes the targets on its node and sends their metrics to Cloud Monitoring., Metrics from its node are missing.]
+    zh: [抓取单个节点, 抓取所在节点上的目标，并把指标发送到 Cloud Monitoring。, 该节点的指标缺失。]
   - names: [gmp-operator]
     name: Managed Prometheus operator
     source: GoogleCloudPlatform/prometheus-engine README.md

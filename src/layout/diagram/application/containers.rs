@@ -40,13 +40,27 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     // One container stands for the pod, and has the numbers of the steps.
     let speaker = subject.message.as_ref().and_then(|message| message.program);
     let main = panels.iter_mut().enumerate().rev().max_by_key(|(at, panel)| {
-        let role = containers.get(*at).map(|container| (Some(container.name.as_str()) == speaker, !container.init));
+        let role = containers
+            .get(*at)
+            .map(|container| (Some(container.name.as_str()) == speaker, waits_for_volume(subject, container), !container.init));
         (panel.card.health.max(Health::Unknown), panel.settings.iter().any(|setting| setting.is_failing), role)
     });
     if let Some((_, main)) = main {
         stand_for_pod(subject, main);
     }
     panels
+}
+
+/// Whether the pod fails at its volumes, and the container mounts the one that the message names, or else any of its own.
+fn waits_for_volume(subject: &Subject<'_>, container: &Container) -> bool {
+    let Some(pod) = subject.pod.as_ref().filter(|_| subject.state_of(Stage::Volumes) == State::Failed) else { return false };
+    let is_named = |volume: &str| subject.said().contains(&format!("\"{volume}\""));
+    let is_any_named = pod.containers.iter().flat_map(|other| &other.mounts).any(|mount| is_named(&mount.value.volume));
+    // The kubelet calls a claim's volume by the name of its PersistentVolume. Every container mounts the token.
+    container
+        .mounts
+        .iter()
+        .any(|mount| if is_any_named { is_named(&mount.value.volume) } else { !mount.value.path.starts_with("/var/run/secrets/") })
 }
 
 fn stand_for_pod(subject: &Subject<'_>, panel: &mut Panel) {
