@@ -223,7 +223,9 @@ proptest! {
     #[test]
     fn any_text_is_read_in_order(text in any_lines(), path in "(paste|a\\.log|podlogs/a/b|\\PC{0,12})") {
         let (read, lines) = look(&path, &text);
-        let count = u32::try_from(text.lines().count()).unwrap();
+        // Without a line feed, Unicode's separators end the lines.
+        let count = if text.trim_end().contains('\n') { text.lines().count() } else { text.split(['\n', '\u{2028}', '\u{2029}']).count() };
+        let count = u32::try_from(count).unwrap();
         let mut last = 0;
         for block in &read {
             prop_assert!(block.lines.0 > last && block.lines.0 <= block.lines.1 && block.lines.1 <= count, "{:?}", read);

@@ -82,7 +82,7 @@ pub(super) fn changed_answer(sample: &str, copy: &str) -> Option<String> {
 #[test]
 fn no_format_hides_a_cause() {
     const FORMS: [&str; 3] = [
-        "$ kubectl describe pod dock-0 | grep -E 'Node:|Warning'\nNode:     quay-1/10.0.0.4\n  Warning  Failed  41s (x18 over 21m)  kubelet  {message}\n",
+        "$ kubectl describe pod dock-0 | grep -E 'Node:|Warning'\nNode:     quay-1/10.0.0.4\n  Warning  Failed  41s (x18 over 21m)  dock-operator  {message}\n",
         "NODE       SERVICE   STATE     HEALTH   LAST CHANGE   LAST EVENT\n10.0.0.4   ext-dock  Waiting   Fail     2m3s ago      {message}\n",
         r#"{"level":"info","ts":"2026-09-08T07:12:03Z","msg":"record","record":{"error_severity":"FATAL","message":{json}}}"#,
     ];
