@@ -1,5 +1,7 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
+use crate::base::time::HOUR_SECS;
+use crate::diagnose::families::lease_churn::{churning, lease_holders, restarts_often};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_election_churn as texts;
@@ -16,44 +18,21 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Fewer restarts than this say nothing about the daily rate.
-const MIN_RESTARTS: u64 = 100;
-/// The minimum if the last restart was within the past hour.
-const MIN_RECENT_RESTARTS: u64 = 10;
-const HOUR_SECS: i64 = 3600;
-/// More restarts a day than this are not explained by upgrades and reboots.
-const DAILY: f64 = 1.0;
-const DAY_SECS: f64 = 86_400.0;
-
-/// Restarts per day since the pod was created, if there are enough to judge.
-fn daily(pod: &Pod) -> Option<f64> {
-    let count = pod.restarts.as_ref()?.value.count;
-    let recent = pod.restarts.as_ref()?.value.last_ago_secs.is_some_and(|ago| ago <= HOUR_SECS);
-    let fewest = if recent { MIN_RECENT_RESTARTS } else { MIN_RESTARTS };
-    let age = pod.age_secs.as_ref()?.value;
-    #[expect(clippy::cast_precision_loss, reason = "counts and ages are far below 2^52")]
-    let rate = count as f64 / (age as f64 / DAY_SECS);
-    (count >= fewest && age > 0).then_some(rate)
-}
-
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let elected = || pods_of(input, Role::ControllerManager).chain(pods_of(input, Role::Scheduler));
-    // A pod that crash-loops now restarts for a reason of its own.
-    let often =
-        |pod: &&Pod| daily(pod).is_some_and(|rate| rate >= DAILY) && !pod.status.as_ref().is_some_and(|it| it.value.contains("BackOff"));
-    let mut churning: Vec<&Pod> = elected().filter(often).collect();
+    let mut churning = churning(input);
     churning.order_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
     let lost = lost(input);
     // kube-proxy has no lease. If it restarts as often and as recently, the cause is the node or its runtime.
     let last_restart = |pod: &Pod| pod.restarts.as_ref()?.value.last_ago_secs;
     let latest = churning.iter().filter_map(|pod| last_restart(pod)).min();
     let is_as_recent = |pod: &Pod| last_restart(pod).zip(latest).is_none_or(|(own, latest)| own <= latest + HOUR_SECS);
-    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| often(&pod) && is_as_recent(pod)) {
+    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| restarts_often(pod) && is_as_recent(pod)) {
         return Vec::new();
     }
     let [first, .., last] = churning.as_slice() else { return from_logs_only(input, &lost) };
-    let calmer: Vec<&Pod> = elected().filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
-    let operators: Vec<&Pod> = pods_of(input, Role::CniController).filter(often).collect();
+    let calmer: Vec<&Pod> =
+        lease_holders(input).filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
+    let operators: Vec<&Pod> = pods_of(input, Role::CniController).filter(|pod| restarts_often(pod)).collect();
     let mut evidence = Proof::new(pod_line(first), say!(note_highest_restart));
     for pod in churning.iter().skip(1) {
         evidence = evidence.and(pod_line(pod), say!(note_similar_restart));

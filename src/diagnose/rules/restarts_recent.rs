@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::families::last_run::back_off_secs;
+use crate::diagnose::families::lease_churn::churning;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::reboot::reboot;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
@@ -51,13 +52,17 @@ fn of_object(cluster: &Cluster, pod: &Pod) -> Option<i64> {
 
 fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
     let count = pod.restarts.as_ref()?.value.count;
-    let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
+    // The control plane restarts a few times during an installation or an upgrade.
+    let is_core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
+    let fewest = if is_core { 2 * MIN_RESTARTS } else { 1 };
     let ago = ended_ago(cluster, pod).or_else(|| of_object(cluster, pod))?;
-    (count > 0 && !own && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
+    (count >= fewest && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
 }
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let recent = |pod: &Pod| restarts(input, pod).filter(|(_, ago)| !is_old(*ago));
+    // `leader-election-churn` reports these.
+    let churning: BTreeSet<&ObjectRef> = churning(input).into_iter().map(|pod| &pod.id).collect();
+    let recent = |pod: &Pod| restarts(input, pod).filter(|(_, ago)| !is_old(*ago) && !churning.contains(&pod.id));
     let mut restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
     restarted.order_by_key(|(ago, _)| *ago);
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.

@@ -1,0 +1,40 @@
+//! The controller managers and schedulers that restart every day, as they do when they keep losing their lease.
+
+use crate::base::time::HOUR_SECS;
+use crate::diagnose::prelude::*;
+use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
+
+/// Fewer restarts than this say nothing about the daily rate.
+const MIN_RESTARTS: u64 = 100;
+/// The minimum if the last restart was within the past hour.
+const MIN_RECENT_RESTARTS: u64 = 10;
+/// More restarts a day than this are not explained by upgrades and reboots.
+const DAILY: f64 = 1.0;
+const DAY_SECS: f64 = 86_400.0;
+
+/// Restarts per day since the pod was created, if there are enough to judge.
+fn daily(pod: &Pod) -> Option<f64> {
+    let count = pod.restarts.as_ref()?.value.count;
+    let recent = pod.restarts.as_ref()?.value.last_ago_secs.is_some_and(|ago| ago <= HOUR_SECS);
+    let fewest = if recent { MIN_RECENT_RESTARTS } else { MIN_RESTARTS };
+    let age = pod.age_secs.as_ref()?.value;
+    #[expect(clippy::cast_precision_loss, reason = "counts and ages are far below 2^52")]
+    let rate = count as f64 / (age as f64 / DAY_SECS);
+    (count >= fewest && age > 0).then_some(rate)
+}
+
+/// A pod that crash-loops now restarts for a reason of its own.
+pub(crate) fn restarts_often(pod: &Pod) -> bool {
+    daily(pod).is_some_and(|rate| rate >= DAILY) && !pod.status.as_ref().is_some_and(|status| status.value.contains("BackOff"))
+}
+
+pub(crate) fn lease_holders(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
+    pods_of(cluster, Role::ControllerManager).chain(pods_of(cluster, Role::Scheduler))
+}
+
+/// The lease holders that restart often. One alone is no sign of a common cause.
+pub(crate) fn churning(cluster: &Cluster) -> Vec<&Pod> {
+    let pods: Vec<&Pod> = lease_holders(cluster).filter(|pod| restarts_often(pod)).collect();
+    if pods.len() > 1 { pods } else { Vec::new() }
+}
