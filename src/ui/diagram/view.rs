@@ -93,11 +93,13 @@ pub fn View(props: &ViewProps) -> Html {
     }
     {
         let (canvas, set, latest, active, look) = (canvas.clone(), set.clone(), latest.clone(), active.clone(), *look);
-        let (entered, selected) = (entered.clone(), selected.clone());
+        let (entered, selected, camera) = (entered.clone(), selected.clone(), camera.setter());
         use_effect_with(scene.clone(), move |scene| {
             let scene = scene.clone();
-            // A new scene starts with its own initial camera.
-            latest.take();
+            // A new scene starts with its own initial camera. Setting it before the window is measured saves the browser a layout.
+            if let Some(before) = latest.take().filter(|_| look.is_none() && !large) {
+                camera.set(Some(first_camera(&scene, before.window)));
+            }
             if let Some(id) = entered.take().filter(|id| matches!(id, PartId::Group { .. }) || is_focus_lost()) {
                 focus(scene.parts.iter().position(|it| it.id == id).unwrap_or_else(|| first_part(&scene)));
             } else if let Some(group) = selected_group(&scene, selected.as_ref()).filter(|_| is_focus_lost()) {

@@ -1,5 +1,7 @@
 //! All incidents at a glance: severity, what is down and for how long. A row opens its incident, and equal faults share one.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
@@ -18,7 +20,7 @@ const SHOWN_NOW: Text = text!("Shown now", "当前显示");
 
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;
-/// The rows in the fold at first, and how many each click adds. Every change of the page renders them, and an outage can have thousands.
+/// The rows in the fold at first, and how many each click adds. An outage can have thousands.
 const FIRST_FOLDED_ROWS: usize = 50;
 const MORE_FOLDED_ROWS: usize = 500;
 
@@ -57,7 +59,7 @@ pub fn incident_list(app: &App) -> Html {
 
 fn row_or_group(app: &App, all: &[Incident], Row { incidents, group }: &Row) -> Html {
     let Some((index, first)) = incidents.first().and_then(|at| Some((*at, all.get(*at)?))) else { return Html::default() };
-    let Some(group) = group else { return row(app, index, first) };
+    let Some(group) = group else { return row(app, index) };
     html! {
         <li key={index}>
             <details class="incident-group">
@@ -82,8 +84,7 @@ struct FoldedRowsProps {
 fn FoldedRows(props: &FoldedRowsProps) -> Html {
     let FoldedRowsProps { app, incidents: folded } = props;
     let limit = use_state(|| FIRST_FOLDED_ROWS);
-    let all = app.state.analysis.as_ref().map_or(&[][..], |it| &it.brief.diagnosis.incidents);
-    let rows = folded.iter().take(*limit).filter_map(|index| Some(row(app, *index, all.get(*index)?)));
+    let rows = folded.iter().take(*limit).map(|index| row(app, *index));
     let left = folded.len().saturating_sub(*limit);
     let onclick = Callback::from(move |_: MouseEvent| limit.set(*limit + MORE_FOLDED_ROWS));
     html! {
@@ -94,11 +95,35 @@ fn FoldedRows(props: &FoldedRowsProps) -> Html {
     }
 }
 
-/// The open incident is an `.incident` with its title further down, so its row is neither.
-fn row(app: &App, index: usize, incident: &Incident) -> Html {
+fn row(app: &App, index: usize) -> Html {
     let is_open = app.state.shown_incident().is_some_and(|(at, _)| at == index);
+    html! { <IncidentRow key={index} app={app.clone()} {index} {is_open} /> }
+}
+
+#[derive(Properties)]
+struct IncidentRowProps {
+    app: App,
+    index: usize,
+    is_open: bool,
+}
+
+/// Compares only what a row shows, so that a change of the diagram does not render hundreds of rows again.
+impl PartialEq for IncidentRowProps {
+    fn eq(&self, other: &Self) -> bool {
+        let shown = |row: &Self| (row.app.state.analysis.as_ref().map(Rc::as_ptr), row.app.lang(), row.index, row.is_open);
+        shown(self) == shown(other)
+    }
+}
+
+/// The open incident is an `.incident` with its title further down, so its row is neither.
+#[component]
+fn IncidentRow(props: &IncidentRowProps) -> Html {
+    let (app, index, is_open) = (&props.app, props.index, props.is_open);
+    let Some(incident) = app.state.analysis.as_ref().and_then(|analysis| analysis.brief.diagnosis.incidents.get(index)) else {
+        return Html::default();
+    };
     html! {
-        <li key={index} class={if is_open { "is-current" } else { "incident" }}>
+        <li class={if is_open { "is-current" } else { "incident" }}>
             <button type="button" class={classes!("incident-row", severity_class(incident.severity))}
                 aria-current={is_open.then_some("true")} onclick={app.on(Msg::Incident(Some(index)))}>
                 { severity_mark(app, incident.severity) }

@@ -1,5 +1,6 @@
 //! Scrolls elements into view.
 
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::ui::ids::incident_heading;
@@ -12,9 +13,9 @@ use crate::ui::widgets::dom::element;
 pub fn use_incident_in_view(state: &AppState) {
     let chosen = state.incident.filter(|_| state.tracing && state.view == View::Architecture && state.analysis.is_some());
     use_effect_with(chosen, |chosen| {
-        if let Some(index) = *chosen {
-            scroll_near(&incident_heading(index));
-        }
+        // Scrolling forces a layout, which must not delay the request for the incident's diagram.
+        let timer = chosen.map(|index| Timeout::new(0, move || scroll_near(&incident_heading(index))));
+        move || drop(timer)
     });
 }
 

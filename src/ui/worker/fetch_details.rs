@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -21,10 +22,12 @@ pub fn use_answers(app: &App) {
     use_effect_with(question, move |question| {
         if let Some((run, wanted)) = question.clone() {
             spawn_local(async move {
-                app.send(match fetch_answers(&app.services.client, &wanted).await {
-                    Ok(answers) => Msg::Told(run, answers),
-                    Err(fault) => Msg::Failed(run, fault),
-                });
+                match fetch_answers(&app.services.client, &wanted).await {
+                    // A picture can have a square for every pod. Decoding and drawing it in one task would block input for too long.
+                    Ok(answers) if answers.picture.is_some() => drop(Timeout::new(0, move || app.send(Msg::Told(run, answers))).forget()),
+                    Ok(answers) => app.send(Msg::Told(run, answers)),
+                    Err(fault) => app.send(Msg::Failed(run, fault)),
+                }
             });
         }
     });
