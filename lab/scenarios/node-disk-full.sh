@@ -5,5 +5,9 @@
 # alone: yes
 # wait: 60
 prepare() { pin api worker-1; }
-fault() { on worker-1 fallocate -l 480M /var/lib/kubelet/backup.tar; }
+fault() {
+  local free_mib
+  free_mib=$(on worker-1 df -m --output=avail /var/lib/kubelet | tail -n 1)
+  on worker-1 fallocate -l "$((free_mib - 30))M" /var/lib/kubelet/backup.tar
+}
 repair() { on worker-1 rm /var/lib/kubelet/backup.tar; }
