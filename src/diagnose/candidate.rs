@@ -48,6 +48,8 @@ pub(crate) struct Candidate {
     pub messages: Vec<usize>,
     /// The call that fails, if it is about one.
     pub call: Option<FailingCall>,
+    /// The Service that has the name of an unknown host, but in another namespace.
+    pub meant: Option<ObjectRef>,
     /// Whether another part of the text has settled why it happens.
     pub is_settled: bool,
 }

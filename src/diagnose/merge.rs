@@ -168,8 +168,8 @@ fn better_check(
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
     // The entry can be the reason only of a rule that quotes its line.
-    if let Some((at, _)) = ids.iter().find_map(|id| rules(on_line).into_iter().find(|(_, check)| check.id == *id)) {
-        return Some(at);
+    if let Some(at) = ids.iter().find_map(|id| on_line.iter().find(|at| checks.get(**at).is_some_and(|check| check.id == *id))) {
+        return Some(*at);
     }
     let node = message.statement.object.as_ref().and_then(|id| input.cluster.pods.get(id)?.node.as_ref());
     let is_about_node = |at: &&usize| {

@@ -130,6 +130,11 @@ pub struct Mount {
     pub volume: String,
 }
 
+/// Whether a mount path is one at which Kubernetes or a cloud adds a token to every container.
+pub(crate) fn is_token_path(path: &str) -> bool {
+    path.starts_with("/var/run/secrets/")
+}
+
 /// The kubelet's longest wait before it restarts a crashing container.
 /// Source: kubelet `MaxContainerBackOff` (5 minutes), the default of every release to date.
 pub const BACK_OFF_CAP_SECS: i64 = 300;

@@ -13,11 +13,13 @@ pub(super) struct Settled {
     pub lines: Vec<(Span, Wording)>,
     /// What is still worth running. The commands that would have settled it are dropped.
     pub next: Option<Suggestion>,
+    /// The Service that a failing call was meant for.
+    pub meant: Option<ObjectRef>,
 }
 
 impl Settled {
     pub(super) fn new(why: Wording, fix: Wording) -> Self {
-        Self { reason: None, why, fix, lines: Vec::new(), next: None }
+        Self { reason: None, why, fix, lines: Vec::new(), next: None, meant: None }
     }
 
     pub(super) fn because(self, reason: Wording) -> Self {
@@ -34,6 +36,7 @@ impl Settled {
             root.title = say!(title, title = root.title, reason);
         }
         (root.why, root.fix, root.is_settled) = (self.why, self.fix, true);
+        root.meant = self.meant;
         root.other_causes.clear();
         root.next = self.next.into_iter().collect();
         for (line, note) in self.lines.into_iter().rev() {

@@ -52,6 +52,7 @@ impl Candidate {
             reading: None,
             messages: Vec::new(),
             call: None,
+            meant: None,
             is_settled: false,
         })
     }

@@ -8,7 +8,6 @@ use crate::diagnose::read::standing::calls::targets;
 use crate::diagnose::read::{Input, Message, Record};
 use crate::diagnose::render::released::story;
 use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
 /// A finding can quote the same error from thousands of pods.
@@ -47,7 +46,7 @@ fn call(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>) -> Opti
     let mut possible = candidate.call.as_ref().map_or_else(|| targets(input, message), |call| call.to.iter().collect());
     possible.dedup();
     if possible.is_empty() {
-        possible.extend(chain.cause().slot("host").and_then(|host| quoted_namesake(input, candidate, &host)));
+        possible.extend(&candidate.meant);
     }
     if possible.len() > 1 {
         // A server often logs the error that it answers with.
@@ -56,13 +55,6 @@ fn call(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>) -> Opti
     }
     let [to] = *possible.as_slice() else { return None };
     Some(Call { from, to: to.clone(), label, is_callee_at_fault: chain.has_tag(Tag::CalleeState) })
-}
-
-/// The Service that has the name of an unknown host, but in another namespace.
-fn quoted_namesake<'a>(input: &Input<'a>, candidate: &Candidate, host: &str) -> Option<&'a ObjectRef> {
-    let services = input.cluster.graph.named("Service", host.split(['.', ':']).next()?);
-    let quoted = services.iter().find(|service| candidate.evidence.iter().take(MAX_MESSAGES).any(|line| line.span == service.span))?;
-    Some(&quoted.id)
 }
 
 fn first_seen_secs(input: &Input<'_>, message: &Message<'_>) -> Option<i64> {

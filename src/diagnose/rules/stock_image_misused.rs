@@ -6,6 +6,7 @@ use self::images::{Image, User};
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_stock_image_misused as texts;
+use crate::model::pod::is_token_path;
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
@@ -41,7 +42,7 @@ fn variables(container: &Node) -> Vec<&str> {
 
 /// Whether nothing in a container can move the port of its image.
 fn has_default_port(container: &Node, image: &Image) -> bool {
-    let is_data = |path: &str| path.starts_with("/var/run/secrets/") || image.data.iter().any(|it| path.starts_with(it));
+    let is_data = |path: &str| is_token_path(path) || image.data.iter().any(|it| path.starts_with(it));
     container.select("command|args|envFrom|lifecycle.*").is_empty()
         && !variables(container).iter().any(|name| PORT_WORDS.iter().any(|word| name.contains(word)))
         && container.select("volumeMounts.*.mountPath").iter().all(|it| it.text().is_some_and(is_data))
@@ -119,7 +120,7 @@ fn missing_variable(workload: &Spec, container: &Node) -> Option<Candidate> {
     }
     let volumes = workload.pod_spec()?.select("volumes.*");
     let is_empty = |mount: &Node| {
-        mount.text_at("mountPath").is_some_and(|path| path.starts_with("/var/run/secrets/"))
+        mount.text_at("mountPath").is_some_and(is_token_path)
             || volumes.iter().any(|it| it.text_at("name") == mount.text_at("name") && !it.select("emptyDir|configMap|secret").is_empty())
     };
     let may_have_data =

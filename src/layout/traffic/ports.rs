@@ -9,7 +9,6 @@ use crate::layout::scene::{Caption, Health};
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::model::spec::Form;
 use crate::report::Report;
 
 /// Its own ports: `80, 53/UDP`.
@@ -45,11 +44,9 @@ pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
         _ => return None,
     };
     let address = it.at("status.loadBalancer.ingress").map(|it| it.value.as_str());
-    // Only a table prints `<pending>`.
+    // Only a table prints `<pending>`. Elsewhere, the address may have been cut from the text.
     let is_in_fault = report.findings_about(&it.id).any(|finding| finding.severity > Severity::Info);
-    let is_live = report.cluster.graph.spec(&it.id).is_some_and(|spec| spec.form != Form::Manifest);
-    let lacks_address = kind == "LoadBalancer" && address.is_none() && it.below("status.loadBalancer").next().is_none();
-    let pending = address.is_some_and(|it| it.contains("pending")) || is_in_fault && is_live && lacks_address;
+    let pending = it.has_load_balancer_address() == Some(false) && (address.is_some() || is_in_fault);
     let captions = if kind == "LoadBalancer" {
         let address = address.filter(|it| *it != "<none>").map(|it| it.split(' ').next().unwrap_or(it).to_owned());
         std::iter::once(Caption::Verbatim(kind.to_owned())).chain(address.map(Caption::Verbatim)).collect()

@@ -248,5 +248,6 @@ fn is_counterpart(link: &Link, candidate: &Spec, is_unused: bool) -> bool {
 /// Whether a workload calls a Service of its own Helm release without the release's prefix: `redis` for `shop-redis`.
 fn lacks_release(link: &Link, service: &Spec) -> bool {
     let Some(release) = service.labels().and_then(|labels| labels.get("app.kubernetes.io/instance")?.text()) else { return false };
-    link.relation == Relation::Calls && link.from.name.starts_with(release) && service.name() == format!("{release}-{}", link.wanted.name)
+    let is_of_release = link.from.name.strip_prefix(release).is_some_and(|rest| rest.is_empty() || rest.starts_with('-'));
+    link.relation == Relation::Calls && is_of_release && service.name() == format!("{release}-{}", link.wanted.name)
 }

@@ -45,6 +45,8 @@ pub struct DescribeReading {
     data: Option<Data>,
     /// The first sign of a damaged copy.
     damage: Option<Issue>,
+    /// Whether the current object has had the heading of its events.
+    has_events: bool,
 }
 
 /// A data section: a ConfigMap prints its values, a Secret only their sizes.
@@ -109,6 +111,7 @@ impl DescribeReading {
             span: look.span(0),
             data: None,
             damage: None,
+            has_events: false,
         }
     }
 
@@ -141,8 +144,8 @@ impl DescribeReading {
 
     /// Whether an event directly follows a field, as after `grep`. Events without their heading are a format of their own.
     fn is_loose_event(&self, text: &str) -> bool {
-        let follows_field = || self.lines.last().is_some_and(|line| !is_typed_row(line) && split_key(line.trim_start()).is_some());
-        is_typed_row(text) && follows_field() && !self.lines.iter().any(|line| line.trim_start().starts_with("Events:"))
+        let follows_field = || self.lines.last().is_some_and(|line| split_key(line.trim_start()).is_some() && !is_typed_row(line));
+        !self.has_events && is_typed_row(text) && follows_field()
     }
 
     /// Adds several lines as one field. It is quoted by its last line, where a program says why it exits.
@@ -166,6 +169,7 @@ impl DescribeReading {
             self.lines.pop();
             self.spans.pop();
         }
+        self.has_events = false;
         let lines = std::mem::take(&mut self.lines);
         let spans = std::mem::take(&mut self.spans);
         let was_flat = is_flat(&lines, self.base);
@@ -299,6 +303,7 @@ impl DescribeReading {
             self.lines.push(format!("{:1$}Conditions:", "", self.base));
             self.spans.push(look.span(0));
         }
+        self.has_events |= look.text(0).trim_start().starts_with("Events:");
         self.lines.push(look.text(0).to_owned());
         self.spans.push(look.span(0));
         1

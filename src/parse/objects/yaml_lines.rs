@@ -266,7 +266,7 @@ impl Reading for YamlLines {
         }
         // Outputs and files are often joined without `---`.
         let key = self.opening_key(look);
-        let begins_another = self.opening.len() == OPENING_KEYS.len() && self.opening.first() == key.as_ref();
+        let begins_another = self.opening.len() == OPENING_KEYS.len() && self.opening.first() == key.as_ref() && !is_only_repeated(look);
         // Each list is a separate part, because it has its own kind, which follows its items.
         if (is_mark(text) || begins_another) && self.objects.list {
             return 0;
@@ -338,6 +338,12 @@ fn is_object_key((key, value): (&str, &str)) -> bool {
     let holds_text = matches!(key, "message" | "note" | "description" | "reason" | "value");
     !key.starts_with(|it: char| it.is_ascii_uppercase())
         && (!sentence || holds_text || value.split_once(" #").is_some_and(|(it, _)| !it.trim_end().contains(' ')))
+}
+
+/// Whether the opening key ahead is written twice in one object. A new object would not go on with its `spec`, or end.
+fn is_only_repeated(look: Lookahead<'_>) -> bool {
+    let next = (1..look.len()).map(|at| look.text(at).trim()).find(|line| !line.is_empty());
+    next.is_none_or(|line| is_mark(line) || matches!(line, "spec:" | "status:"))
 }
 
 fn is_mark(text: &str) -> bool {

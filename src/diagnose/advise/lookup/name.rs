@@ -129,7 +129,7 @@ impl<'a> Lookup<'a> {
                 let (own, other) = (wanted.namespace.as_deref()?, spec.namespace()?);
                 // A program with its own resolver may ignore the search domains, and its entry says so.
                 let fix = if cause.entry.role() == Role::Generic { say!(fix_host_elsewhere, name, own, other) } else { root.fix.clone() };
-                let settled = Settled::new(say!(why_host_elsewhere, name, own, other), fix);
+                let settled = Settled { meant: Some(spec.id.clone()), ..Settled::new(say!(why_host_elsewhere, name, own, other), fix) };
                 settled.because(say!(service_elsewhere, other)).shown_by(spec.span, say!(note_exists))
             }
             Whereabouts::Absent(list) => {

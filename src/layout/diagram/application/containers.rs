@@ -15,7 +15,7 @@ use crate::layout::diagram::chips::words;
 use crate::layout::health::pod_health;
 use crate::layout::scene::{Caption, Figure, Health, Setting, Symbol};
 use crate::model::part::PartId;
-use crate::model::pod::Container;
+use crate::model::pod::{Container, is_token_path};
 use crate::model::probe::without_thresholds;
 use crate::model::quantity::milli;
 use crate::model::spec::{ContainerPort, Node};
@@ -39,10 +39,11 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     }
     // One container stands for the pod, and has the numbers of the steps.
     let speaker = subject.message.as_ref().and_then(|message| message.program);
+    let volumes = failing_volumes(subject);
+    let waits_for_volume = |container: &Container| container.mounts.iter().any(|mount| volumes.contains(&mount.value.volume.as_str()));
     let main = panels.iter_mut().enumerate().rev().max_by_key(|(at, panel)| {
-        let role = containers
-            .get(*at)
-            .map(|container| (Some(container.name.as_str()) == speaker, waits_for_volume(subject, container), !container.init));
+        let role =
+            containers.get(*at).map(|container| (Some(container.name.as_str()) == speaker, waits_for_volume(container), !container.init));
         (panel.card.health.max(Health::Unknown), panel.settings.iter().any(|setting| setting.is_failing), role)
     });
     if let Some((_, main)) = main {
@@ -51,16 +52,14 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     panels
 }
 
-/// Whether the pod fails at its volumes, and the container mounts the one that the message names, or else any of its own.
-fn waits_for_volume(subject: &Subject<'_>, container: &Container) -> bool {
-    let Some(pod) = subject.pod.as_ref().filter(|_| subject.state_of(Stage::Volumes) == State::Failed) else { return false };
-    let is_named = |volume: &str| subject.said().contains(&format!("\"{volume}\""));
-    let is_any_named = pod.containers.iter().flat_map(|other| &other.mounts).any(|mount| is_named(&mount.value.volume));
-    // The kubelet calls a claim's volume by the name of its PersistentVolume. Every container mounts the token.
-    container
-        .mounts
-        .iter()
-        .any(|mount| if is_any_named { is_named(&mount.value.volume) } else { !mount.value.path.starts_with("/var/run/secrets/") })
+/// If the pod fails at its volumes: those that the message names, or else all but the token.
+fn failing_volumes<'a>(subject: &'a Subject<'_>) -> Vec<&'a str> {
+    let Some(pod) = subject.pod.as_ref().filter(|_| subject.state_of(Stage::Volumes) == State::Failed) else { return Vec::new() };
+    let mounts = pod.containers.iter().flat_map(|container| &container.mounts).map(|mount| &mount.value);
+    let (named, others): (Vec<_>, Vec<_>) = mounts.partition(|mount| subject.said().contains(&format!("\"{}\"", mount.volume)));
+    // The kubelet calls a claim's volume by the name of its PersistentVolume.
+    let failing = if named.is_empty() { others.into_iter().filter(|mount| !is_token_path(&mount.path)).collect() } else { named };
+    failing.into_iter().map(|mount| mount.volume.as_str()).collect()
 }
 
 fn stand_for_pod(subject: &Subject<'_>, panel: &mut Panel) {
