@@ -19,7 +19,7 @@ use crate::model::cluster::Cluster;
 use crate::model::identity::is_same_host;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::NODE;
-use crate::model::pod::Pod;
+use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
 
@@ -101,9 +101,17 @@ pub fn first_sign(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident)
     })
 }
 
-/// Seconds from the first sign of an incident to this output.
+/// About this many restarts can follow each other before the back-off is at its longest.
+const QUICK_RESTARTS: u64 = 10;
+
+/// Seconds from the first sign of an incident to this output. `None` if a crash loop has more restarts than fit into that time, because the
+/// sign is then only that of a late crash.
 pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<i64> {
-    age_and_start(cluster, diagnosis, incident).map(|(secs, _)| secs)
+    let (secs, _) = age_and_start(cluster, diagnosis, incident)?;
+    let pod = diagnosis.findings.get(incident.root).and_then(|root| cluster.pods.get(&root.subject));
+    let restarts = pod.filter(|pod| pod_status(pod).ends_with("CrashLoopBackOff")).and_then(|pod| pod.restarts.as_ref());
+    let slow_restarts = restarts.map_or(0, |restarts| restarts.value.count.saturating_sub(QUICK_RESTARTS));
+    (slow_restarts <= (secs / BACK_OFF_CAP_SECS).unsigned_abs()).then_some(secs)
 }
 
 /// The age of the first sign in seconds, and its time if the text has one.

@@ -102,8 +102,12 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
     let cluster = s.known.cluster;
     let is_all_off =
         !s.off.is_empty() && cluster.scope.covers_all(&Kind::Node) && cluster.nodes.keys().all(|name| s.off.contains(name.as_str()));
+    let shows_whole_cluster =
+        !cluster.topology.control_plane.is_empty() && !cluster.on_node.is_empty() && cluster.scope.covers_all(&Kind::Pod);
     if is_all_off {
         sentences.insert(0, phrase!("Every pod stops: no node is left.", "所有 Pod 都会停止：没有剩余的节点。"));
+    } else if shows_whole_cluster && s.known.nodes.iter().all(|name| s.off.contains(*name)) {
+        sentences.insert(0, phrase!("Every pod stops: the text shows no other node.", "所有 Pod 都会停止：文本中没有其他节点。"));
     }
     if s.failures.iter().any(|it| it.what == What::Dns) {
         sentences.push(phrase!(

@@ -275,7 +275,10 @@ fn state_in_words(cluster: &Cluster, id: &ObjectRef) -> Wording {
     let object = described(id);
     match cluster.pods.get(id).map(pod_status) {
         Some("" | "Running") => say!(not_ready, object),
-        Some(status) => say!(status, object, status),
+        Some(status) => match cluster.noteworthy_pods().filter(|pod| pod_status(pod) == status).count() {
+            0 | 1 => say!(status, object, status),
+            n => say!(several_with_status, n, status),
+        },
         None if id.kind == Kind::Node => say!(not_known_ready, object),
         None => say!(some_pods_not, object),
     }

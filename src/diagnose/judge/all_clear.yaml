@@ -4,6 +4,7 @@ en:
   warning_may_temporary: 'A warning that may be temporary: {said}'
   not_ready: '{object} is not ready'
   status: '{object} has the status {status}'
+  several_with_status: '{n} pods have the status {status}'
   not_known_ready: '{object} is not known to be Ready'
   some_pods_not: Some pods of {object} are not ready
   one_keeps_logging: All pods are ready, but {name} keeps logging errors
@@ -27,6 +28,7 @@ zh:
   warning_may_temporary: 有一条可能是暂时的警告：{said}
   not_ready: '{object} 未就绪'
   status: '{object} 的状态为 {status}'
+  several_with_status: '{n} 个 Pod 的状态为 {status}'
   not_known_ready: 无法确认 {object} 是否为 Ready
   some_pods_not: '{object} 有 Pod 未就绪'
   one_keeps_logging: 所有 Pod 均已就绪，但 {name} 持续输出错误日志

@@ -88,6 +88,17 @@ impl Input<'_> {
         self.cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(&is_wanted))
     }
 
+    /// The pod and the last line of the latest log that the user has chosen, among those of a pod with such a name.
+    pub(crate) fn end_of_chosen_log(&self, is_wanted: impl Fn(&str) -> bool) -> Option<(&str, Span)> {
+        /// Nobody pastes more logs one by one.
+        const MAX_CHOSEN_LOGS: usize = 20;
+        let latest = self.cluster.log_texts.iter().rev().take(MAX_CHOSEN_LOGS);
+        latest.filter(|log| !self.cluster.provenance.is_collected(log.span)).find_map(|log| {
+            let name = log.name.as_deref().filter(|name| is_wanted(name))?;
+            Some((name, Span { line: log.span.last, start: log.span.end, ..log.span }))
+        })
+    }
+
     /// An event outlives its object and its fault, and then still explains a state. It is over once something has replaced it.
     fn is_event_over(&self, event: &Event) -> bool {
         let is_over =

@@ -10,13 +10,20 @@ use crate::diagnose::read::scheduler::{RefusalReason, refusal};
 use crate::model::query::pods::pod_reason;
 use crate::{phrase, text};
 
+const NO_NODE: Text = text!("No node fits", "没有合适的节点");
+
 /// A finding can quote thousands of messages.
 const MAX_MESSAGES: usize = 4;
 
 /// `None` if only the title can say it.
 pub(super) fn brief(input: &Input<'_>, root: &Candidate) -> Option<Phrase> {
     let mut messages = root.lead(input).into_iter().chain(root.quotes(input)).take(MAX_MESSAGES);
-    messages.find_map(of_message).or_else(|| of_state(root, input.pods.get(&root.subject)?)).or_else(|| of_requests(input, root))
+    let unscheduled = || (root.subject.kind == Kind::Pod && root.phases(input) == [Phase::Schedule]).then(|| NO_NODE.phrase());
+    messages
+        .find_map(of_message)
+        .or_else(|| of_state(root, input.pods.get(&root.subject)?))
+        .or_else(|| of_requests(input, root))
+        .or_else(unscheduled)
 }
 
 fn of_requests(input: &Input<'_>, root: &Candidate) -> Option<Phrase> {
@@ -86,7 +93,7 @@ fn of_state(root: &Candidate, pod: &Pod) -> Option<Phrase> {
         return Some(match scarce {
             Some("cpu") => phrase!("Not enough CPU", "CPU 不足"),
             Some("memory") => phrase!("Not enough memory", "内存不足"),
-            _ => phrase!("No node fits", "没有合适的节点"),
+            _ => NO_NODE.phrase(),
         });
     }
     let words = match pod_reason(pod) {

@@ -14,7 +14,7 @@ use crate::phrase;
 /// How many kinds are counted by name; the others are counted together.
 const MAX_KINDS: usize = 6;
 
-/// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 log messages`; empty if there is nothing.
+/// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 notable log messages`; empty if there is nothing.
 pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     let mut kinds: BTreeMap<&str, usize> = BTreeMap::new();
     for other in cluster.others.values() {
@@ -31,8 +31,8 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     let logs = cluster.logs.iter().filter(|it| it.program.as_deref() != Some(PEOPLE)).count();
     match logs {
         0 => {}
-        1 => all.push(phrase!("1 log message", "1 条日志消息")),
-        n => all.push(phrase!("{n} log messages", "{n} 条日志消息", n = n)),
+        1 => all.push(phrase!("1 notable log message", "1 条值得注意的日志消息")),
+        n => all.push(phrase!("{n} notable log messages", "{n} 条值得注意的日志消息", n = n)),
     }
     all.extend(of_logs(cluster));
     all.extend(checked_links::checked(cluster));

@@ -178,12 +178,14 @@ fn repair_check(input: &Input<'_>, root: &Candidate) -> Option<Step> {
 fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
     let pod = input.pods.get(&root.subject).filter(|pod| !pod.id.is_stand_in())?;
     let phases = root.phases(input);
+    let has_restarted = pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 1);
     let predicate = match phases {
         [Phase::Schedule] => say!(not_scheduled),
         [Phase::Mount] => say!(not_mounted),
         [Phase::Pull] => say!(not_pulled),
         [Phase::Sandbox | Phase::Configure] => say!(not_started),
         [Phase::Run] if pod_reason(pod) == "CrashLoopBackOff" => say!(crashing),
+        [Phase::Run] if pod_reason(pod) == "Running" && root.depth == Depth::State && has_restarted => say!(restarting),
         [Phase::Ready] => say!(not_ready),
         _ => say!(alike),
     };

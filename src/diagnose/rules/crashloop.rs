@@ -1,8 +1,8 @@
 //! A container keeps crashing.
 
 use crate::base::i18n::thousands;
-use crate::base::span::Seen;
-use crate::base::strings::truncate;
+use crate::base::span::{Seen, Span};
+use crate::base::strings::{truncate, without_generated};
 use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
@@ -202,6 +202,9 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         if has_log && (!is_explained || fix == exit_code_meaning(2).fix.wording()) {
             fix = say!(fix_check_changed);
         }
+        if let Some((name, line)) = end_of_log(input, group).filter(|_| unread(input, &pod.id).is_none()) {
+            evidence = evidence.and(line, say!(note_end_of_log, name));
+        }
         None
     };
     let name = pod.id.name.as_str();
@@ -233,6 +236,16 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         .fix(fix)
         .steps(if never { vec![describe] } else { vec![log, describe] })
         .proof(evidence)
+}
+
+/// The pod and last line of a log that the user has chosen: of a failing pod, or of one that its workload has replaced since.
+fn end_of_log<'a>(input: &'a Input<'_>, group: &Group<'_>) -> Option<(&'a str, Span)> {
+    let first = &group.first.id;
+    let is_replaced = |name: &str| {
+        without_generated(name, true) == first.workload().1
+            && !input.pods.contains_key(&ObjectRef { name: name.to_owned(), ..first.clone() })
+    };
+    input.end_of_chosen_log(|name| is_replaced(name) || group.pods().any(|pod| pod.id.name == name))
 }
 
 /// The container that the kubelet backs off from.

@@ -14,7 +14,8 @@ en:
   note_completed_run: 'Completed: that run exited successfully'
   note_runtime_message: the runtime's message
   why_input_not: The input does not show why the container exits.
-  fix_check_changed: 'Check what changed before the first crash: the image, the configuration or a dependency. The pasted log does not show why the container exits.'
+  fix_check_changed: 'Check what changed before the first crash: the image, the configuration or a dependency. No line of the pasted log is a known error.'
+  note_end_of_log: the last line in the log of {name}
   shows_last_log: the last log lines before the exit
   shows_exit_code: exit code, probes, events
   shows_log_read: the log, read on the node because `kubectl logs` cannot fetch it
@@ -64,7 +65,8 @@ zh:
   note_completed_run: Completed：那次运行正常结束
   note_runtime_message: 容器运行时报告的原因
   why_input_not: 仅凭输入看不出退出原因。
-  fix_check_changed: 检查首次崩溃之前有哪些变更：镜像、配置，或程序依赖的服务。已粘贴的日志没有显示退出原因。
+  fix_check_changed: 检查首次崩溃之前有哪些变更：镜像、配置，或程序依赖的服务。已粘贴的日志中没有已知的错误。
+  note_end_of_log: '{name} 日志的最后一行'
   shows_last_log: 上次退出前的日志
   shows_exit_code: 退出码、探针与事件
   shows_log_read: 直接在节点上查看它的日志：`kubectl logs` 访问不到该节点

@@ -1,6 +1,6 @@
 //! A pod's volume is bound to a node or zone, and no node there can take the pod.
 
-use crate::catalogue::scheduler::Detail;
+use crate::catalogue::scheduler::{Detail, RefusalReason};
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_volume_node_affinity as texts;
@@ -34,11 +34,20 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         return Words { tail: say!(title_nodes_reached, sum), why: say!(why_storage_drivers), fix: say!(fix_spread_pods), next };
     }
     let place = place(cluster);
+    // The scheduler checks volumes late, so a node that can use the volume is among those with another reason.
+    let has_reason = |what| stuck.refusal.reasons.iter().any(|reason| reason.what == what);
+    let first_fix = if has_reason(RefusalReason::Unschedulable) {
+        say!(fix_uncordon)
+    } else if has_reason(RefusalReason::Insufficient) {
+        say!(fix_free_up)
+    } else {
+        say!(fix_check_node)
+    };
     Words {
         tail: if place.is_empty() { say!(title_volume_tied_other, sum) } else { say!(title_volume_tied_place, place, sum) },
         why: say!(why_local_volume),
         // Source: kubernetes.io, "Well-Known Labels", topology.kubernetes.io/zone.
-        fix: say!(fix_free_up),
+        fix: first_fix.then(&say!(fix_other_node)),
         next,
     }
 }

@@ -8,7 +8,10 @@ en:
   title_volume_tied_other: its volume is tied to other nodes ({sum})
   title_volume_tied_place: its volume is tied to {place} ({sum})
   why_local_volume: A local volume is tied to its node, and a cloud disk to its zone. The pod must run there, but those nodes are full, tainted, cordoned or gone.
-  fix_free_up: Free up capacity on a node that can use the volume. For a cloud disk, you can also add a node in its zone. If a local volume's node is permanently lost, restore a backup to a new PVC.
+  fix_free_up: Free up capacity on a node that can use the volume.
+  fix_uncordon: If a cordoned node can use the volume, uncordon it when its maintenance is finished.
+  fix_check_node: Check that a node that can use the volume exists, and that the pod's selector and tolerations allow it.
+  fix_other_node: For a cloud disk, you can also add a node in its zone. If a local volume's node is permanently lost, restore a backup to a new PVC.
 zh:
   summary: 卷只能在某些节点使用，而这些节点无法接收该 Pod。
   shows_volume_pod: 它的 PVC 绑定到哪个卷
@@ -19,4 +22,7 @@ zh:
   title_volume_tied_other: 它的卷属于别的节点（{sum}）
   title_volume_tied_place: 它的卷属于 {place}（{sum}）
   why_local_volume: 本地卷固定在其节点上，云盘固定在其可用区内。Pod 必须在那里运行，而那里的节点已满、带污点、标记为不可调度，或已不存在。
-  fix_free_up: 在能使用该卷的节点上腾出空间。对于云盘，也可以在其可用区内增加节点。如果本地卷的节点已永久丢失，把备份恢复到新的 PVC。
+  fix_free_up: 在能使用该卷的节点上腾出空间。
+  fix_uncordon: 如果被标记为不可调度的节点能使用该卷，请在维护结束后对它执行 uncordon。
+  fix_check_node: 确认能使用该卷的节点存在，并且 Pod 的选择器和容忍度允许调度到该节点。
+  fix_other_node: 对于云盘，也可以在其可用区内增加节点。如果本地卷的节点已永久丢失，把备份恢复到新的 PVC。

@@ -135,7 +135,7 @@
   zh: [转发服务流量, 在每个 Windows 节点上设置规则，把 Service 的地址转发到其 Pod。, 该节点的规则不再更新，访问新建或有变化的 Service 可能失败。]
 
 - id: docker-desktop
-  name: Docker Desktop controller
+  name: Docker Desktop
   role: Management
   placement: replicas
   prefixes: [vpnkit-controller]

@@ -45,7 +45,9 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     let affected = &incident.affected;
     // The entry is the last in that list, and must get one of the few markers.
     let ends = affected.iter().rev().take(1).chain(affected).take(MAX_TRIED);
-    steps.extend((!affected.is_empty()).then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
+    // The card shows this number beside its sentences about the impact.
+    let has_impact = !affected.is_empty() && !incident.hit.is_empty();
+    steps.extend(has_impact.then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
     steps
 }
 
