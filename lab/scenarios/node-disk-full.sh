@@ -4,10 +4,11 @@
 # never: add a toleration|crash-looping
 # alone: yes
 # wait: 60
-prepare() { pin api worker-1; }
-fault() {
-  local free_mib
-  free_mib=$(on worker-1 df -m --output=avail /var/lib/kubelet | tail -n 1)
-  on worker-1 fallocate -l "$((free_mib - 30))M" /var/lib/kubelet/backup.tar
+prepare() {
+  # Beside the database's emptyDir, the file would not fit.
+  k patch statefulset db -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/hostname: worker-2}}}}'
+  k rollout status statefulset/db
+  pin api worker-1
 }
+fault() { on worker-1 fallocate -l 480M /var/lib/kubelet/backup.tar; }
 repair() { on worker-1 rm /var/lib/kubelet/backup.tar; }
