@@ -108,9 +108,10 @@ const QUICK_RESTARTS: u64 = 10;
 /// sign is then only that of a late crash.
 pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<i64> {
     let (secs, _) = age_and_start(cluster, diagnosis, incident)?;
-    let pod = diagnosis.findings.get(incident.root).and_then(|root| cluster.pods.get(&root.subject));
-    let restarts = pod.filter(|pod| pod_status(pod).ends_with("CrashLoopBackOff")).and_then(|pod| pod.restarts.as_ref());
-    let slow_restarts = restarts.map_or(0, |restarts| restarts.value.count.saturating_sub(QUICK_RESTARTS));
+    let pods = diagnosis.findings.get(incident.root)?.objects().take(MAX_OBJECTS_OF_FINDING).filter_map(|id| cluster.pods.get(id));
+    let looping = pods.filter(|pod| pod_status(pod).ends_with("CrashLoopBackOff"));
+    let restarts = looping.filter_map(|pod| Some(pod.restarts.as_ref()?.value.count)).max();
+    let slow_restarts = restarts.unwrap_or_default().saturating_sub(QUICK_RESTARTS);
     (slow_restarts <= (secs / BACK_OFF_CAP_SECS).unsigned_abs()).then_some(secs)
 }
 

@@ -10,6 +10,7 @@ use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Role};
 use crate::model::hosting::hosting;
 use crate::model::products;
+use crate::model::records::drawn_role;
 use crate::text;
 
 /// One fact.
@@ -78,10 +79,12 @@ pub(crate) fn properties(cluster: &Cluster) -> Vec<Fact> {
 
 /// The products with a role. "open-local" also stands for "open-local controller".
 fn installed(cluster: &Cluster, label: Text, role: Role) -> Option<Fact> {
-    let all: BTreeSet<&str> = cluster.pods_of(role).filter_map(|it| Some(products::name(&it.component.as_ref()?.product))).collect();
+    // A default backend is no ingress, and a snapshot controller no storage.
+    let pods = || cluster.pods_of(role).filter(|pod| pod.component.as_ref().is_some_and(|own| drawn_role(&own.product) == Some(role)));
+    let all: BTreeSet<&str> = pods().filter_map(|it| Some(products::name(&it.component.as_ref()?.product))).collect();
     let is_part = |name: &&str| name.split_once(' ').is_some_and(|(first, _)| all.contains(first));
     let names: Vec<&str> = all.iter().copied().filter(|it| !is_part(it)).collect();
-    let span = cluster.pods_of(role).find_map(|it| it.sightings.first().copied());
+    let span = pods().find_map(|it| it.sightings.first().copied());
     (!names.is_empty()).then(|| read(label, Phrase::untranslated(names.join(", ")), span))
 }
 

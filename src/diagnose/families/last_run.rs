@@ -3,6 +3,7 @@
 use crate::base::span::Seen;
 use crate::base::time::Stamp;
 use crate::diagnose::families::termination::out_of_memory;
+use crate::model::pod::Pod;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
 use crate::model::probe::ProbeTiming;
 
@@ -35,4 +36,16 @@ pub(crate) fn back_off_secs(it: &Container, now: Stamp) -> Option<i64> {
     let wait = started - it.last_finished.as_ref()?.value.0;
     let is_back_off = (THIRD_BACK_OFF_SECS..=BACK_OFF_CAP_SECS + GRACE_SECS).contains(&wait) && run < 2 * BACK_OFF_CAP_SECS;
     (is_back_off && now.0 - started <= run + SLACK_SECS).then_some(wait)
+}
+
+/// Whether each crash-looping container of a pod exits with code 0, and has no probe that could have stopped it.
+pub(crate) fn merely_finishes(pod: &Pod) -> bool {
+    let is_looping = |container: &&Container| container.reason.as_ref().is_some_and(|reason| reason.value == "CrashLoopBackOff");
+    let finishes = |container: &Container| {
+        container.exit_code.as_ref().is_some_and(|code| code.value == 0)
+            && container.last_reason.as_ref().is_some_and(|reason| reason.value == "Completed")
+            && container.probes.keys().all(|name| name == "Readiness")
+    };
+    let mut looping = pod.containers.iter().filter(is_looping).peekable();
+    looping.peek().is_some() && looping.all(finishes)
 }

@@ -111,6 +111,15 @@ fn verdict(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
     }
 }
 
+/// The scheduler's reason that the verdict is about.
+pub(crate) fn deciding_reason(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> RefusalReason {
+    match verdict(cluster, pod, refusal) {
+        Verdict::Unschedulable => RefusalReason::Unschedulable,
+        Verdict::Taint => RefusalReason::Taint,
+        _ => refusal.closest(),
+    }
+}
+
 /// The cordoned nodes that have the labels that the pod requires, and no other taint that keeps it away.
 pub fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Vec<&'a Node> {
     let choice = NodeChoice::of(pod);

@@ -4,6 +4,7 @@ use crate::base::i18n::{Phrase, Text};
 use crate::catalogue::mention::missing;
 use crate::catalogue::probe::Probe;
 use crate::catalogue::schema::{PullFailure, Speaker};
+use crate::diagnose::families::last_run::merely_finishes;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::scheduler::{RefusalReason, refusal};
@@ -99,7 +100,7 @@ fn of_state(root: &Candidate, pod: &Pod) -> Option<Phrase> {
     let words = match pod_reason(pod) {
         "InvalidImageName" => text!("Invalid image name", "镜像名称无效"),
         "ErrImagePull" | "ImagePullBackOff" => text!("Cannot pull its image", "无法拉取镜像"),
-
+        "CrashLoopBackOff" if merely_finishes(pod) => text!("Exits without an error", "无错误却反复退出"),
         "CrashLoopBackOff" => text!("Keeps crashing", "反复崩溃"),
         "Error" => text!("Exited with an error", "出错退出"),
         "CreateContainerConfigError" => text!("Configuration error", "配置错误"),

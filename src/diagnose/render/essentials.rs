@@ -9,6 +9,7 @@ use crate::catalogue::fixed_words;
 use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::command::fit;
 use crate::diagnose::families::image_pull::named_registry;
+use crate::diagnose::families::last_run::merely_finishes;
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::marks::{Essentials, Gist, Trouble};
 use crate::diagnose::prelude::*;
@@ -59,11 +60,12 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
         None => owners.field_at(line, finding).map_or(Gist::Unknown, Gist::Field),
     };
     let has_only_states = root.depth == Depth::Failure && lines.iter().all(|line| is_state_line(input, root, line.span));
+    let is_explained = root.is_settled || input.pods.get(&root.subject).is_some_and(merely_finishes);
     let places = lead.into_iter().chain((0..lines.len()).filter(is_needed));
     Essentials {
         facts: Phrase { en: facts(&finding.why.en), zh: facts(&finding.why.zh) },
         proofs: places.take(MAX_PROOFS).filter_map(|at| Some((at, gist(lines.get(at)?.span)))).collect(),
-        is_bare_symptom: lead.is_none() && !root.is_settled && (root.depth < Depth::Failure || has_only_states),
+        is_bare_symptom: lead.is_none() && !is_explained && (root.depth < Depth::Failure || has_only_states),
         repair_check: repair_check(input, root),
         trouble: trouble(input, root),
         brief: brief(input, root),

@@ -18,6 +18,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// After a week without a restart, daily restarts are over.
+const MAX_PAUSE_SECS: i64 = 7 * 24 * HOUR_SECS;
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut churning = churning(input);
     churning.order_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
@@ -48,6 +51,10 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     }
     let (most, least) = (count(first), count(last));
     let days = first.age_secs.as_ref().map_or(0, |it| it.value / 86_400);
+    if let Some(pause) = latest.filter(|secs| *secs > MAX_PAUSE_SECS && lost.is_empty()) {
+        let note = Candidate::info(say!(title_over, most, days = pause / 86_400)).likely();
+        return vec![note.why(say!(why_pods_exit)).fix(say!(fix_over)).proof(evidence)];
+    }
     vec![
         Candidate::warning(if least == most {
             say!(title_pods_use_each, most, days)

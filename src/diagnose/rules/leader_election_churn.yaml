@@ -16,6 +16,8 @@ en:
   why_leader_cannot: A leader that cannot renew its lease in time (10 seconds by default) exits to avoid having two leaders. Renewals go through the API server to etcd, so one of those was slow or unreachable.
   why_pods_exit_most: These pods exit when they cannot renew their lease in time, usually because etcd or the API server is slow. Most restarts are on nodes that run etcd. Restart counts are cumulative, so check the log to see whether this is still happening.
   why_pods_exit: These pods exit when they cannot renew their lease in time, usually because etcd or the API server is slow. Restart counts are cumulative, so check the log to see whether this is still happening.
+  title_over: 'Pods that use leader election restarted up to {most} times, most recently {days} days ago'
+  fix_over: If the restarts begin again, check the latency of etcd.
 zh:
   summary: 控制器管理器和调度器反复重启。
   note_highest_restart: 重启次数最多
@@ -34,3 +36,5 @@ zh:
   why_leader_cannot: 领导者若不能及时续约（默认 10 秒）就会退出，以免同时出现两个领导者。续约经 API Server 写入 etcd，说明其中之一响应缓慢或无法访问。
   why_pods_exit_most: 它们在无法按时续约时退出，通常是因为 etcd 或 API Server 响应慢。多数重启发生在运行 etcd 的节点上。重启次数是整个生命周期的累计；是否仍在发生，要看日志。
   why_pods_exit: 它们在无法按时续约时退出，通常是因为 etcd 或 API Server 响应慢。重启次数是整个生命周期的累计；是否仍在发生，要看日志。
+  title_over: '参与领导者选举的 Pod 最多重启过 {most} 次，最近一次在 {days} 天前'
+  fix_over: 如果再次开始重启，请检查 etcd 的延迟。

@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::kind::Kind;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
-use crate::layout::diagram::map::inventory::{Inventory, Layer};
+use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::layout::diagram::overview::areas;
 use crate::layout::diagram::{application, generic};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Drawn, Part, Scene, Shape};
 use crate::layout::site::Site;
 use crate::model::cluster::Cluster;
+use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::records::{drawn_role, record_named};
 use crate::model::scope::Reach;
@@ -26,7 +27,9 @@ pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'
         return workload.map(Some).into_iter().chain([None]).collect();
     }
     let namespace = main_namespace(inventory).map(|name| Level::Namespace(name.to_owned()));
-    let levels = if is_on_nodes(cluster, focus) || namespace.is_none() && !lists_cluster(cluster) && has_nodes(cluster) {
+    let levels = if is_on_nodes(cluster, focus)
+        || namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory))
+    {
         vec![Some(Level::Nodes)]
     } else if inventory.items.iter().all(|item| item.rank.is_none()) {
         vec![workload, namespace.filter(|_| !is_about_cluster(cluster, inventory)).or(Some(Level::Cluster))]
@@ -44,6 +47,12 @@ pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'
 
 pub(super) fn has_nodes(cluster: &Cluster) -> bool {
     !cluster.nodes.is_empty() || !cluster.on_node.is_empty() || !cluster.topology.control_plane.is_empty() || !cluster.endpoints.is_empty()
+}
+
+/// Whether a cluster runs only its own components, so that the middle of the cluster level would be empty.
+fn is_bare(cluster: &Cluster, inventory: &Inventory) -> bool {
+    let is_of_network = |item: &Item| item.record().and_then(|record| drawn_role(record.product())) == Some(Role::CniController);
+    !cluster.topology.control_plane.is_empty() && inventory.items.iter().all(|item| item.layer == Layer::Core || is_of_network(item))
 }
 
 /// Whether the text shows anything that runs. Manifests do not.

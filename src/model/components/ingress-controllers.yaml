@@ -135,6 +135,7 @@
 - id: gke-ingress
   name: GKE ingress backend
   role: Ingress
+  drawn_as: AddOn
   placement: replicas
   prefixes: [l7-default-backend, l7-lb-controller]
   images: [ingress-gce-404-server-with-metrics]

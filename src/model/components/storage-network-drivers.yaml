@@ -249,6 +249,7 @@
 - id: snapshot-controller
   name: Volume snapshot controller
   role: Storage
+  drawn_as: AddOn
   placement: replicas
   prefixes: [snapshot-controller, snapshot-validation-webhook, csi-snapshot-controller, rke2-snapshot-controller, csi-snapshot-webhook, rke2-snapshot-validation-webhook, volume-snapshot-controller]
   images: [snapshot-controller]

@@ -113,7 +113,10 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
         return None;
     }
     let mut captions: Vec<Caption> = item.card.captions.iter().take(if subject.pod.is_some() { 1 } else { 2 }).cloned().collect();
-    captions.insert(1, Caption::Verbatim(owner.kind.short_name().to_owned()));
+    // Several pods whose owner the text does not show have no kind.
+    if owner.kind != Kind::Pod || objects.len() < 2 {
+        captions.insert(1, Caption::Verbatim(owner.kind.short_name().to_owned()));
+    }
     captions.dedup();
     let is_listed = cluster.others.contains_key(&owner);
     let is_counted = item.count.all > u32::from(!is_listed);

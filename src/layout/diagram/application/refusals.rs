@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
-use crate::diagnose::families::pending::counts;
+use crate::diagnose::families::pending::{counts, deciding_reason};
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
 use crate::layout::card::Card;
 use crate::layout::diagram::application::neighbours::wire;
@@ -20,21 +20,22 @@ use crate::phrase;
 
 const MAX_NODES: usize = 4;
 
-/// The nodes that came closest to fitting are first, and red.
+/// The nodes that the verdict is about are first, and red.
 pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     let Some((pod, mut refusal)) = subject.pod.as_deref().zip(subject.refusal()) else { return Vec::new() };
-    refusal.reasons.order_by_key(|reason| Reverse(reason.what));
-    let (closest, mut panels) = (refusal.closest(), Vec::new());
+    let deciding = deciding_reason(&subject.report.cluster, pod, &refusal);
+    refusal.reasons.order_by_key(|reason| Reverse((reason.what == deciding, reason.what)));
+    let mut panels = Vec::new();
     for reason in &refusal.reasons {
         let title = match reason.nodes {
             0 => phrase!("No node fits", "没有合适的节点"),
             _ => counts(&Refusal { reasons: vec![*reason], ..refusal }).phrase(),
         };
         let total = refusal.of.map(|n| phrase!("0 of {n} ‹node fits|nodes fit›", "{n} 个节点都不合适", n = n));
-        let health = if reason.what == closest { Health::Broken } else { Health::Unknown };
+        let health = if reason.what == deciding { Health::Broken } else { Health::Unknown };
         let captions = std::iter::once(title.clone()).chain(total).map(words).collect();
         let card = Card { health, ..Card::new(subject.part(&format!("refusal:{}", panels.len())), captions) };
-        let mut settings = vec![Setting::new(phrase!("Scheduler", "调度器"), reason.words).failing_if(reason.what == closest)];
+        let mut settings = vec![Setting::new(phrase!("Scheduler", "调度器"), reason.words).failing_if(reason.what == deciding)];
         settings.extend(details(subject, pod, reason));
         panels.push(Panel { wire: Some(wire(&subject.part(""), &card.id, health, title)), card, symbol: Symbol::Node, settings });
     }
