@@ -101,7 +101,8 @@ impl Overview {
 
     /// A large room shows more before it shows anything larger.
     pub fn draw(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
-        let zooms = [MAX_ZOOM, 1.15].into_iter().filter(|zoom| room.h.is_finite() && room.w / zoom >= MIN_ENLARGED_WIDTH);
+        let may_enlarge = room.h.is_finite() && !self.namespaces.is_crowded();
+        let zooms = [MAX_ZOOM, 1.15].into_iter().filter(|zoom| may_enlarge && room.w / zoom >= MIN_ENLARGED_WIDTH);
         let mut enlarged = zooms.map(|zoom| self.fitted(Size { w: room.w / zoom, h: room.h / zoom }));
         let has_fold = |scene: &Scene| scene.parts.iter().any(|part| is_fold(&part.id));
         let (mut scene, mut wires) = enlarged.find(|(scene, _)| !has_fold(scene)).unwrap_or_else(|| self.fitted(room));

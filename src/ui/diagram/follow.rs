@@ -1,4 +1,4 @@
-//! Hooks that move the camera to the selected part or to a simulated failure.
+//! Hooks that hold the camera, and move it to the selected part or to a simulated failure.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -9,6 +9,7 @@ use crate::base::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::camera::Camera;
+use crate::ui::diagram::entrance::first_camera;
 use crate::ui::diagram::focus::element;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::sheet::Sheet;
@@ -45,4 +46,13 @@ pub fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc
             set.emit(Camera::start(scene.size, before.window, Some(rect)).showing(scene.size, rect));
         }
     });
+}
+
+/// The camera, and the callback that moves it. A new scene has its first camera at once, so that no frame shows it with that of the old one.
+#[hook]
+pub(super) fn use_camera(scene: &Sheet) -> (Option<Camera>, Callback<Camera>) {
+    let stored = use_state(|| None::<(Sheet, Camera)>);
+    let camera = stored.as_ref().map(|(of, camera)| if of == scene { *camera } else { first_camera(scene, camera.window) });
+    let (setter, scene) = (stored.setter(), scene.clone());
+    (camera, Callback::from(move |next| setter.set(Some((scene.clone(), next)))))
 }

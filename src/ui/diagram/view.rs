@@ -18,7 +18,7 @@ use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::places;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
-use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
+use crate::ui::diagram::follow::{use_camera, use_failed_in_view, use_located_in_view};
 use crate::ui::diagram::glide::{GLIDING, transform, use_glide, use_stable};
 use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::locate::{Located, locate};
@@ -54,7 +54,7 @@ pub fn View(props: &ViewProps) -> Html {
     let chained = use_memo((scene.clone(), emphasis.clone()), |(scene, emphasis)| places(scene, &emphasis.steps));
     let hovered = use_state(|| None::<(PointerTarget, Point)>);
     let canvas = use_node_ref();
-    let camera = use_state(|| None::<Camera>);
+    let (camera, set_camera) = use_camera(scene);
     let active = use_state(|| first_part(scene));
     // The part on which Enter was pressed last. If that opens a chip, the focus follows it into the next scene.
     let entered = use_mut_ref(|| None::<PartId>);
@@ -66,10 +66,10 @@ pub fn View(props: &ViewProps) -> Html {
     let settle_timer = use_mut_ref(|| None::<Timeout>);
     let reported = use_mut_ref(|| *look);
     let set = {
-        let (camera, latest, scene, on_look) = (camera.clone(), latest.clone(), scene.clone(), on_look.clone());
+        let (latest, scene, on_look) = (latest.clone(), scene.clone(), on_look.clone());
         Callback::from(move |next: Camera| {
             *latest.borrow_mut() = Some(next);
-            camera.set(Some(next));
+            set_camera.emit(next);
             let look = Some(next.look()).filter(|_| next != first_camera(&scene, next.window));
             let (on_look, reported) = (on_look.clone(), reported.clone());
             // Debounced, because browsers rate-limit changes to the URL.
@@ -93,13 +93,11 @@ pub fn View(props: &ViewProps) -> Html {
     }
     {
         let (canvas, set, latest, active, look) = (canvas.clone(), set.clone(), latest.clone(), active.clone(), *look);
-        let (entered, selected, camera) = (entered.clone(), selected.clone(), camera.setter());
+        let (entered, selected) = (entered.clone(), selected.clone());
         use_effect_with(scene.clone(), move |scene| {
             let scene = scene.clone();
-            // A new scene starts with its own initial camera. Setting it before the window is measured saves the browser a layout.
-            if let Some(before) = latest.take().filter(|_| look.is_none() && !large) {
-                camera.set(Some(first_camera(&scene, before.window)));
-            }
+            // A new scene starts with its own initial camera.
+            latest.take();
             if let Some(id) = entered.take().filter(|id| matches!(id, PartId::Group { .. }) || is_focus_lost()) {
                 focus(scene.parts.iter().position(|it| it.id == id).unwrap_or_else(|| first_part(&scene)));
             } else if let Some(group) = selected_group(&scene, selected.as_ref()).filter(|_| is_focus_lost()) {
@@ -289,7 +287,6 @@ pub fn View(props: &ViewProps) -> Html {
         let (canvas, scene, emphasis, lifted, lang) = (canvas.clone(), scene.clone(), emphasis.clone(), lifted.clone(), *lang);
         let pointed = hovered.and_then(|(it, _)| if let PointerTarget::Part(it) = it { Some(it) } else { None });
         let rings = [located, Some(Located { part: *active, cell: None }), pointed];
-        let camera = *camera;
         // Repaint the canvas after every render.
         use_effect(move || {
             if let (true, Some(camera), Some(element)) = (large, camera, canvas.cast::<HtmlCanvasElement>()) {
@@ -342,8 +339,8 @@ pub fn View(props: &ViewProps) -> Html {
             </>
         }
     } else {
-        let gliding = glide_start.zip(*camera).filter(|(drawn, wanted)| drawn.window == wanted.window);
-        let (camera, style) = (gliding.map(|it| it.0).or(*camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
+        let gliding = glide_start.zip(camera).filter(|(drawn, wanted)| drawn.window == wanted.window);
+        let (camera, style) = (gliding.map(|it| it.0).or(camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
         // Names that are too small to read are hidden until the user zooms in. The tooltip and screen readers still have them.
         let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
         let class =
@@ -374,13 +371,13 @@ pub fn View(props: &ViewProps) -> Html {
                 // Keep a slot for each overlay. Yew matches children from the end, and would otherwise recreate the diagram
                 // under the pointer.
                 { surface }
-                { shown(*camera, |camera| lane_names(scene, camera, *lang)) }
-                { shown(*camera, |camera| chain(scene, &emphasis.steps, &chained, camera)) }
+                { shown(camera, |camera| lane_names(scene, camera, *lang)) }
+                { shown(camera, |camera| chain(scene, &emphasis.steps, &chained, camera)) }
                 // The tooltip of the selected part would cover its connections.
                 { shown(hovered.filter(|(it, _)| large || located.is_none_or(|own| own.cell.is_some() || *it != PointerTarget::Part(own))), |(at, place)| tooltip(scene, at, place, *lang)) }
-                { shown(*camera, |camera| beyond_marks(scene, camera, *lang, &pick)) }
-                { shown(*camera, |camera| fault_names(scene, camera, *lang, &pick)) }
-                { shown(*camera, |camera| minimap(scene, camera, *lang, &on_go)) }
+                { shown(camera, |camera| beyond_marks(scene, camera, *lang, &pick)) }
+                { shown(camera, |camera| fault_names(scene, camera, *lang, &pick)) }
+                { shown(camera, |camera| minimap(scene, camera, *lang, &on_go)) }
             </div>
             <div class="dg-bar">
                 { (*legend).clone() }

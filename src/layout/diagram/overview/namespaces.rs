@@ -6,7 +6,7 @@ use crate::layout::diagram::chips::{GAP, HEADING, PAD, column_width, group, per_
 use crate::layout::diagram::map::plan::Style;
 use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::shelf::draw_in_heading;
-use crate::layout::diagram::overview::tile::{Detail, MAX_ROWS, Tile};
+use crate::layout::diagram::overview::tile::{Detail, MAX_LISTED, MAX_ROWS, Tile};
 use crate::layout::diagram::overview::{fold, middle};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::Shape;
@@ -41,6 +41,11 @@ impl Namespaces {
 
     pub fn is_empty(&self) -> bool {
         self.tiles.is_empty()
+    }
+
+    /// Whether there are more tiles than can show their workloads.
+    pub fn is_crowded(&self) -> bool {
+        self.tiles.len() > MAX_LISTED
     }
 
     /// The height at which every application is listed.

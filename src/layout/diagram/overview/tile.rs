@@ -23,8 +23,10 @@ use crate::model::product::Product;
 use crate::phrase;
 
 /// Only the first namespaces can show their workloads, and each only its first.
-const MAX_LISTED: usize = 24;
+pub(super) const MAX_LISTED: usize = 24;
 pub(super) const MAX_ROWS: usize = 30;
+/// Among more large namespaces, none has room for a second list.
+const MAX_WIDE_TILES: usize = 6;
 /// The room for a row's icon and pods.
 const BESIDE_NAME: f32 = 80.0;
 const INSET: f32 = 3.0;
@@ -94,10 +96,14 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
     tiles.sort_by_cached_key(|(tile, members)| {
         (tile.is_system, tile.heading.urgency(), Reverse(members.iter().map(|(_, item)| item.workloads()).sum::<usize>()))
     });
+    let large_tiles = tiles.iter().filter(|(_, members)| members.len() > MAX_ROWS).count();
     for (tile, members) in tiles.iter_mut().take(MAX_LISTED) {
         let (finished, running): (Vec<_>, Vec<_>) = members.iter().copied().partition(|(_, item)| item.has_finished());
-        let listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
+        let mut listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
         tile.counted = members.iter().map(|(_, item)| item.counted.len()).sum();
+        if large_tiles > MAX_WIDE_TILES {
+            tile.counted += keep_one_list(&mut listed);
+        }
         let mut rows: Vec<_> = listed.into_iter().map(row).collect();
         rows.order_by_key(|row| (row.urgency(), row.symbol != Symbol::Entry, Reverse(row.card.objects.len())));
         tile.rows = rows.into_iter().chain(finished_jobs(&tile.name, &finished)).collect();
@@ -117,6 +123,14 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
         }
     }
     tiles.into_iter().map(|(tile, _)| tile).collect()
+}
+
+/// Removes the healthy workloads for which one list has no room, and returns their number.
+fn keep_one_list(items: &mut Vec<&Item>) -> usize {
+    let is_plain = |item: &Item| item.card.health == Health::Ok && item.rank.is_none() && item.symbol.is_workload();
+    items.sort_by_cached_key(|item| (is_plain(item), Reverse(item.card.objects.len())));
+    let kept = items.partition_point(|item| !is_plain(item)).max(MAX_ROWS).min(items.len());
+    items.drain(kept..).count()
 }
 
 /// Workloads, entries and whatever has a fault. The namespace's own map has the rest.
@@ -147,9 +161,9 @@ fn row(item: &Item) -> Block {
         Caption::Component(_) | Caption::ScaledToZero => Some(caption.clone()),
         _ => None,
     };
-    let mut card = item.card.clone();
-    card.captions.truncate(1);
-    card.captions.extend(item.card.captions.iter().skip(1).filter_map(detail));
+    let own = &item.card;
+    let captions = own.captions.first().cloned().into_iter().chain(own.captions.iter().skip(1).filter_map(detail)).collect();
+    let card = Card { health: own.health, presence: own.presence, objects: own.objects.clone(), ..Card::new(own.id.clone(), captions) };
     Block::of_items(card, item.symbol, &[item])
 }
 
