@@ -48,7 +48,8 @@ impl<'t> Line<'t> {
 
     fn is_blank(&self) -> bool {
         // A line with a carriage return overwrites itself, as the section markers of GitLab do. It continues no other line.
-        self.text.trim_ascii_start().is_empty() || self.text.trim_ascii_end().contains('\r')
+        let text = self.text.trim_ascii_end();
+        text.is_empty() || memchr::memchr(b'\r', text.as_bytes()).is_some()
     }
 
     fn is_changed(&self) -> bool {

@@ -12,6 +12,9 @@ mod tests;
 mod words;
 
 use std::collections::VecDeque;
+use std::sync::LazyLock;
+
+use memchr::memmem::Finder;
 
 use crate::base::strings::contains_word;
 use crate::catalogue::complaint::tells_of_failure;
@@ -210,9 +213,12 @@ fn names_method(line: &str) -> bool {
 }
 
 fn names_lower_case_method(line: &str) -> bool {
-    let is_method = |word: &[u8]| LOWER_CASE_METHODS.iter().any(|method| method.as_bytes() == word);
-    let has_words = line.contains('/') && LOWER_CASE_METHODS.iter().any(|method| line.contains(method));
-    has_words && line.as_bytes().split(|byte| !byte.is_ascii_alphanumeric()).any(is_method)
+    static FINDERS: LazyLock<[Finder<'_>; 7]> = LazyLock::new(|| LOWER_CASE_METHODS.map(Finder::new));
+    let bytes = line.as_bytes();
+    let is_edge = |at: Option<usize>| !at.and_then(|at| bytes.get(at)).is_some_and(u8::is_ascii_alphanumeric);
+    let has_word =
+        |method: &Finder<'_>| method.find_iter(bytes).any(|at| is_edge(at.checked_sub(1)) && is_edge(Some(at + method.needle().len())));
+    memchr::memchr(b'/', bytes).is_some() && FINDERS.iter().any(has_word)
 }
 
 /// The method that a word names in upper or in lower case.

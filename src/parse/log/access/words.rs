@@ -36,16 +36,37 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
             after_method.is_some_and(|at| has_started || at + 1 == words.len() && !tells_of_failure(line) && !contains_word(line, "error"));
         return is_announced.then_some(request);
     };
-    (request.status, request.millis) = (status(word(at))?, duration(line));
-    request.backend = backend(line).unwrap_or_default();
-    request.client =
-        line.split('"').step_by(2).take(2).flat_map(words_of).filter(|word| *word != request.backend).find_map(client).unwrap_or_default();
+    request.status = status(word(at))?;
+    let parts = split_at_quotes(line);
+    (request.millis, request.backend) = match parts.first().copied().and_then(haproxy_words) {
+        Some((name, total)) => (millis(total, "ms"), if is_backend(name) { name } else { "" }),
+        None => (duration(&parts), backend(&parts).unwrap_or_default()),
+    };
+    request.client = parts
+        .iter()
+        .copied()
+        .step_by(2)
+        .take(2)
+        .flat_map(words_of)
+        .filter(|word| *word != request.backend)
+        .find_map(client)
+        .unwrap_or_default();
     // Any number may appear beside one of these by chance.
     let follows_verb = at.checked_sub(1).is_some_and(|before| matches!(word(before), "Completed" | "Sent"));
     let is_result = follows_verb && (word(at + 1) == "in" || matches!(word(at + 1).as_bytes(), b"OK" | [b'A'..=b'Z', b'a'..=b'z', ..]));
     let is_beside_target = target.is_some_and(|target| method.is_some() || target.abs_diff(at) <= 2);
     let signs = [method.is_some(), is_beside_target, request.millis.is_some(), protocol.is_some(), is_result];
     (signs.into_iter().filter(|sign| *sign).count() > 1).then_some(request)
+}
+
+/// The unquoted and the quoted parts of a line, in turn.
+fn split_at_quotes(line: &str) -> Vec<&str> {
+    let (mut parts, mut start) = (Vec::with_capacity(MAX_WORDS), 0);
+    for end in memchr::memchr_iter(b'"', line.as_bytes()).chain([line.len()]) {
+        parts.extend(line.get(start..end));
+        start = end + 1;
+    }
+    parts
 }
 
 fn is_target(word: &str) -> bool {
@@ -106,8 +127,8 @@ fn place_of_status(words: &[&str], target: usize, protocol: Option<usize>) -> Op
 }
 
 /// `HAProxy` writes `backend/server` and then five timers, of which the last is the total.
-fn haproxy_words(line: &str) -> Option<(&str, &str)> {
-    let words = line.split('"').next().filter(|start| memchr::memchr_iter(b'/', start.as_bytes()).count() >= 4)?.split(' ');
+fn haproxy_words(start: &str) -> Option<(&str, &str)> {
+    let words = Some(start).filter(|start| memchr::memchr_iter(b'/', start.as_bytes()).count() >= 4)?.split(' ');
     let are_timers = |word: &str| {
         word.ends_with(|c: char| c.is_ascii_digit())
             && word.bytes().filter(|byte| *byte == b'/').count() == 4
@@ -118,13 +139,11 @@ fn haproxy_words(line: &str) -> Option<(&str, &str)> {
 }
 
 /// Most quoted parts come from the client, so they do not count.
-fn duration(line: &str) -> Option<u32> {
-    if let Some((_, total)) = haproxy_words(line) {
-        return millis(total, "ms");
-    }
-    let unquoted = |parts: usize| line.split('"').step_by(2).skip(parts).flat_map(words_of);
+fn duration(parts: &[&str]) -> Option<u32> {
+    let unquoted = |skipped: usize| parts.iter().copied().step_by(2).skip(skipped).flat_map(words_of);
     // Envoy begins with the time. After the status it writes flags, the bytes received and sent, and the duration.
-    let is_of_envoy = line.contains("Z] \"") && unquoted(1).nth(1).is_some_and(|flags| flags.parse::<u64>().is_err());
+    let is_of_envoy = parts.iter().rev().skip(1).any(|part| part.ends_with("Z] "))
+        && unquoted(1).nth(1).is_some_and(|flags| flags.parse::<u64>().is_err());
     if is_of_envoy {
         return millis(unquoted(1).filter(|word| word.parse::<u64>().is_ok()).nth(3)?, "ms");
     }
@@ -138,12 +157,9 @@ fn duration(line: &str) -> Option<u32> {
     unquoted(1).filter(|word| word.contains('.')).find_map(|amount| millis(amount, "s"))
 }
 
-fn backend(line: &str) -> Option<&str> {
+fn backend<'a>(parts: &[&'a str]) -> Option<&'a str> {
     const TRAEFIK_ROUTER: usize = 5;
-    if let Some((name, _)) = haproxy_words(line) {
-        return Some(name).filter(|name| is_backend(name));
-    }
-    let after_request = || line.split('"').skip(2);
+    let after_request = || parts.iter().copied().skip(2);
     let is_address = |word: &&str| word.parse::<SocketAddr>().is_ok();
     // ingress-nginx writes `[shop-cart-80]`, and Istio `outbound|80||cart.shop.svc.cluster.local`.
     let marked =
@@ -151,5 +167,5 @@ fn backend(line: &str) -> Option<&str> {
     let router = || after_request().nth(TRAEFIK_ROUTER).filter(|name| name.contains('@'));
     let name = marked.map(|word| word.trim_matches(['[', ']'])).or_else(router).filter(|name| is_backend(name) || is_address(name));
     // Envoy ends with the address of its upstream.
-    name.or_else(|| line.trim_end().strip_suffix('"')?.rsplit('"').next().filter(is_address))
+    name.or_else(|| parts.last_chunk().filter(|[_, end]| end.trim_end().is_empty()).map(|[quoted, _]| *quoted).filter(is_address))
 }
