@@ -1,5 +1,7 @@
 //! The last events of the drawn pod, or the errors in its log if the incident quotes those.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::strings::shorten;
 use crate::explain::incident::start::sources;
@@ -25,7 +27,8 @@ pub(super) fn panel(subject: &Subject<'_>) -> Option<Panel> {
 fn of_carrier(subject: &Subject<'_>, carrier: Carrier, title: Phrase) -> Option<Panel> {
     let (_, mut statements) = sources(&subject.report.cluster, subject.id);
     statements.retain(|statement| statement.carrier == carrier && !statement.text.is_empty());
-    statements.dedup_by_key(|statement| statement.text);
+    let mut seen = BTreeSet::new();
+    statements.retain(|statement| seen.insert(statement.text));
     // The container has this line already.
     if statements.iter().all(|statement| statement.text == subject.said()) {
         return None;
@@ -33,7 +36,7 @@ fn of_carrier(subject: &Subject<'_>, carrier: Carrier, title: Phrase) -> Option<
     let shown = statements
         .iter()
         .enumerate()
-        .filter(|(at, statement)| *at < MAX_LINES || subject.message.as_ref().is_some_and(|message| message.span == statement.span));
+        .filter(|(at, statement)| *at < MAX_LINES || subject.message.as_ref().is_some_and(|message| message.text == statement.text));
     let settings = shown.rev().map(|(_, statement)| line(statement).failing_if(statement.text == subject.said())).collect();
     let card = Card { health: Health::Unknown, ..Card::new(subject.part("history"), vec![words(title)]) };
     Some(Panel { settings, ..Panel::new(card, Symbol::Config) })

@@ -51,7 +51,12 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, count: Readiness)
     {
         let [ready, wanted] = [it.ready, it.wanted].map(|count| u32::try_from(count).unwrap_or(u32::MAX));
         card.health = if wanted == 0 { Health::Unknown } else { ready_health(ready, wanted) };
-        card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
+        let state = match wanted {
+            0 if draft.place.kind == Some(Kind::DaemonSet) => words(phrase!("matches no node", "没有匹配的节点")),
+            0 => Caption::ScaledToZero,
+            _ => Caption::ReadyOf(ready, wanted),
+        };
+        card.captions.insert(1, state);
     }
     for caption in card.captions.iter_mut().filter(|it| matches!(it, Caption::ReadyOf(..)) && count.all > 0) {
         *caption = count.caption();

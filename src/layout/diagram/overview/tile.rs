@@ -159,6 +159,7 @@ fn row(item: &Item) -> Block {
             Some(Caption::Verbatim(status.clone()))
         }
         Caption::Component(_) | Caption::ScaledToZero => Some(caption.clone()),
+        Caption::Words(_) if item.count.all == 0 && item.symbol.is_workload() => Some(caption.clone()),
         _ => None,
     };
     let own = &item.card;
