@@ -130,6 +130,7 @@ fn read_at(cluster: &Cluster, line: Span) -> Option<i64> {
     let next_list = LazyCell::new(|| cluster.scope.listings.iter().map(|list| list.span).filter(|list| *list > line).min());
     let times = equal_range(&cluster.provenance.times, |time| time.span.source.cmp(&line.source));
     let (above, below) = times.split_at(times.partition_point(|time| time.span <= line));
-    let same_run = below.iter().take_while(|time| cluster.provenance.is_collected(line) && next_list.is_none_or(|list| time.span < list));
+    let is_collected = cluster.provenance.is_collected(line);
+    let same_run = below.iter().take_while(|time| is_collected && next_list.is_none_or(|list| time.span < list));
     above.iter().map(|time| time.value.0).chain(same_run.zip(1..).map(|(time, secs)| time.value.0 - secs)).max()
 }
