@@ -52,11 +52,18 @@ fn of_object(cluster: &Cluster, pod: &Pod) -> Option<i64> {
 
 fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
     let count = pod.restarts.as_ref()?.value.count;
-    // The control plane restarts a few times during an installation or an upgrade.
     let is_core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let fewest = if is_core { 2 * MIN_RESTARTS } else { 1 };
     let ago = ended_ago(cluster, pod).or_else(|| of_object(cluster, pod))?;
-    (count >= fewest && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
+    // The control plane restarts a few times during an upgrade, and a repaired static pod keeps its count.
+    if is_core && (count < 2 * MIN_RESTARTS || mean_interval(pod, count, ago).is_some_and(|interval| ago > interval * 2)) {
+        return None;
+    }
+    (count > 0 && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
+}
+
+/// The average seconds between a pod's restarts, of which the last was `ago` seconds ago.
+fn mean_interval(pod: &Pod, count: u64, ago: i64) -> Option<i64> {
+    (pod.age_secs.as_ref()?.value - ago).checked_div(i64::try_from(count).ok()?)
 }
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
@@ -159,7 +166,7 @@ fn asked_about(cluster: &Cluster) -> Option<Candidate> {
 /// Whether another restart is to be expected: the last one was just now, or is not overdue by the pod's own rate.
 fn goes_on(cluster: &Cluster, pod: &Pod) -> bool {
     let Some((count, ago)) = restarts(cluster, pod) else { return false };
-    let interval = pod.age_secs.as_ref().zip(i64::try_from(count).ok()).map(|(age, count)| (age.value - ago) / count);
+    let interval = mean_interval(pod, count, ago);
     ago <= AFTER_SECS || interval.is_none_or(|interval| interval <= DAY_SECS / 4 && ago <= interval * 2)
 }
 
