@@ -9,12 +9,12 @@ mod clock;
 pub use clock::Clock;
 
 pub(crate) const HOUR_SECS: i64 = 3_600;
+pub(crate) const DAY_SECS: i64 = 86_400;
 
 /// Seconds since 1970-01-01T00:00:00Z.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamp(pub i64);
 
-const DAY: i64 = 86_400;
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 impl Stamp {
@@ -57,18 +57,18 @@ impl Stamp {
     fn of_parts(year: i64, month: i64, day: i64, [hour, minute, second]: [i64; 3]) -> Option<Self> {
         let valid =
             (1..=12).contains(&month) && (1..=31).contains(&day) && (2..9_999).contains(&year) && hour < 24 && minute < 60 && second <= 60;
-        valid.then(|| Self(days(year, month, day) * DAY + hour * 3_600 + minute * 60 + second))
+        valid.then(|| Self(days(year, month, day) * DAY_SECS + hour * 3_600 + minute * 60 + second))
     }
 
     /// `2025-11-20 03:21:30 UTC`.
     pub fn utc(self) -> String {
-        let second = self.0.rem_euclid(DAY);
+        let second = self.0.rem_euclid(DAY_SECS);
         format!("{} {:02}:{:02}:{:02} UTC", self.date(), second / 3_600, second / 60 % 60, second % 60)
     }
 
     /// `Thu, 20 Nov 2025 03:21:30 +0000`, as in a description.
     pub(crate) fn described(self) -> String {
-        let days = self.0.div_euclid(DAY);
+        let days = self.0.div_euclid(DAY_SECS);
         let (year, month, day) = civil(days);
         let name = |names: &[&'static str], at: i64| usize::try_from(at).ok().and_then(|at| names.get(at).copied()).unwrap_or_default();
         let weekday = name(&["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"], days.rem_euclid(7));
@@ -77,7 +77,7 @@ impl Stamp {
 
     /// `2025-11-20`, in UTC.
     pub fn date(self) -> String {
-        let (year, month, day) = civil(self.0.div_euclid(DAY));
+        let (year, month, day) = civil(self.0.div_euclid(DAY_SECS));
         format!("{year:04}-{month:02}-{day:02}")
     }
 }
@@ -160,8 +160,17 @@ pub fn parse_age(text: &str) -> Option<i64> {
 
 /// Seconds of an age in words, as web consoles write it: `7 minutes ago`, `an hour ago`, `5m ago`, `3 分钟前`.
 pub fn parse_ago(text: &str) -> Option<i64> {
-    const UNITS: [(&str, i64); 9] =
-        [("few sec", 1), ("sec", 1), ("min", 60), ("hour", 3_600), ("day", DAY), ("秒", 1), ("分", 60), ("小时", 3_600), ("天", DAY)];
+    const UNITS: [(&str, i64); 9] = [
+        ("few sec", 1),
+        ("sec", 1),
+        ("min", 60),
+        ("hour", 3_600),
+        ("day", DAY_SECS),
+        ("秒", 1),
+        ("分", 60),
+        ("小时", 3_600),
+        ("天", DAY_SECS),
+    ];
     let age = text.strip_suffix(" ago").or_else(|| text.strip_suffix('前'))?.trim();
     let (count, unit) = age.split_at(age.find(|c: char| !c.is_ascii_digit())?);
     let (count, unit) = match unit.split_once(' ').filter(|_| count.is_empty()) {

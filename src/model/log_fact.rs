@@ -57,6 +57,8 @@ pub struct LogFact {
 /// A log, even if none of its lines has a meaning.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogText {
+    /// The pod's namespace, if its command or file states it.
+    pub namespace: Option<String>,
     /// The pod; for a journal, the node.
     pub name: Option<String>,
     /// The container or program.

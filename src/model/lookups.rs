@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
-use crate::base::span::SourceId;
+use crate::base::span::{SourceId, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -108,9 +108,29 @@ impl Cluster {
 
     /// The logs in a source.
     pub(crate) fn log_texts_in(&self, source: SourceId) -> impl Iterator<Item = &LogText> {
+        self.log_places(source).iter().filter_map(|at| self.log_texts.get(*at))
+    }
+
+    fn log_places(&self, source: SourceId) -> &[usize] {
         let key = |at: usize| self.log_texts.get(at).map(|it| it.span.source);
-        let places = matching(&self.graph.lookups.log_texts_by_source, self.log_texts.len(), &key, &Some(source));
-        places.iter().filter_map(|at| self.log_texts.get(*at))
+        matching(&self.graph.lookups.log_texts_by_source, self.log_texts.len(), &key, &Some(source))
+    }
+
+    /// The log that has this line.
+    pub(crate) fn log_around(&self, line: Span) -> Option<&LogText> {
+        let places = self.log_places(line.source);
+        let after = places.partition_point(|at| self.log_texts.get(*at).is_some_and(|log| log.span.start <= line.start));
+        self.log_texts.get(*places.get(after.checked_sub(1)?)?).filter(|log| log.contains_line(line))
+    }
+
+    pub(crate) fn log_namespace<'a>(&'a self, log: &'a LogText) -> Option<&'a str> {
+        let of_lines = || self.logs_named(log.name.as_deref()?).find(|fact| log.contains_line(fact.span))?.namespace.as_deref();
+        log.namespace.as_deref().or_else(of_lines)
+    }
+
+    /// Pods of the same name may exist in several namespaces.
+    pub(crate) fn may_share_namespace(&self, log: &LogText, object: &ObjectRef) -> bool {
+        self.log_namespace(log).zip(object.namespace.as_deref()).is_none_or(|(own, other)| own == other)
     }
 
     /// The pod with a name. Without a namespace, it is the first in any.

@@ -3,8 +3,7 @@
 use crate::base::span::Seen;
 use crate::base::time::Stamp;
 use crate::diagnose::families::termination::out_of_memory;
-use crate::model::pod::Pod;
-use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
+use crate::model::pod::{BACK_OFF_CAP_SECS, Container, Pod};
 use crate::model::probe::ProbeTiming;
 
 /// The default `terminationGracePeriodSeconds`.

@@ -5,7 +5,7 @@ use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Input, Message, Record};
 use crate::model::cluster::KubectlMessage;
 use crate::model::event::Event;
-use crate::model::log_fact::LogFact;
+use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
@@ -88,13 +88,13 @@ impl Input<'_> {
         self.cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(&is_wanted))
     }
 
-    /// The pod and the last line of the latest log that the user has chosen, among those of a pod with such a name.
-    pub(crate) fn end_of_chosen_log(&self, is_wanted: impl Fn(&str) -> bool) -> Option<(&str, Span)> {
+    /// The pod and the last line of the latest log that the user has chosen, among the wanted pod names and logs.
+    pub(crate) fn end_of_chosen_log(&self, is_wanted: impl Fn(&str, &LogText) -> bool) -> Option<(&str, Span)> {
         /// Nobody pastes more logs one by one.
         const MAX_CHOSEN_LOGS: usize = 20;
         let latest = self.cluster.log_texts.iter().rev().take(MAX_CHOSEN_LOGS);
         latest.filter(|log| !self.cluster.provenance.is_collected(log.span)).find_map(|log| {
-            let name = log.name.as_deref().filter(|name| is_wanted(name))?;
+            let name = log.name.as_deref().filter(|name| is_wanted(name, log))?;
             Some((name, Span { line: log.span.last, start: log.span.end, ..log.span }))
         })
     }

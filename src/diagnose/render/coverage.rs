@@ -20,7 +20,9 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     for other in cluster.others.values() {
         *kinds.entry(other.id.kind.name()).or_default() += 1;
     }
-    let first = [(Kind::Node, cluster.nodes.len()), (Kind::Pod, cluster.pods.len()), (Kind::Event, cluster.events.len())];
+    // A controller also logs its events. Those do not show that the events were listed.
+    let listed_events = cluster.events.iter().filter(|event| cluster.log_around(event.span).is_none()).count();
+    let first = [(Kind::Node, cluster.nodes.len()), (Kind::Pod, cluster.pods.len()), (Kind::Event, listed_events)];
     let count = |name: &str, n: usize| Phrase::untranslated(format!("{name} {}", thousands(n as u64)));
     let mut all: Vec<Phrase> = first.iter().filter(|(_, n)| *n > 0).map(|(kind, n)| count(kind.name(), *n)).collect();
     all.extend(kinds.iter().take(MAX_KINDS).map(|(kind, n)| count(kind, *n)));

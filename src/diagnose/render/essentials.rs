@@ -162,7 +162,7 @@ fn repair_check(input: &Input<'_>, root: &Candidate) -> Option<Step> {
         return None;
     }
     let is_ready = input.pods.get(id).is_some_and(|pod| pod.is_ready() == Some(true));
-    let is_logged = root.evidence.iter().take(1).any(|line| input.log_texts_in(line.span.source).any(|log| log.contains_line(line.span)));
+    let is_logged = root.evidence.iter().take(1).any(|line| input.log_around(line.span).is_some());
     let command = match id.kind {
         Kind::Pod if is_ready && is_logged => command!("kubectl logs{of} {name} --tail=50", of, name = id.name),
         Kind::Pod => command!("kubectl get pods{of}", of),

@@ -22,12 +22,7 @@ pub(super) fn marks(input: &Input<'_>, candidate: &Candidate, essentials: Option
     });
     let marks = Marks {
         call: candidate.lead(input).into_iter().chain(messages()).take(MAX_MESSAGES).find_map(|message| call(input, candidate, message)),
-        log_line: candidate
-            .evidence
-            .iter()
-            .take(MAX_MESSAGES)
-            .map(|line| line.span)
-            .find(|line| input.log_texts_in(line.source).any(|log| log.contains_line(*line))),
+        log_line: candidate.evidence.iter().take(MAX_MESSAGES).map(|line| line.span).find(|line| input.log_around(*line).is_some()),
         first_seen_secs: messages().filter_map(|message| first_seen_secs(input, message)).max(),
         rollout,
         as_impact: candidate.has_tag(Tag::FailsRequests).then(|| story(input, candidate).hit.into_iter().next()).flatten(),

@@ -176,6 +176,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         (why, fix) = (exit_code_meaning(0).why.wording(), exit_code_meaning(0).fix.wording());
         is_explained = true;
     }
+    let log_on_node = unread(input, &pod.id);
     let mut last_words = None;
     let refused = group.pods().find_map(|it| start_error(input, it));
     let what = if let Some(refused) = &refused {
@@ -197,12 +198,12 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
             why = why.then(&say!(why_input_not));
         }
         let is_own = |name: &str| group.pods().any(|pod| pod.id.name == name);
-        let has_log = input.has_log(is_own) && unread(input, &pod.id).is_none();
+        let has_log = input.has_log(is_own) && log_on_node.is_none();
         // The advice for an exit without a more specific code is to read the log.
         if has_log && (!is_explained || fix == exit_code_meaning(2).fix.wording()) {
             fix = say!(fix_check_changed);
         }
-        if let Some((name, line)) = end_of_log(input, group).filter(|_| unread(input, &pod.id).is_none()) {
+        if let Some((name, line)) = end_of_log(input, group, failed).filter(|_| log_on_node.is_none()) {
             evidence = evidence.and(line, say!(note_end_of_log, name));
         }
         None
@@ -225,7 +226,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
         None => command!(" --previous"),
     };
     let log = command!("kubectl logs{of} {name}{which} --tail=50", of, name, which).suggest(say!(shows_last_log));
-    let log = unread(input, &pod.id).unwrap_or(log);
+    let log = log_on_node.unwrap_or(log);
     let describe = command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_exit_code));
     let title = last_words.into_iter().fold(title(group, failed, what, count), |title, words| title.with_reason(Wording::Value(words)));
     Candidate::with_severity(if once { Severity::Warning } else { Severity::Critical }, title)
@@ -239,13 +240,19 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {
 }
 
 /// The pod and last line of a log that the user has chosen: of a failing pod, or of one that its workload has replaced since.
-fn end_of_log<'a>(input: &'a Input<'_>, group: &Group<'_>) -> Option<(&'a str, Span)> {
+fn end_of_log<'a>(input: &'a Input<'_>, group: &Group<'_>, failed: Option<&Container>) -> Option<(&'a str, Span)> {
     let first = &group.first.id;
     let is_replaced = |name: &str| {
         without_generated(name, true) == first.workload().1
             && !input.pods.contains_key(&ObjectRef { name: name.to_owned(), ..first.clone() })
     };
-    input.end_of_chosen_log(|name| is_replaced(name) || group.pods().any(|pod| pod.id.name == name))
+    let is_sidecar =
+        |name: &str| failed.is_some_and(|failed| failed.name != name) && group.first.containers.iter().any(|it| it.name == name);
+    input.end_of_chosen_log(|name, log| {
+        (is_replaced(name) || group.pods().any(|pod| pod.id.name == name))
+            && input.may_share_namespace(log, first)
+            && !log.program.as_deref().is_some_and(is_sidecar)
+    })
 }
 
 /// The container that the kubelet backs off from.

@@ -1,7 +1,7 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
-use crate::base::time::HOUR_SECS;
-use crate::diagnose::families::lease_churn::{churning, lease_holders, restarts_often};
+use crate::base::time::DAY_SECS;
+use crate::diagnose::families::lease_churn::{churning, latest_restart, lease_holders, lost, restarts_often};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_election_churn as texts;
@@ -19,19 +19,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// After a week without a restart, daily restarts are over.
-const MAX_PAUSE_SECS: i64 = 7 * 24 * HOUR_SECS;
+const MAX_PAUSE_SECS: i64 = 7 * DAY_SECS;
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut churning = churning(input);
     churning.order_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
     let lost = lost(input);
-    // kube-proxy has no lease. If it restarts as often and as recently, the cause is the node or its runtime.
-    let last_restart = |pod: &Pod| pod.restarts.as_ref()?.value.last_ago_secs;
-    let latest = churning.iter().filter_map(|pod| last_restart(pod)).min();
-    let is_as_recent = |pod: &Pod| last_restart(pod).zip(latest).is_none_or(|(own, latest)| own <= latest + HOUR_SECS);
-    if lost.is_empty() && pods_of(input, Role::KubeProxy).any(|pod| restarts_often(pod) && is_as_recent(pod)) {
-        return Vec::new();
-    }
     let [first, .., last] = churning.as_slice() else { return from_logs_only(input, &lost) };
     let calmer: Vec<&Pod> =
         lease_holders(input).filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
@@ -50,9 +43,9 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         evidence = evidence.and(pod_line(pod), say!(note_also_uses));
     }
     let (most, least) = (count(first), count(last));
-    let days = first.age_secs.as_ref().map_or(0, |it| it.value / 86_400);
-    if let Some(pause) = latest.filter(|secs| *secs > MAX_PAUSE_SECS && lost.is_empty()) {
-        let note = Candidate::info(say!(title_over, most, days = pause / 86_400)).likely();
+    let days = first.age_secs.as_ref().map_or(0, |it| it.value / DAY_SECS);
+    if let Some(pause) = latest_restart(&churning).filter(|secs| *secs > MAX_PAUSE_SECS && lost.is_empty()) {
+        let note = Candidate::info(say!(title_over, most, days = pause / DAY_SECS)).likely();
         return vec![note.why(say!(why_pods_exit)).fix(say!(fix_over)).proof(evidence)];
     }
     vec![
@@ -83,13 +76,6 @@ fn lost_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<W
         (false, true) => Some(say!(renews_lease_through)),
         _ => None,
     }
-}
-
-/// Lost leases in the logs of both components.
-fn lost<'a>(input: &'a Input<'_>) -> Vec<&'a LogFact> {
-    let mut facts: Vec<_> = input.logs_meaning("leader-election-lost").collect();
-    facts.retain(|it| log_findings::is_from_program(it, "kube-controller-manager") || log_findings::is_from_program(it, "kube-scheduler"));
-    facts
 }
 
 /// The finding if only logs show it.

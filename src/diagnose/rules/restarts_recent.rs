@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::time::HOUR_SECS;
+use crate::base::time::{DAY_SECS, HOUR_SECS};
 use crate::diagnose::families::last_run::back_off_secs;
 use crate::diagnose::families::lease_churn::churning;
 use crate::diagnose::families::name_list::name_list;
@@ -21,7 +21,6 @@ pub(super) const RULE: Rule =
 
 /// Fewer restarts may have had a single transient cause.
 const MIN_RESTARTS: u64 = 5;
-const DAY_SECS: i64 = 86_400;
 /// Restarts this close to each other count as simultaneous.
 const MOMENT_SECS: i64 = 90;
 /// After a reboot some come up later than others.
@@ -55,7 +54,7 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
     let is_core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     let ago = ended_ago(cluster, pod).or_else(|| of_object(cluster, pod))?;
     // The control plane restarts a few times during an upgrade, and a repaired static pod keeps its count.
-    if is_core && (count < 2 * MIN_RESTARTS || mean_interval(pod, count, ago).is_some_and(|interval| ago > interval * 2)) {
+    if is_core && (count < 2 * MIN_RESTARTS || is_overdue(pod, count, ago)) {
         return None;
     }
     (count > 0 && pod_status(pod) == "Running" && pod.is_ready() == Some(true)).then_some((count, ago))
@@ -64,6 +63,11 @@ fn restarts(cluster: &Cluster, pod: &Pod) -> Option<(u64, i64)> {
 /// The average seconds between a pod's restarts, of which the last was `ago` seconds ago.
 fn mean_interval(pod: &Pod, count: u64, ago: i64) -> Option<i64> {
     (pod.age_secs.as_ref()?.value - ago).checked_div(i64::try_from(count).ok()?)
+}
+
+/// Whether a pod would have restarted again by now, at its earlier rate.
+fn is_overdue(pod: &Pod, count: u64, ago: i64) -> bool {
+    mean_interval(pod, count, ago).is_some_and(|interval| ago > interval * 2)
 }
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
@@ -166,8 +170,8 @@ fn asked_about(cluster: &Cluster) -> Option<Candidate> {
 /// Whether another restart is to be expected: the last one was just now, or is not overdue by the pod's own rate.
 fn goes_on(cluster: &Cluster, pod: &Pod) -> bool {
     let Some((count, ago)) = restarts(cluster, pod) else { return false };
-    let interval = mean_interval(pod, count, ago);
-    ago <= AFTER_SECS || interval.is_none_or(|interval| interval <= DAY_SECS / 4 && ago <= interval * 2)
+    let is_frequent = mean_interval(pod, count, ago).is_none_or(|interval| interval <= DAY_SECS / 4);
+    ago <= AFTER_SECS || is_frequent && !is_overdue(pod, count, ago)
 }
 
 fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Candidate> {

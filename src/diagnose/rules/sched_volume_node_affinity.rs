@@ -35,7 +35,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     }
     let place = place(cluster);
     // The scheduler checks volumes late, so a node that can use the volume is among those with another reason.
-    let has_reason = |what| stuck.refusal.reasons.iter().any(|reason| reason.what == what);
+    let has_reason = |what| stuck.refusal.of_kind(what).next().is_some();
     let first_fix = if has_reason(RefusalReason::Unschedulable) {
         say!(fix_uncordon)
     } else if has_reason(RefusalReason::Insufficient) {

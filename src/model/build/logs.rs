@@ -177,6 +177,7 @@ impl Logs {
             self.texts.push((
                 part,
                 LogText {
+                    namespace: own(log.of.namespace),
                     name: own(log.of.name),
                     program: own(log.of.program),
                     times: (log.times.0.to_owned(), log.times.1.to_owned()),

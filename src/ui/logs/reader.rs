@@ -145,9 +145,7 @@ fn workload_of(log: &LogText) -> String {
 
 /// A log does not record its namespace, but its errors do, and so does its pod.
 fn namespace_of<'a>(cluster: &'a Cluster, log: &LogText) -> Option<&'a str> {
-    let name = log.name.as_deref()?;
-    let stated = cluster.logs_named(name).find(|fact| log.contains_line(fact.span)).and_then(|fact| fact.namespace.as_deref());
-    cluster.pod_named(stated, name)?.id.namespace.as_deref()
+    cluster.pod_named(cluster.log_namespace(log), log.name.as_deref()?)?.id.namespace.as_deref()
 }
 
 #[cfg(test)]

@@ -129,7 +129,7 @@ fn was_outlived(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
         return false;
     }
     // A line is at least as old as any dated line below it.
-    let log = log_of(cluster, fact);
+    let log = cluster.log_around(fact.last_span);
     let is_below = |it: &&LogFact| it.last_span.start > fact.last_span.start && log.is_some_and(|log| log.contains_line(it.last_span));
     let mut below =
         cluster.logs_in(fact.last_span.source).filter(is_below).filter_map(|it| cluster.provenance.series(it.span)?.silent_secs);
@@ -191,7 +191,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
         return Some(Resolution::Gone);
     }
     // The error is resolved if a later run of the container logs no errors.
-    let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
+    let own = cluster.log_around(fact.last_span).filter(|it| it.program.is_some())?;
     let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
     // Between two crashes, the new run has not got as far as its error yet.
@@ -221,14 +221,10 @@ pub(super) fn is_installed_after(cluster: &Cluster, line: Span) -> bool {
     cluster.logs_meaning("installer-done").any(|done| done.last_span > line && command(done.last_span) == command(line))
 }
 
-fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {
-    cluster.log_texts_in(fact.last_span.source).find(|it| it.contains_line(fact.last_span))
-}
-
 /// Whether the lines are one burst at the start of a log, after which the program continued.
 fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
-    let starts_log = || log_of(cluster, fact).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);
+    let starts_log = || cluster.log_around(fact.last_span).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);
     series.lines_after >= MIN_LINES_AFTER && fact.count >= u64::from(lines) && starts_log()
 }
 

@@ -63,8 +63,7 @@ fn logs(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<Excerpt> {
         if id.kind == Kind::Node {
             return name == id.name || facts.any(|it| it.is_of_node_service() && it.node(cluster) == *id);
         }
-        // Pods of the same name may exist in several namespaces.
-        names.contains(&name) && !facts.any(|it| it.namespace.is_some() && id.namespace.is_some() && it.namespace != id.namespace)
+        names.contains(&name) && cluster.may_share_namespace(log, id)
     };
     let excerpt = |log: &LogText| {
         let last = log.span.last.max(log.span.line);
