@@ -38,6 +38,8 @@ struct Product {
 struct Part {
     names: Vec<String>,
     name: String,
+    #[serde(default)]
+    standalone: bool,
     source: Option<String>,
     check: Option<String>,
     #[serde(default)]
@@ -108,11 +110,12 @@ fn record(product: &Product, part: Option<&Part>) -> Result {
         Some(part) => (&part.name, part.names.as_slice(), &part.en, &part.zh, "&[]".to_owned()),
         None => (&product.name, &[][..], &product.en, &product.zh, slice(&product.parts, |part| record(product, Some(part)))?),
     };
+    let is_standalone = part.is_some_and(|part| part.standalone);
     let drawn_as = product.drawn_as.as_ref().map_or("None".to_owned(), |role| format!("Some(Role::{})", variant(role)));
     let id = names.first().map_or(product.id.clone(), |first| format!("{}/{first}", product.id));
     let (label, does, without, names) = (text(&en[0], &zh[0])?, text(&en[1], &zh[1])?, text(&en[2], &zh[2])?, joined(names, " ")?);
     Ok(format!(
         "Record {{ id: {id:?}, name: {name:?}, names: {names}, label: {label}, does: {does}, without: {without}, peers: {peers}, \
-         check: {check:?}, drawn_as: {drawn_as}, parts: {parts} }}"
+         check: {check:?}, drawn_as: {drawn_as}, is_standalone: {is_standalone}, parts: {parts} }}"
     ))
 }

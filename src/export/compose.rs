@@ -96,7 +96,8 @@ impl Composer<'_> {
         if let Some(version) = &cluster.version {
             facts.push(Phrase::untranslated(format!("Kubernetes {}", version.value)));
         }
-        let named = [&cluster.distribution, &cluster.cni, &cluster.runtime];
+        facts.extend(cluster.distribution.iter().map(|distribution| Phrase::untranslated(&distribution.value)));
+        let named = [&cluster.cni, &cluster.runtime];
         facts.extend(named.into_iter().flatten().map(|it| Phrase::untranslated(products::name(&it.value))));
         if !is_excerpt(self.inputs) {
             facts.extend(counts(cluster));

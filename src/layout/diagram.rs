@@ -246,7 +246,7 @@ impl Line {
     fn note(report: &Report, focus: &Focus<'_>) -> Self {
         let cluster = &report.cluster;
         let manifests = || {
-            let text = phrase!("Manifests show the desired state, not what is running.", "清单只显示声明的内容，不显示运行状态。");
+            let text = phrase!("Manifests do not show what is running.", "清单只显示声明的内容，不显示运行状态。");
             Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::NotShown, vec![words(text)]) }
         };
         let specs = cluster.graph.specs();

@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 use crate::base::order::{self, Map};
 use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
+use crate::model::records::record;
 
 #[doc(hidden)]
 pub use crate::compat::f09e732::model_products::*;
@@ -108,9 +109,9 @@ fn of(at: Option<&usize>) -> Option<&'static Product> {
     catalogue().products.get(*at?)
 }
 
-/// A product's name; its id if the catalogue does not have it.
+/// The name of a product or of one of its parts; its id if the catalogue does not have it.
 pub fn name(id: &str) -> &str {
-    product(id).map_or(id, |it| it.name)
+    if id.contains('/') { record(id).map_or(id, |part| part.name) } else { product(id).map_or(id, |it| it.name) }
 }
 
 #[cfg(test)]

@@ -34,6 +34,8 @@ pub(crate) struct Record {
     pub check: Option<&'static str>,
     /// The role in whose place it is drawn, if that is not its own.
     drawn_as: Option<Role>,
+    /// Whether it is a part that also runs without its product.
+    is_standalone: bool,
     pub parts: &'static [Self],
 }
 
@@ -76,6 +78,12 @@ pub(crate) fn record(id: &str) -> Option<&'static Record> {
     let product = id.split('/').next()?;
     let whole = equal_range(RECORDS, |record| record.id.cmp(product)).first()?;
     std::iter::once(whole).chain(whole.parts).find(|record| record.id == id)
+}
+
+/// The id of the record that names these workloads of a product. Standalone parts do not show that the product itself runs.
+pub(crate) fn naming_record(product: &str, records: impl IntoIterator<Item = Option<&'static Record>>) -> &str {
+    let parts: Option<Vec<&Record>> = records.into_iter().map(|record| record.filter(|part| part.is_standalone)).collect();
+    parts.and_then(|parts| Some(parts.first()?.id)).unwrap_or(product)
 }
 
 /// The role that gives a product its icon and its place on the cluster level.

@@ -40,6 +40,7 @@ use crate::layout::diagram::{Line, stacked};
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Scene};
+use crate::model::records::naming_record;
 use crate::phrase;
 
 /// How many plans are tried.
@@ -98,7 +99,8 @@ impl Map {
         members.extend(all.positions(&|item| item.namespace == namespace && item.layer != Layer::Core && is_peer(item)));
         let mut members = members.into_iter().collect();
         known::connect(&mut all, &mut members, true);
-        let heading = Card::new(group("product", id), vec![Caption::Product(id.to_owned()), Caption::Component(id.to_owned())]);
+        let named = naming_record(id, records.into_iter().map(Some));
+        let heading = Card::new(group("product", id), vec![Caption::Product(named.to_owned()), Caption::Component(named.to_owned())]);
         Some(Self::new(&all, focus, heading, &namespace, &own, &members))
     }
 

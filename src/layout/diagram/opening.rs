@@ -27,9 +27,8 @@ pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'
         return workload.map(Some).into_iter().chain([None]).collect();
     }
     let namespace = main_namespace(inventory).map(|name| Level::Namespace(name.to_owned()));
-    let levels = if is_on_nodes(cluster, focus)
-        || namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory))
-    {
+    let has_only_nodes = || namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory));
+    let levels = if is_on_nodes(cluster, focus) || has_only_nodes() {
         vec![Some(Level::Nodes)]
     } else if inventory.items.iter().all(|item| item.rank.is_none()) {
         vec![workload, namespace.filter(|_| !is_about_cluster(cluster, inventory)).or(Some(Level::Cluster))]

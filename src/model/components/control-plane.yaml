@@ -55,6 +55,7 @@
   parts:
     - names: [cloud-node-manager]
       name: Azure cloud node manager
+      standalone: true
       source: kubernetes-sigs/cloud-provider-azure README.md
       en: [initializes Azure nodes, 'Sets the addresses, zone and instance type of its node from Azure''s metadata.', 'A new node keeps the uninitialized taint, so ordinary pods are not scheduled on it.']
       zh: [初始化云节点, 根据 Azure 元数据设置本节点的地址、可用区和实例类型。, 新节点一直带有 uninitialized 污点，普通 Pod 无法调度上去。]

@@ -93,6 +93,7 @@
       zh: [缓存查询结果, 为查询前端保存之前的查询结果。, 重复的查询变慢，日志不会丢失。]
     - names: [promtail]
       name: Promtail
+      standalone: true
       source: grafana/helm-charts charts/promtail/Chart.yaml; grafana/loki docs/sources/setup/install/helm/concepts.md
       talks: [kube-apiserver, loki, loki/gateway]
       en: [ships logs, Reads the container logs of its node and sends them to Loki., Logs from this node are not shipped. kubectl logs still works.]
@@ -209,6 +210,7 @@
   parts:
     - names: [operator]
       name: Elastic Stack operator
+      standalone: true
       source: elastic/cloud-on-k8s README.md
       talks: [kube-apiserver]
       en: [manages Elastic Stack, Deploys and configures Elastic Stack from custom resources., Configuration changes are not applied.]

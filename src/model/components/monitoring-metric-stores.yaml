@@ -87,6 +87,7 @@
       zh: [计算规则, 计算告警规则和记录规则。, 其告警不会触发，记录规则生成的指标出现断档。]
     - names: [vmalertmanager]
       name: Alertmanager
+      standalone: true
       source: prometheus/alertmanager docs/alertmanager.md
       talks: [backend]
       en: [sends alerts, Groups alerts and sends the notifications., 'Alerts still fire, but nobody is notified.']
@@ -105,18 +106,21 @@
       zh: [管理 VictoriaMetrics, 根据自定义资源部署并配置 VictoriaMetrics。, 抓取目标、规则等自定义资源的变更不会生效。]
     - names: [grafana]
       name: Grafana
+      standalone: true
       source: grafana/grafana README.md; VictoriaMetrics/helm-charts charts/victoria-metrics-k8s-stack/templates/_helpers.tpl
       talks: [victoria-metrics, victoria-metrics/vmselect]
       en: [shows dashboards, 'Queries data sources such as Prometheus, and shows the results in dashboards.', Dashboards are unavailable and alerts defined in Grafana do not fire. Data is still collected.]
       zh: [展示仪表盘, 查询 Prometheus 等数据源，并以仪表盘展示结果。, 仪表盘不可用，Grafana 中定义的告警不会触发。数据采集不受影响。]
     - names: [kube-state-metrics]
       name: kube-state-metrics
+      standalone: true
       source: kubernetes/website content/en/docs/concepts/cluster-administration/kube-state-metrics.md
       talks: [kube-apiserver]
       en: [object state metrics, 'Exports the state of the cluster''s objects as metrics, such as pod phases and replica counts.', Dashboards and alerts about object state have no data.]
       zh: [对象状态指标, 把 Pod 阶段、副本数等集群对象的状态导出为指标。, 与对象状态有关的仪表盘和告警没有数据。]
     - names: [node-exporter]
       name: node_exporter
+      standalone: true
       source: prometheus/node_exporter README.md
       en: [node metrics, 'Exports the CPU, memory, disk and network usage of its node as metrics.', 'The node''s metrics are missing, so alerts such as low disk space do not fire for this node.']
       zh: [节点指标, 把本节点的 CPU、内存、磁盘和网络用量导出为指标。, 本节点的指标缺失，磁盘空间不足等告警不会触发。]

@@ -28,18 +28,21 @@
       zh: [导出指标, 把其他系统的统计数据转换为 Prometheus 可抓取的指标。, 该系统的指标会缺失。]
     - names: [grafana]
       name: Grafana
+      standalone: true
       source: grafana/grafana README.md
       talks: [prometheus]
       en: [shows dashboards, 'Queries data sources such as Prometheus, and shows the results in dashboards.', Dashboards are unavailable and alerts defined in Grafana do not fire. Data is still collected.]
       zh: [展示仪表盘, 查询 Prometheus 等数据源，并以仪表盘展示结果。, 仪表盘不可用，Grafana 中定义的告警不会触发。数据采集不受影响。]
     - names: [kube-state-metrics]
       name: kube-state-metrics
+      standalone: true
       source: kubernetes/website content/en/docs/concepts/cluster-administration/kube-state-metrics.md
       talks: [kube-apiserver]
       en: [object state metrics, 'Exports the state of the cluster''s objects as metrics, such as pod phases and replica counts.', Dashboards and alerts about object state have no data.]
       zh: [对象状态指标, 把 Pod 阶段、副本数等集群对象的状态导出为指标。, 与对象状态有关的仪表盘和告警没有数据。]
     - names: [node-exporter]
       name: node_exporter
+      standalone: true
       source: prometheus/node_exporter README.md
       en: [node metrics, 'Exports the CPU, memory, disk and network usage of its node as metrics.', 'The node''s metrics are missing, so alerts such as low disk space do not fire for this node.']
       zh: [节点指标, 把本节点的 CPU、内存、磁盘和网络用量导出为指标。, 本节点的指标缺失，磁盘空间不足等告警不会触发。]

@@ -12,6 +12,7 @@
   parts:
     - names: [categraf]
       name: Categraf
+      standalone: true
       talks: [backend]
       en: [collects metrics, Collects the metrics of nodes and services for Nightingale., The metrics that this pod collects have a gap.]
       zh: [采集指标, 为夜莺采集节点和服务的指标。, 该 Pod 采集的指标出现断档。]

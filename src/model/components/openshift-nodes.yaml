@@ -224,17 +224,20 @@
   parts:
   - names: [operator]
     name: Image Registry Operator
+    standalone: true
     check: kubectl get clusteroperator image-registry
     talks: [kube-apiserver, cloud]
     en: [manages the registry, 'Deploys, configures and updates the internal registry.', 'The internal registry keeps running, but configuration changes and upgrades are not applied.']
     zh: [管理镜像仓库, 部署、配置并更新内部镜像仓库。, 内部镜像仓库继续运行，但配置变更和升级不会生效。]
   - names: [node-ca]
     name: OpenShift node CA
+    standalone: true
     source: openshift/cluster-image-registry-operator bindata/nodecadaemon.yaml
     en: [installs registry CAs, Copies the CA certificates of image registries to its node., Image pulls on the node can fail after a registry's CA is added or changed.]
     zh: [安装仓库证书, 把镜像仓库的 CA 证书复制到所在节点。, 新增或更换仓库 CA 后，该节点拉取镜像可能失败。]
   - names: [image-pruner]
     name: OpenShift image pruner
+    standalone: true
     source: openshift/openshift-docs modules/pruning-images.adoc
     talks: [kube-apiserver, registry]
     en: [deletes unused images, 'Deletes old images that are no longer in use, and then exits.', 'Completed is normal. After failures, unused images accumulate.']

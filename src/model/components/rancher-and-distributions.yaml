@@ -30,6 +30,7 @@
     zh: [校验变更, 检查对 Rancher 对象及命名空间等部分内置对象的修改。, 修改 Rancher 对象、命名空间和 Secret 时可能报错“failed calling webhook”。]
   - names: [system-upgrade-controller]
     name: System Upgrade Controller
+    standalone: true
     source: rancher/system-upgrade-controller README.md
     check: kubectl get plans.upgrade.cattle.io -A
     talks: [kube-apiserver]

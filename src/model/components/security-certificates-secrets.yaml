@@ -121,11 +121,13 @@
   parts:
     - names: [agent-injector]
       name: Vault Agent injector
+      standalone: true
       talks: [kube-apiserver]
       en: [injects Vault Agent, 'Adds a Vault Agent container to annotated pods, which fetches their secrets.', 'By default, new pods start without the agent and its secrets.']
       zh: [注入 Vault Agent, 向带注解的 Pod 注入 Vault Agent 容器，由其获取敏感信息。, 默认情况下，新 Pod 仍会启动，但没有该代理及其提供的敏感信息。]
     - names: [secrets-operator]
       name: Vault Secrets Operator
+      standalone: true
       source: hashicorp/vault-secrets-operator README.md
       talks: [kube-apiserver, secret-store]
       check: kubectl get vaultstaticsecrets.secrets.hashicorp.com -A
@@ -133,6 +135,7 @@
       zh: [同步敏感信息, 把 Vault 中的敏感信息同步到 Kubernetes Secret。, Secret 不再刷新，动态凭据可能过期。]
     - names: [csi-provider]
       name: Vault CSI provider
+      standalone: true
       source: hashicorp/vault-csi-provider README.md
       talks: [kube-apiserver, secret-store]
       en: [fetches mounted secrets, Fetches secrets from Vault for the Secrets Store CSI driver on its node., New pods on this node that mount Vault secrets cannot start.]

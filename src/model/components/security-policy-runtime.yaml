@@ -133,6 +133,14 @@
   talks: [kube-apiserver, registry]
   en: [vulnerability scans, 'Scans workloads for vulnerabilities and misconfiguration, and writes reports.', Reports are not created or updated. Workloads are not affected.]
   zh: [扫描漏洞, 扫描工作负载的漏洞和配置问题，并生成报告。, 报告不再生成或更新，工作负载不受影响。]
+  parts:
+    - names: [scan-vulnerabilityreport]
+      name: Vulnerability scan
+      standalone: true
+      source: aquasecurity/trivy-operator README.md; aquasecurity/starboard issues 594 and 1422
+      talks: [registry]
+      en: [scans images, 'Scans the images of one workload for Trivy Operator or Starboard, and then exits.', 'Completed is normal. After a failure, the report for that workload is not written.']
+      zh: [扫描镜像, 为 Trivy Operator 或 Starboard 扫描一个工作负载的镜像，然后退出。, Completed 是正常状态。失败时不会写入该工作负载的报告。]
   kinds:
     - {kind: VulnerabilityReport, group: aquasecurity.github.io, en: Lists the known vulnerabilities in a container's image., zh: 列出容器镜像中的已知漏洞。}
     - {kind: ConfigAuditReport, group: aquasecurity.github.io, en: Lists the configuration problems of an object., zh: 列出对象的配置问题。}

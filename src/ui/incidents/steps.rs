@@ -9,6 +9,7 @@ use crate::diagnose::chain_steps;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
+use crate::model::query::pods::list_names;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
 use crate::ui::inspector::strings::INFERRED;
@@ -71,11 +72,15 @@ pub(super) fn short_chain(app: &App, index: usize, answer: &ShortAnswer<'_>) -> 
     html! { <ol class="chain is-short">{ step(class, 1, root) }{ for effects }</ol> }
 }
 
-/// The name of a finding's object, or of a pod's workload; empty if the text shows none.
+/// The name of a finding's object, of a pod's workload, or of each of its nodes; empty if the text shows none.
 pub(super) fn subject_name(finding: &Finding) -> String {
     match &finding.subject {
         id if id.is_stand_in() || id.kind == Kind::Cluster => String::new(),
         id if id.kind == Kind::Pod => reveal_for_page(id.workload().1),
+        id if id.kind == Kind::Node => {
+            let nodes = finding.objects().filter(|id| id.kind == Kind::Node);
+            reveal_for_page(&list_names(nodes.map(|id| id.name.as_str())))
+        }
         id => reveal_for_page(&id.name),
     }
 }

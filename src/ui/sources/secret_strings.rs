@@ -11,10 +11,10 @@ pub const MASKED: Text = text!(
 pub const WHERE: Text = text!("Locations", "所在的行");
 pub const KNOWN: Text = text!("Got it", "知道了");
 
-/// `This text contains 3 secrets`.
+/// Masking errs on the safe side, so this does not claim that the values are secrets.
 pub fn found(count: u32) -> Phrase {
     match count {
-        1 => phrase!("This text contains a secret", "文本中有 1 处敏感信息"),
-        count => phrase!("This text contains {count} secrets", "文本中有 {count} 处敏感信息", count = count),
+        1 => phrase!("1 value looks like a secret", "有 1 处疑似敏感信息"),
+        count => phrase!("{count} values look like secrets", "有 {count} 处疑似敏感信息", count = count),
     }
 }

@@ -43,7 +43,9 @@ fn of_carrier(subject: &Subject<'_>, carrier: Carrier, title: Phrase) -> Option<
 }
 
 fn line(statement: &Statement<'_>) -> Setting {
-    let label = statement.age_secs.filter(|secs| *secs > 0).map_or_else(|| Phrase::untranslated("–"), ago);
+    // The age of a log line is only a lower bound, so 0 says nothing.
+    let age_secs = statement.age_secs.filter(|secs| *secs > 0 || statement.carrier == Carrier::Event);
+    let label = age_secs.map_or_else(|| Phrase::untranslated("–"), ago);
     let words = shorten(statement.text, MAX_LINE_BYTES);
     Setting::new(label, if statement.count > 1 { format!("{words} ×{}", statement.count) } else { words })
 }

@@ -16,7 +16,7 @@ use crate::model::component::{Placement, Role};
 use crate::model::part::{PartId, Section};
 use crate::model::product::Product;
 use crate::model::products::product;
-use crate::model::records::{drawn_role, record};
+use crate::model::records::{drawn_role, naming_record, record};
 use crate::{phrase, text};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -126,7 +126,8 @@ fn block(id: &str, items: &[&Item]) -> Block {
     let mut items = items.to_vec();
     items.order_by_key(|item| (item.rank.unwrap_or(usize::MAX), Reverse(item.card.health)));
     let cards: Vec<&Card> = items.iter().map(|item| &item.card).collect();
-    let card = merged(PartId::Product(id.to_owned()), Caption::Product(id.to_owned()), &cards);
+    let named = naming_record(id, items.iter().map(|item| item.record()));
+    let card = merged(PartId::Product(id.to_owned()), Caption::Product(named.to_owned()), &cards);
     let mut block = Block::of_items(card, Symbol::of_product(id), &items);
     let lacks_pods = block.card.health >= Health::Look && items.iter().any(|item| item.count.ready < item.count.all);
     block.card.captions.truncate(if lacks_pods { 2 } else { 1 });
@@ -137,7 +138,7 @@ fn block(id: &str, items: &[&Item]) -> Block {
         }
         block.card.captions.extend(worst.card.captions.iter().find(|caption| matches!(caption, Caption::Restarts(..))).cloned());
     }
-    block.card.captions.push(Caption::Component(id.to_owned()));
+    block.card.captions.push(Caption::Component(named.to_owned()));
     block.add_reason(&items);
     block
 }

@@ -51,9 +51,9 @@ impl Head {
         let area = Rect { x, y: 0.0, w: width, h: Self::HEIGHT };
         let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.blocks.as_slice() else { return };
         let band = canvas.add(None, area, Shape::Band, &self.title);
-        let gap = if width < MIN_EVEN_WIDTH { 16.0 } else { ARROW };
+        let gap = if width < MIN_EVEN_WIDTH { 13.0 } else { ARROW };
         let total = (width - 2.0 * PAD - 2.0 * gap).min(3.0 * MAX_WIDTH);
-        let w = (total * if width < MIN_EVEN_WIDTH { 0.38 } else { 1.0 / 3.0 }).floor();
+        let w = (total * if width < MIN_EVEN_WIDTH { 0.385 } else { 1.0 / 3.0 }).floor();
         let step = w + ((width - 2.0 * PAD - total) / 2.0).floor();
         let first = Rect { x: x + PAD, y: HEADING, w, h: BOX };
         for (client, y) in [(scheduler, HEADING), (controllers, first.bottom() - Face::SMALL)] {
