@@ -9,17 +9,17 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::strings::{without_generated, without_ordinal};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Confidence, Finding, Severity};
+use crate::diagnose::finding::{Confidence, Severity};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::{chain_steps, glance};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
-use crate::link::MOST;
 use crate::link::free_text::{drop_free_text, proof_spans, unread_lines};
 use crate::link::incidents::fits;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::outline::Outline;
 use crate::link::reduce::{Lines, Selection};
+use crate::link::{COMFORTABLE, MOST};
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
 use crate::model::object_ref::ObjectRef;
@@ -57,7 +57,7 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     let objects = objects::Objects::new(report, incident, &selection);
     selection.widen(objects.steps(&selection));
     drop_free_text(&mut selection, report);
-    if !names_fit_link(findings()) {
+    if !could_fit(&selection, &objects, MOST) {
         return Some(selection.payload());
     }
     for cut in details::CUTS {
@@ -70,6 +70,9 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     if !fits_chat(&selection.payload()) {
         selection.refine(objects.steps(&selection), |lines| objects.owner_near(lines).map(|id| group(&report.cluster, id)));
     }
+    if !could_fit(&selection, &objects, COMFORTABLE) {
+        return Some(selection.payload());
+    }
     for cut in details::CUTS {
         if fits_chat(&selection.payload()) {
             break;
@@ -80,11 +83,10 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     Some(selection.payload())
 }
 
-/// Whether the names of an incident's objects alone fit into any link. If not, the analyses that leave out fields cannot help.
-fn names_fit_link<'a>(findings: impl Iterator<Item = &'a Finding>) -> bool {
-    let names: BTreeSet<&str> = findings.flat_map(Finding::objects).map(|id| id.name.as_str()).collect();
-    let text = names.into_iter().collect::<Vec<_>>().join("\n");
-    fits(&Payload { texts: vec![Named { name: String::new(), text }], ..Payload::default() }, MOST)
+/// Whether the link would have at most this length without any optional field. If not, the analyses that leave out fields cannot help.
+fn could_fit(selection: &Selection<'_>, objects: &objects::Objects<'_>, max_len: usize) -> bool {
+    let steps = details::CUTS.into_iter().flat_map(|cut| details::steps(selection, objects, cut).into_values());
+    fits(&selection.payload(), max_len) || fits(&selection.unverified_without(&steps.flatten().collect::<Vec<_>>()), max_len)
 }
 
 fn is_about_same(one: &Report, its: &Incident, other: &Report, others: &Incident) -> bool {

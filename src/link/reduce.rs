@@ -83,15 +83,25 @@ impl<'a> Selection<'a> {
 
     /// Whether the report is acceptable without these lines. If so, they stay out.
     fn try_without<'l>(&mut self, left_out: impl Iterator<Item = &'l Lines>) -> bool {
-        let mut dropped = self.dropped.clone();
-        for lines in left_out {
-            dropped.get_mut(lines.clone()).unwrap_or_default().fill(true);
-        }
+        let dropped = self.dropped_with(left_out);
         let is_accepted = (self.accepts)(&opened(&self.outline.render(&dropped, &self.marks)));
         if is_accepted {
             self.dropped = dropped;
         }
         is_accepted
+    }
+
+    /// The payload without these lines, whether or not its report is acceptable.
+    pub(super) fn unverified_without(&self, left_out: &[Lines]) -> Payload {
+        self.outline.render(&self.dropped_with(left_out.iter()), &self.marks)
+    }
+
+    fn dropped_with<'l>(&self, left_out: impl Iterator<Item = &'l Lines>) -> Vec<bool> {
+        let mut dropped = self.dropped.clone();
+        for lines in left_out {
+            dropped.get_mut(lines.clone()).unwrap_or_default().fill(true);
+        }
+        dropped
     }
 
     /// Leaves out the arguments of typed commands: of all, or else of those whose output is not quoted.

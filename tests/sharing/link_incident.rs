@@ -135,3 +135,23 @@ fn other_faults_stay_out_if_no_other_namespace_has_pods() {
     let left_out = PartId::Pod(report.cluster.others.keys().next_back().unwrap().clone());
     assert_eq!(explain(&received, &left_out).subtitle.en, "not in this excerpt");
 }
+
+/// The text in the link for the first incident, which must read as it does for the sender.
+fn shared_text(name: &str) -> String {
+    let (session, report) = read(&vec![("paste".to_owned(), std::fs::read(format!("tests/sharing/links/{name}.txt")).unwrap())]);
+    let shared = Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default());
+    assert_eq!(answer(&opened(&shared).1, 0), answer(&report, 0));
+    shared.parcel.texts.iter().map(|named| named.text.as_str()).collect()
+}
+
+#[test]
+fn a_link_leaves_out_old_revisions() {
+    let shared = shared_text("old-revisions");
+    assert!(shared.contains("loom:4") && !shared.contains("loom:1"), "{shared}");
+}
+
+#[test]
+fn a_link_leaves_out_the_calls_of_a_called_pod() {
+    let shared = shared_text("chain-of-calls");
+    assert_eq!(shared.matches("kubectl logs").count(), 2, "{shared}");
+}

@@ -12,7 +12,9 @@ use crate::link::reduce::outline::{Block, Item, Outline};
 use crate::link::reduce::{Lines, Selection, Steps};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Relation, State};
+use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
+use crate::model::rollout::Rollouts;
 use crate::report::Report;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,8 +33,12 @@ pub(super) enum Step {
     Descriptions,
     Events,
     OtherRevisions,
+    /// Those of the cause that are older than its last change.
+    OldRevisions,
     /// Volumes and Leases, which are joined to a workload by more than a reference.
     VolumesAndLeases,
+    /// A called pod may log failing calls of its own, which would bring its whole chain along.
+    LogsOfBystanders,
     SameNamespace,
     OtherConfiguration,
     /// The other pods, workloads and Services. Some sentences count them.
@@ -46,7 +52,11 @@ pub(super) struct Objects<'a> {
     /// The object that a line shows, or that an event or a log is about.
     owners: BTreeMap<usize, &'a ObjectRef>,
     cause: Option<Group<'a>>,
+    /// The groups that the findings name or affect.
+    named: BTreeSet<Group<'a>>,
+    /// Those, and the groups that they call or quote.
     involved: BTreeSet<Group<'a>>,
+    old_revisions: BTreeSet<&'a ObjectRef>,
     /// The lines of all evidence, also of that behind a fold.
     evidence: BTreeSet<usize>,
 }
@@ -57,12 +67,14 @@ impl<'a> Objects<'a> {
         let findings = || incident.findings().filter_map(|at| report.diagnosis.findings.get(at));
         let is_cited = |span: Span| selection.outline.line_of(span).is_some_and(|line| selection.cited.contains(&line));
         let called = cluster.graph.links().iter().filter(|link| is_cited(link.field.span)).flat_map(|link| link.targets.iter());
-        let named = findings().flat_map(Finding::objects).chain(&incident.affected).chain(called);
+        let named: BTreeSet<_> = findings().flat_map(Finding::objects).chain(&incident.affected).map(|id| group(cluster, id)).collect();
         let mut objects = Self {
             cluster,
             owners: owners(cluster, selection.outline),
             cause: findings().next().map(|root| group(cluster, &root.subject)),
-            involved: named.map(|id| group(cluster, id)).collect(),
+            involved: called.map(|id| group(cluster, id)).chain(named.iter().copied()).collect(),
+            named,
+            old_revisions: findings().take(1).flat_map(|root| old_revisions(cluster, &root.subject)).collect(),
             evidence: findings().flat_map(proof_spans).filter_map(|span| selection.outline.line_of(span)).collect(),
         };
         for block in selection.outline.blocks() {
@@ -99,6 +111,7 @@ impl<'a> Objects<'a> {
         for block in outline.blocks() {
             let is_quoted_list = quoted_lists.range(block.lines.clone()).next().is_some();
             let format = block.report.format.as_str();
+            let is_unquoted_log = format == "log" && self.evidence.range(block.lines.clone()).next().is_none();
             for item in block
                 .items
                 .iter()
@@ -123,12 +136,16 @@ impl<'a> Objects<'a> {
                     Some(true) => Some(Step::Warnings),
                     Some(false) => Some(Step::Events),
                     None if !drawn.insert(id) && format == "describe" => Some(Step::Descriptions),
+                    None if self.old_revisions.contains(id) => Some(Step::OldRevisions),
                     None => step_of_kind(&id.kind, self.is_of_cause(id)),
                 };
                 if let Some(step) = of_kind {
                     add(step);
                 }
                 if self.involved.contains(&own) || needed.contains(id) {
+                    if is_unquoted_log && !self.named.contains(&own) {
+                        add(Step::LogsOfBystanders);
+                    }
                     continue;
                 }
                 add(match of_kind {
@@ -193,6 +210,15 @@ impl<'a> Objects<'a> {
         let cheapest = costs.into_iter().min_by_key(|(_, cost)| *cost).map(|(group, _)| group);
         cheapest.or_else(|| Some(group(self.cluster, self.cluster.others.keys().find(|id| is_elsewhere(id))?)))
     }
+}
+
+/// The revisions of an object's workload that have no pods, and that its last change is not compared with.
+fn old_revisions<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a ObjectRef> {
+    let (rollouts, workload) = (Rollouts::new(cluster), whole_of(cluster, id));
+    let compared = rollouts.of(&workload).and_then(|rollout| rollout.earlier);
+    let has_pods = |set: &ObjectRef| cluster.pods_starting(set.namespace.as_deref(), &set.name).next().is_some();
+    let older = rollouts.revisions_of(&workload).iter().rev().skip(2);
+    older.filter(|(number, set)| Some(*number) != compared && !has_pods(&set.id)).map(|(_, set)| &set.id).collect()
 }
 
 /// `None` for the kinds that the diagram is made of.
