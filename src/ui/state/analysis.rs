@@ -1,6 +1,7 @@
 //! One result from the worker, and the page's queries on it.
 
 use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::base::kind::Kind;
@@ -9,7 +10,7 @@ use crate::base::span::Span;
 use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::{Effect, Incident};
-use crate::layout::scene::Scene;
+use crate::layout::scene::{Part, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::chain::Step;
@@ -75,14 +76,29 @@ impl Analysis {
 
     /// The part that represents an object: its own, or else the one with the fewest objects.
     pub fn part_of(&self, object: &ObjectRef) -> Option<PartId> {
-        let stands_for = self.scene.parts.iter().filter(|part| part.focusable && part.objects.contains(object));
-        let part = stands_for.min_by_key(|part| (!part.is(object), part.objects.len()))?;
+        self.parts_of(&[object]).pop()
+    }
+
+    /// The parts of those objects that are drawn, from one pass over the scene, which can list every pod of a cluster.
+    fn parts_of(&self, objects: &[&ObjectRef]) -> Vec<PartId> {
+        let mut closest: BTreeMap<&ObjectRef, Option<&Part>> = objects.iter().map(|object| (*object, None)).collect();
+        for part in self.scene.parts.iter().filter(|part| part.focusable) {
+            for object in &part.objects {
+                let distance = |part: &Part| (!part.is(object), part.objects.len());
+                if let Some(best) = closest.get_mut(object)
+                    && best.is_none_or(|best| distance(part) < distance(best))
+                {
+                    *best = Some(part);
+                }
+            }
+        }
         // A folded chip says nothing about the object itself.
-        Some(match (&part.id, &object.kind) {
+        let id_of = |object: &ObjectRef, part: &Part| match (&part.id, &object.kind) {
             (PartId::Group { .. }, Kind::Node) => PartId::Node(object.name.clone()),
             (PartId::Group { .. }, _) => PartId::Pod(object.clone()),
             (id, _) => id.clone(),
-        })
+        };
+        objects.iter().filter_map(|object| Some(id_of(object, (*closest.get(object)?)?))).collect()
     }
 
     /// The part that a finding is about.
@@ -109,14 +125,9 @@ impl Analysis {
     /// Every part that an incident touches, each once.
     pub fn parts_of_incident(&self, incident: usize) -> Vec<PartId> {
         let Some(incident) = self.brief.diagnosis.incidents.get(incident) else { return Vec::new() };
-        let mut parts: Vec<PartId> = Vec::new();
-        for finding in incident.findings().filter_map(|index| self.finding(index)) {
-            for part in finding.objects().filter_map(|object| self.part_of(object)) {
-                if !parts.contains(&part) {
-                    parts.push(part);
-                }
-            }
-        }
+        let objects: Vec<&ObjectRef> = incident.findings().filter_map(|index| self.finding(index)).flat_map(Finding::objects).collect();
+        let (mut parts, mut seen) = (self.parts_of(&objects), BTreeSet::new());
+        parts.retain(|part| seen.insert(part.clone()));
         parts
     }
 
