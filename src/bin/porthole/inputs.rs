@@ -1,7 +1,6 @@
 //! Paths → named inputs, read from disk as needed. Knows files and folders, not their content.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -9,6 +8,7 @@ use porthole::base::i18n::Phrase;
 use porthole::ingest::origin::Origin;
 use porthole::phrase;
 
+use crate::folder::{Entry, files};
 use crate::origins::{Files, stdin};
 
 /// One input.
@@ -47,53 +47,16 @@ pub fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
             inputs.push(Input { name: unique(&mut names, "stdin", path), origin, is_named: true });
             continue;
         }
-        for (name, file) in files(path).map_err(|error| unreadable(path, &error))? {
+        for Entry { name, path: file, size, .. } in files(path).map_err(|error| unreadable(path, &error))? {
             let is_named = file == *path;
-            // The session skips and counts a hidden entry by its name alone.
-            let is_skipped = !is_named && is_hidden(&file);
-            let origin = if is_skipped { Box::new(Vec::new()) } else { on_disk.open(&file).map_err(|error| unreadable(&file, &error))? };
+            let origin = match size {
+                Some(size) => on_disk.with_size(&file, size),
+                None => on_disk.open(&file).map_err(|error| unreadable(&file, &error))?,
+            };
             inputs.push(Input { name: unique(&mut names, &name, &file), origin, is_named });
         }
     }
     Ok(inputs)
-}
-
-/// The files behind a path, each named by its file name or, in a folder, by its path including that folder.
-fn files(path: &Path) -> io::Result<Vec<(String, PathBuf)>> {
-    if !fs::metadata(path)?.is_dir() {
-        return Ok(vec![(own_name(path), path.to_owned())]);
-    }
-    // `.` and `..` have no name of their own.
-    let named = if path.file_name().is_some() { path.to_owned() } else { fs::canonicalize(path)? };
-    let mut found = Vec::new();
-    walk(path, &own_name(&named), &mut found)?;
-    Ok(found)
-}
-
-/// All files below a folder, sorted by name, without links to folders, which may form a loop. A hidden folder counts as one file.
-fn walk(folder: &Path, prefix: &str, found: &mut Vec<(String, PathBuf)>) -> io::Result<()> {
-    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_cached_key(fs::DirEntry::file_name);
-    for entry in entries {
-        let path = entry.path();
-        let name = format!("{prefix}/{}", own_name(&path));
-        if is_hidden(&path) {
-            found.push((name, path));
-        } else if entry.file_type()?.is_dir() {
-            walk(&path, &name, found)?;
-        } else if entry.file_type()?.is_file() || fs::metadata(&path).is_ok_and(|it| it.is_file()) {
-            found.push((name, path));
-        }
-    }
-    Ok(())
-}
-
-fn is_hidden(path: &Path) -> bool {
-    path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b".") || name == "node_modules")
-}
-
-fn own_name(path: &Path) -> String {
-    path.file_name().unwrap_or(path.as_os_str()).to_string_lossy().into_owned()
 }
 
 /// `name` if it is free, else the path as it was given, else that with a number.

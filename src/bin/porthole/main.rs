@@ -7,6 +7,7 @@ mod collector;
 mod commands;
 mod environment;
 mod flags;
+mod folder;
 mod gb18030;
 mod help;
 mod inputs;

@@ -22,12 +22,17 @@ pub struct Files {
 }
 
 impl Files {
+    /// A file that is known to be readable. An empty one is never opened.
+    pub fn with_size(&self, path: &Path, size: u64) -> Box<dyn Origin> {
+        if size == 0 { Box::new(Vec::new()) } else { Box::new(OnDisk { files: self.clone(), path: path.to_owned(), size }) }
+    }
+
     /// Checks that a file can be read. What has no known size, such as a pipe or `<(kubectl …)`, is read into memory.
     pub fn open(&self, path: &Path) -> io::Result<Box<dyn Origin>> {
         let mut file = fs::File::open(path)?;
         let metadata = file.metadata()?;
         if metadata.is_file() && metadata.len() > 0 {
-            return Ok(Box::new(OnDisk { files: self.clone(), path: path.to_owned(), size: metadata.len() }));
+            return Ok(self.with_size(path, metadata.len()));
         }
         let is_typed = file.is_terminal();
         Ok(Box::new(Piped::read(&mut file, is_typed)?))
