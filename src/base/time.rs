@@ -22,7 +22,9 @@ impl Stamp {
     /// the two forms that Kubernetes writes.
     pub fn parse(text: &str) -> Option<Self> {
         // Fast path for `2025-03-06T10:41:13Z`, which occurs a dozen times per object.
-        let &[y1, y2, y3, y4, b'-', m1, m2, b'-', d1, d2, b'T', h1, h2, b':', n1, n2, b':', s1, s2, b'Z'] = text.as_bytes() else {
+        let is_utc = |end: &[u8]| end == b"Z" || matches!(end, [b'.', fraction @ .., b'Z'] if fraction.iter().all(u8::is_ascii_digit));
+        let usual = text.as_bytes().split_first_chunk().filter(|(_, end)| is_utc(end));
+        let Some((&[y1, y2, y3, y4, b'-', m1, m2, b'-', d1, d2, b'T', h1, h2, b':', n1, n2, b':', s1, s2], _)) = usual else {
             return Self::of_any(text.trim());
         };
         let pair = |tens: u8, ones: u8| {

@@ -46,7 +46,9 @@ pub(crate) fn compile(mut definitions: Vec<Definition>) -> Result<(String, Vec<u
     index.ids.sort_unstable();
     index.ids.dedup_by_key(|(id, _)| *id);
     index.anchors = Literals::new(anchors.iter().map(|(anchor, _)| anchor.as_str()));
-    index.anchors_for_info = Literals::new(anchors.iter().map(|(anchor, matches_info)| if *matches_info { anchor } else { "" }));
+    let sample: String = anchors.iter().flat_map(|(anchor, _)| [anchor.as_str(), " "]).collect();
+    index.anchors_for_info =
+        Literals::rare_in(anchors.iter().map(|(anchor, matches_info)| if *matches_info { anchor } else { "" }), &sample);
     Ok((json, postcard::to_allocvec(&index).map_err(|error| error.to_string())?))
 }
 

@@ -42,10 +42,11 @@ pub(super) fn completed(text: &str, patterns: &[&(&'static Entry, Pattern)]) -> 
 /// Closes the quotes and brackets that are open at the end of a text. A selection often misses the last character.
 pub(super) fn with_closing_marks(mut text: String) -> String {
     let mut open: Vec<char> = Vec::new();
-    let mut before = ' ';
-    for c in text.chars() {
+    let marks = text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b'"' | b'\'' | b'`' | b'(' | b')' | b'[' | b']'));
+    for (at, byte) in marks {
+        let c = char::from(byte);
         // An apostrophe follows a letter, and so does a closing quote whose opening one was cut off.
-        let opens = !before.is_alphanumeric();
+        let opens = !text.get(..at).is_some_and(|before| before.ends_with(char::is_alphanumeric));
         match c {
             _ if open.last() == Some(&c) => drop(open.pop()),
             '"' | '\'' | '`' if opens => open.push(c),
@@ -53,7 +54,6 @@ pub(super) fn with_closing_marks(mut text: String) -> String {
             '[' => open.push(']'),
             _ => {}
         }
-        before = c;
     }
     text.extend(open.iter().rev());
     text

@@ -108,10 +108,17 @@ pub fn takes_value(flag: &str, verb: &str) -> bool {
 
 /// Whether the line, or a command on it, starts with a tool and one of its verbs.
 pub fn is_tool_command(typed: &str) -> bool {
-    // Rules out nearly every line of output.
-    let is_compound = || typed.len() <= MAX_COMMAND_LEN && memchr::memchr2(b';', b'&', typed.as_bytes()).is_some();
-    let may_have_tool = || typed.split([';', '&']).any(is_tool_and_verb);
-    is_tool_and_verb(typed) || is_compound() && may_have_tool() && simple(typed).into_iter().any(is_tool_and_verb)
+    is_tool_and_verb(typed) || is_compound_with_tool(typed) && simple(typed).into_iter().any(is_tool_and_verb)
+}
+
+/// Whether a tool and a verb stand beside a separator of commands. It rules out nearly every line of output.
+pub(super) fn is_compound_with_tool(typed: &str) -> bool {
+    let mut separators = memchr::memchr2_iter(b';', b'&', typed.as_bytes()).peekable();
+    if typed.len() > MAX_COMMAND_LEN || separators.peek().is_none() {
+        return false;
+    }
+    let mut start = 0;
+    separators.chain([typed.len()]).any(|end| typed.get(std::mem::replace(&mut start, end + 1)..end).is_some_and(is_tool_and_verb))
 }
 
 fn is_tool_and_verb(typed: &str) -> bool {

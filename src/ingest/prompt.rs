@@ -1,6 +1,8 @@
 //! Recognises shell prompts, after which a typed command begins.
 
+use crate::base::scan;
 use crate::ingest::bare_command::{MARKS, find_bare_command, is_other_command};
+use crate::ingest::command::is_compound_with_tool;
 
 #[doc(hidden)]
 pub use crate::ingest::command::{find_tool, is_tool_command};
@@ -57,19 +59,22 @@ fn is_row(line: &str) -> bool {
 fn is_data(line: &str) -> bool {
     match line.as_bytes() {
         [b'{', b'"', ..] | [b'I' | b'W' | b'E', b'0'..=b'9', _, _, _, b' ', ..] => true,
-        [b' ', b' ', rest @ ..] => {
-            let text = rest.trim_ascii_start();
+        [b' ', b' ', ..] => {
+            let text = scan::skip_spaces(line).as_bytes().trim_ascii_start();
             let field = text.strip_prefix(b"- ").unwrap_or(text);
             // The keys of `managedFields` begin like this.
             let field = field.strip_prefix(b"f:").unwrap_or(field);
-            let key = field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || b"./_-\"".contains(byte)).count();
+            let key =
+                field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'/' | b'_' | b'-' | b'"')).count();
             matches!(field.get(key..), Some([b':'] | [b':', b' ', ..]))
         }
-        // A prompt can begin with the time too, but then it has a sign, a separator of commands, or a mark at its end.
+        // A prompt can begin with the time too, but then it has a sign, a second command, or a mark at its end.
         bytes
         @ ([b'2', b'0', _, _, b'-', _, _, b'-', _, _, b'T', ..] | [b'A'..=b'Z', _, _, b' ', _, b'0'..=b'9', b' ', _, _, b':', ..]) => {
-            let sign = memchr::memchr3(b'$', b'#', b'%', bytes).or_else(|| memchr::memchr2(b';', b'&', bytes));
-            sign.is_none() && line.is_ascii() && !line.ends_with(MARKS)
+            memchr::memchr3(b'$', b'#', b'%', bytes).is_none()
+                && scan::is_ascii(line)
+                && !line.ends_with(MARKS)
+                && !is_compound_with_tool(line)
         }
         _ => false,
     }

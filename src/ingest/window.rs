@@ -200,7 +200,7 @@ impl<'a> Window<'a> {
         let wanted = CHUNK.max(self.raw.len() - self.split);
         let mut chunk = std::mem::take(&mut self.chunk);
         if chunk.len() < wanted {
-            chunk.resize(wanted, 0);
+            chunk = vec![0; wanted];
         }
         let filled = fill(self.from, chunk.get_mut(..wanted).unwrap_or_default());
         self.ended = filled < wanted;
@@ -292,11 +292,9 @@ impl<'a> Window<'a> {
         if let Some(secrets) = &mut self.secrets {
             secrets.push(fresh);
         }
+        self.kept.take_if(|kept| kept.len() + fresh.len() > self.may_keep);
         if let Some(kept) = &mut self.kept {
             kept.push_str(fresh);
-        }
-        if self.kept.as_ref().is_some_and(|kept| kept.len() > self.may_keep) {
-            self.kept = None;
         }
     }
 

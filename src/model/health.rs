@@ -31,8 +31,10 @@ impl Cluster {
             Kind::Cluster => return Health::Unknown,
             // A host name in a journal can differ from its node's name.
             Kind::Node => return self.nodes.get(&id.name).and_then(|node| node.is_ready()).into(),
-            Kind::Pod if self.pods.get(id).is_some_and(|pod| self.is_replaced(pod)) => return Health::Gone,
-            Kind::Pod => self.pods.get(id).filter(|pod| !is_only_in_events(pod)).map(pod_is_healthy),
+            Kind::Pod => match self.pods.get(id) {
+                Some(pod) if self.is_replaced(pod) => return Health::Gone,
+                pod => pod.filter(|pod| !is_only_in_events(pod)).map(pod_is_healthy),
+            },
             _ => self.others.get(id).map(|other| self.other_is_healthy(other)),
         };
         match shown {

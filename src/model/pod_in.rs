@@ -8,6 +8,10 @@ use crate::model::object_ref::ObjectRef;
 /// Sources: klog's `KObj` (`pod="shop/web-1"`), the kubelet's `format.Pod` (`web-1_shop(UID)`), the CRI's `PodSandboxMetadata`, and an
 /// `ObjectReference` as Go prints it.
 pub fn pod_in(text: &str) -> Option<ObjectRef> {
+    // Every form has one of these, and most messages have none.
+    if !text.contains("pod") && !text.contains(['_', '{']) {
+        return None;
+    }
     let (namespace, name) =
         of_klog(text).or_else(|| of_drain(text)).or_else(|| of_runtime(text)).or_else(|| of_kubelet(text)).or_else(|| of_struct(text))?;
     (is_name(namespace) && is_name(name)).then(|| ObjectRef::pod(Some(namespace), name))

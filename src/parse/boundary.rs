@@ -4,6 +4,7 @@
 
 use std::collections::VecDeque;
 
+use crate::base::scan::skip_spaces;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::fence::is_fence;
@@ -26,7 +27,7 @@ impl Boundaries {
         let new = (0..look.len()).rfind(|at| look.span(*at).start < self.checked).map_or(0, |at| at + 1);
         for at in new..look.len() {
             let (text, start) = (look.text(at), look.span(at).start);
-            let may_be_mark = !text.as_bytes().trim_ascii_start().first().is_some_and(u8::is_ascii_alphanumeric);
+            let may_be_mark = !skip_spaces(text).as_bytes().trim_ascii_start().first().is_some_and(u8::is_ascii_alphanumeric);
             if prompted(text).is_some() || may_be_mark && (is_fence(text) || command_of_k9s_screen(text).is_some()) {
                 self.starts.push_back(start);
             }

@@ -158,7 +158,7 @@ impl Reader<'_> {
         let look = Some(self.boundaries.limit(look, |line| open.reading.is_inside_object(line))).filter(|it| !it.is_empty())?;
         let taken = open.reading.read_lines(look, self.sink).min(look.len());
         // Blank lines at the end do not belong to it.
-        if let Some(last) = (0..taken).rev().find(|at| !look.text(*at).trim().is_empty()) {
+        if let Some(last) = (0..taken).rev().find(|at| !look.text(*at).trim_end().is_empty()) {
             open.lines.1 = look.span(last).last;
         }
         (taken > 0).then_some(taken)

@@ -67,7 +67,8 @@ pub(super) struct Reading<'a> {
     skipped: BTreeMap<String, (usize, BTreeMap<Skip, usize>)>,
     /// The number of events that were only counted.
     pub folded_events: usize,
-    may_keep: usize,
+    /// How many more bytes of text may be kept.
+    pub may_keep: usize,
     /// The number of the first source.
     first: u32,
 }

@@ -49,6 +49,7 @@ struct Shared<'a> {
 struct Job {
     file: File,
     bytes: Arc<Vec<u8>>,
+    may_keep: usize,
     result: SyncSender<(Detached, Outcome)>,
 }
 
@@ -72,12 +73,12 @@ struct Pool<'scope, 'env> {
 impl Shared<'_> {
     fn work(&self, queue: &Mutex<Receiver<Job>>) {
         let next = || queue.lock().ok()?.recv().ok();
-        while let Some(Job { file, bytes, result }) = next() {
+        while let Some(Job { file, bytes, may_keep, result }) = next() {
             if !self.unused.lock().is_ok_and(|unused| unused.is_some()) {
                 continue;
             }
             let content = Content { bytes: &mut bytes.as_slice(), is_cut: &|| false };
-            let (builder, outcome) = read_text(self.settings, file, content, self.per_file, usize::MAX);
+            let (builder, outcome) = read_text(self.settings, file, content, self.per_file, may_keep);
             if let Ok(mut unused) = self.unused.lock() {
                 *unused = unused.and_then(|it| it.minus(outcome.used));
             }
@@ -103,12 +104,12 @@ impl Pool<'_, '_> {
         jobs
     }
 
-    fn enqueue(&mut self, file: File, bytes: Vec<u8>) {
+    fn enqueue(&mut self, file: File, bytes: Vec<u8>, may_keep: usize) {
         let (sender, result) = mpsc::sync_channel(1);
         let bytes = Arc::new(bytes);
         if bytes.len() >= MIN_FILE_BYTES {
             let jobs = self.jobs.take().unwrap_or_else(|| self.start_workers());
-            let _ = jobs.send(Job { file: file.clone(), bytes: Arc::clone(&bytes), result: sender });
+            let _ = jobs.send(Job { file: file.clone(), bytes: Arc::clone(&bytes), may_keep, result: sender });
             self.jobs = Some(jobs);
         }
         self.pending_bytes += bytes.len();
@@ -155,7 +156,7 @@ impl Scheduler for Pool<'_, '_> {
             self.drain(reading);
             return reading.read(file, Content { bytes: &mut bytes.as_slice().chain(content.bytes), is_cut: content.is_cut });
         }
-        self.enqueue(file, bytes);
+        self.enqueue(file, bytes, reading.may_keep);
         while self.append_next(reading, self.pending_bytes > MAX_PENDING_BYTES || self.pending.len() > MAX_PENDING_FILES) {}
     }
 

@@ -22,14 +22,24 @@ pub fn matches_pattern(text: &str, pattern: &str) -> bool {
 }
 
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+const ISO_DATE: &str = "9999-99-99T99:99:99";
 /// Patterns for date and time, for [`matches_pattern`].
 const DATES: [&str; 5] = ["9999-99-99*99:99:99", "9999/99/99*99:99:99", "9999.99.99 99:99:99", "99/99/99 99:99:99", "99-AAA-9999 99:99:99"];
 
 /// Splits a text after the date and time at its start, including fraction and zone.
 pub fn date_time(text: &str) -> Option<(&str, &str)> {
-    let pattern = DATES.iter().find(|pattern| matches_pattern(text, pattern))?;
+    if !text.starts_with(|c: char| c.is_ascii_digit()) {
+        return None;
+    }
+    let pattern = if has_iso_date(text) { ISO_DATE } else { DATES.iter().find(|pattern| matches_pattern(text, pattern))? };
     let end = after_fraction(text, pattern.len());
     text.split_at_checked(after_zone(text, end))
+}
+
+/// Nearly every line of a collected log begins like this, so all its bytes are compared at once.
+fn has_iso_date(text: &str) -> bool {
+    let shape = |start: &[u8; ISO_DATE.len()]| start.map(|byte| if byte.is_ascii_digit() { b'9' } else { byte });
+    text.as_bytes().first_chunk().is_some_and(|start| shape(start) == ISO_DATE.as_bytes())
 }
 
 /// Splits a text after the time of day at its start: `10:00:00.123`.
@@ -64,9 +74,9 @@ pub fn weekday(text: &str) -> bool {
 /// The end of a fraction that may begin at `at`.
 fn after_fraction(text: &str, at: usize) -> usize {
     let rest = text.as_bytes().get(at..).unwrap_or_default();
-    let digits = |from: usize| rest.iter().skip(from).take_while(|byte| byte.is_ascii_digit()).count();
-    match rest.first() {
-        Some(b'.' | b',') if digits(1) > 0 => at + 1 + digits(1),
+    let digits = rest.iter().skip(1).take_while(|byte| byte.is_ascii_digit()).count();
+    match (rest.first(), digits) {
+        (Some(b'.' | b','), 1..) => at + 1 + digits,
         _ => at,
     }
 }
@@ -91,6 +101,11 @@ fn after_zone(text: &str, at: usize) -> usize {
 pub fn stamp(time: &str, rest: &str) -> Option<Stamp> {
     if time.len() < 19 || time.as_bytes().get(4) != Some(&b'-') {
         return epoch(time);
+    }
+    if time.ends_with('Z')
+        && let Some(stamp) = Stamp::parse(time)
+    {
+        return Some(stamp);
     }
     let plain = time.replace(',', ".").replacen(' ', "T", 1).replace(' ', "");
     let utc = [" UTC", " GMT"].iter().any(|zone| rest.starts_with(zone));

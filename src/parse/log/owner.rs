@@ -84,7 +84,8 @@ fn pod_of_command(context: &Context) -> Option<&str> {
 
 /// Pod and program that a line names.
 fn named_owner<'a>(line: &Line<'a>) -> Option<(&'a str, &'a str)> {
-    line.pod.split_once('/').or_else(|| (!line.host.is_empty()).then_some((line.host, line.program)))
+    let of_pod = if line.pod.is_empty() { None } else { line.pod.split_once('/') };
+    of_pod.or_else(|| (!line.host.is_empty()).then_some((line.host, line.program)))
 }
 
 /// The program named by the lines ahead, if they agree.

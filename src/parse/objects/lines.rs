@@ -58,7 +58,7 @@ impl Places for Lines {
     fn span(&self, place: Place) -> Span {
         // For a block scalar (`message: |-`), point at its first line rather than at the key.
         let line = self.text.get(place.start..).and_then(|rest| lines(rest).next()).filter(|_| place.end > 0).unwrap_or_default();
-        let below = matches!(line.rsplit(' ').next(), Some("|" | "|-" | "|+" | ">" | ">-" | ">+"));
+        let below = line.ends_with(['|', '>', '-', '+']) && matches!(line.rsplit(' ').next(), Some("|" | "|-" | "|+" | ">" | ">-" | ">+"));
         self.spans.get(place.line + usize::from(below)).copied().unwrap_or_else(|| self.last())
     }
 }

@@ -125,6 +125,15 @@ impl YamlLines {
         }
     }
 
+    /// Whether a line lies inside the current object and changes nothing about how later lines are read. Most lines do.
+    fn is_inner_line(&self, text: &str) -> bool {
+        let depth = indent(text);
+        let is_inside = depth > self.base && self.items.map_or(!self.objects.list, |items| depth > items);
+        is_inside
+            && text.as_bytes().last().is_some_and(u8::is_ascii_graphic)
+            && self.block.map_or_else(|| !begins_block(text), |key| depth > key)
+    }
+
     /// Whether a line is part of the open block scalar.
     fn is_in_block(&self, text: &str) -> bool {
         self.block.is_some_and(|key| indent(text) > key)
@@ -248,6 +257,11 @@ impl YamlLines {
 impl Reading for YamlLines {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let text = look.text(0);
+        if self.is_inner_line(text) {
+            self.span = self.span.to(look.span(0));
+            self.lines.push(look);
+            return 1;
+        }
         if text.trim().is_empty() {
             let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 1 };
             if !self.continues(look.from(next)) || self.lines.is_empty() && self.items.is_none() && !self.objects.list {
@@ -286,7 +300,7 @@ impl Reading for YamlLines {
         // The indentation of a comment says nothing about the list.
         if self.block.is_none() && !text.trim_start().starts_with('#') {
             self.list(text, sink);
-            if memchr::memchr2(b'|', b'>', text.as_bytes()).is_some() && begins_block(text) {
+            if begins_block(text) {
                 self.block = Some(indent(text));
             }
         }
@@ -352,6 +366,9 @@ fn is_mark(text: &str) -> bool {
 
 /// Whether a line ends in the header of a block scalar: `key: |`, `- >-`, `key: |2 # comment`.
 fn begins_block(text: &str) -> bool {
+    if memchr::memchr2(b'|', b'>', text.as_bytes()).is_none() {
+        return false;
+    }
     let mut words = text.split_whitespace().take_while(|word| !word.starts_with('#'));
     let mut last = words.next().unwrap_or_default();
     let before = words.fold("", |_, word| std::mem::replace(&mut last, word));

@@ -41,6 +41,7 @@ pub(in crate::parse::log) fn has_failed_url(line: &str) -> bool {
 }
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
+    memchr::memchr2(b'=', b'{', line.as_bytes())?;
     let Found { mut request, message, has_url, code, .. } = fields_of(line);
     if request.status == 0 && !request.method.is_empty() {
         request.status = code.unwrap_or_default();
@@ -106,7 +107,7 @@ impl<'a> Found<'a> {
             }
             _ if is(&CLIENT_KEYS) && request.client.is_empty() => request.client = client(value).unwrap_or_default(),
             _ if request.millis.is_none()
-                && let Some((_, unit)) = DURATION_WORDS.iter().find_map(|word| key.split_once(word)) =>
+                && let Some((_, unit)) = DURATION_WORDS.iter().find(|word| key.contains(**word)).and_then(|word| key.split_once(word)) =>
             {
                 request.millis = millis(value, if unit.is_empty() { usual_unit(line, key) } else { unit });
                 request.bare_duration = if request.millis.is_none() && millis(value, "ns").is_some() { value } else { "" };

@@ -13,8 +13,16 @@ const BEFORE_VERBS: [&str; 8] = ["to", "not", "cannot", "can't", "couldn't", "fa
 const MAX_WORDS_TO_STATUS: usize = 3;
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
-    let mut words = Vec::with_capacity(MAX_WORDS);
-    words.extend(words_of(line).take(MAX_WORDS));
+    let parts = split_at_quotes(line);
+    let (mut words, mut unquoted) = (Vec::with_capacity(MAX_WORDS), Vec::with_capacity(MAX_WORDS));
+    for (at, part) in parts.iter().enumerate() {
+        let first = words.len();
+        words.extend(words_of(part));
+        if at % 2 == 0 {
+            unquoted.extend(words.iter().skip(first).map(|word| (at / 2, *word)));
+        }
+    }
+    words.truncate(MAX_WORDS);
     let word = |at: usize| words.get(at).copied().unwrap_or_default();
     let method = words.iter().position(|word| METHODS.contains(word)).or_else(|| lower_case_method(line, &words));
     let protocol = words.iter().position(|word| word.starts_with("HTTP/"));
@@ -37,20 +45,12 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
         return is_announced.then_some(request);
     };
     request.status = status(word(at))?;
-    let parts = split_at_quotes(line);
     (request.millis, request.backend) = match parts.first().copied().and_then(haproxy_words) {
         Some((name, total)) => (millis(total, "ms"), if is_backend(name) { name } else { "" }),
-        None => (duration(&parts), backend(&parts).unwrap_or_default()),
+        None => (duration(&parts, &unquoted), backend(&parts).unwrap_or_default()),
     };
-    request.client = parts
-        .iter()
-        .copied()
-        .step_by(2)
-        .take(2)
-        .flat_map(words_of)
-        .filter(|word| *word != request.backend)
-        .find_map(client)
-        .unwrap_or_default();
+    let early_words = unquoted.iter().take_while(|(quotes_before, _)| *quotes_before < 2).map(|(_, word)| *word);
+    request.client = early_words.filter(|word| *word != request.backend).find_map(client).unwrap_or_default();
     // Any number may appear beside one of these by chance.
     let follows_verb = at.checked_sub(1).is_some_and(|before| matches!(word(before), "Completed" | "Sent"));
     let is_result = follows_verb && (word(at + 1) == "in" || matches!(word(at + 1).as_bytes(), b"OK" | [b'A'..=b'Z', b'a'..=b'z', ..]));
@@ -95,10 +95,10 @@ fn id_in_brackets(line: &str) -> Option<&str> {
     tags.find(|tag| tag.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-'))
 }
 
-/// Splits bytes instead of characters, because each line of an access log passes here several times.
+/// Splits bytes instead of characters, because each line of an access log passes here.
 fn words_of(text: &str) -> impl Iterator<Item = &str> {
     let mut start = 0;
-    let parts = text.as_bytes().split(|byte| matches!(byte, b' ' | b'\t' | b'"' | b'|' | b'\\' | b'[' | b']'));
+    let parts = text.as_bytes().split(|byte| matches!(byte, b' ' | b'\t' | b'|' | b'\\' | b'[' | b']'));
     parts.filter_map(move |part| {
         let range = start..start + part.len();
         start = range.end + 1;
@@ -138,9 +138,9 @@ fn haproxy_words(start: &str) -> Option<(&str, &str)> {
     names.split('/').next().zip(timers.rsplit('/').next())
 }
 
-/// Most quoted parts come from the client, so they do not count.
-fn duration(parts: &[&str]) -> Option<u32> {
-    let unquoted = |skipped: usize| parts.iter().copied().step_by(2).skip(skipped).flat_map(words_of);
+/// Most quoted parts come from the client, so they do not count. Each unquoted word has the number of quotes before it.
+fn duration(parts: &[&str], words: &[(usize, &str)]) -> Option<u32> {
+    let unquoted = |skipped: usize| words.iter().skip_while(move |(quotes_before, _)| *quotes_before < skipped).map(|(_, word)| *word);
     // Envoy begins with the time. After the status it writes flags, the bytes received and sent, and the duration.
     let is_of_envoy = parts.iter().rev().skip(1).any(|part| part.ends_with("Z] "))
         && unquoted(1).nth(1).is_some_and(|flags| flags.parse::<u64>().is_err());

@@ -8,10 +8,10 @@ use crate::parse::record::Level;
 /// Parses a line that begins with a digit.
 pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     if let Some((time, rest)) = date_time(text) {
-        // Only Go's log package writes slashes. Rows of any list may begin with a date in the other form.
-        let slashes = u8::from(depth == 0 && time.contains('/') && rest.starts_with([' ', '.']));
         set_time(line, time, rest);
         return after_time(rest, line, depth) || {
+            // Only Go's log package writes slashes. Rows of any list may begin with a date in the other form.
+            let slashes = u8::from(depth == 0 && time.contains('/') && rest.starts_with([' ', '.']));
             // With `--timestamps`, the program's own time follows that of the runtime.
             let message = date_time(rest.trim_start()).map_or(rest, |(_, message)| message.trim_start_matches([' ', '-']));
             note(line, slashes, Level::Unknown, message.trim_start());

@@ -25,6 +25,9 @@ pub fn tagged<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let (host, rest) = first_word(rest);
     let Some(rest) = rest.strip_prefix(' ') else { return false };
     let (program, rest) = first_word(rest);
+    if !rest.starts_with('[') && !BARE.contains(&program) {
+        return false;
+    }
     let Some((id, message)) = rest.split_once(':') else { return false };
     let is_tag = id.starts_with('[') && id.ends_with(']') || (id.is_empty() || id.starts_with('[')) && BARE.contains(&program);
     if host.is_empty() || program.is_empty() || !is_tag || !message.is_empty() && !message.starts_with(' ') {
