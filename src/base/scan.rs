@@ -6,16 +6,11 @@ pub(super) const ONES: u64 = u64::from_le_bytes([1; 8]);
 
 /// Whether every byte is printable ASCII or is `allowed`.
 pub(crate) fn is_printable(bytes: &[u8], allowed: u8) -> bool {
-    let one_by_one = |bytes: &[u8]| bytes.iter().fold(true, |all, byte| all & (matches!(byte, b' '..=b'~') | (*byte == allowed)));
+    let one_by_one = |bytes: &[u8]| bytes.iter().all(|byte| matches!(byte, b' '..=b'~') || *byte == allowed);
     // A high bit appears for a byte below the space, and for one above the tilde.
-    let marks = |word: u64| (word.wrapping_sub(ONES * 0x20) | word.wrapping_add(ONES) | word) & (ONES << 7);
-    let Some(last) = bytes.last_chunk::<16>() else { return one_by_one(bytes) };
-    for block in bytes.as_chunks().0.iter().chain([last]) {
-        if block.as_chunks().0.iter().fold(0, |all, word| all | marks(u64::from_le_bytes(*word))) != 0 && !one_by_one(block) {
-            return false;
-        }
-    }
-    true
+    let at_once = |word: u64| (word.wrapping_sub(ONES * 0x20) | word.wrapping_add(ONES) | word) & (ONES << 7) == 0;
+    let (words, rest) = bytes.as_chunks();
+    words.iter().all(|word| at_once(u64::from_le_bytes(*word)) || one_by_one(word)) && one_by_one(rest)
 }
 
 /// The text without the spaces at its start, which make up half of indented JSON.

@@ -69,7 +69,7 @@ impl<'a> Literals<'a> {
     pub(crate) fn find_in(&self, text: &str) -> Vec<usize> {
         let mut found = Vec::new();
         let Some(filter) = self.filter.first_chunk::<FILTER_WORDS>() else { return found };
-        for (at, hash) in hashes(text, self.key_len, self.stride.max(1)) {
+        for (at, hash) in hashes(text, self.key_len, self.stride) {
             if filter.get(hash / 64).is_some_and(|bits| bits & (1 << (hash % 64)) != 0) {
                 self.compare(text.as_bytes(), at, hash, &mut found);
             }

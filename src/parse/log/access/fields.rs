@@ -41,6 +41,7 @@ pub(in crate::parse::log) fn has_failed_url(line: &str) -> bool {
 }
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
+    // A line without these has no fields.
     memchr::memchr2(b'=', b'{', line.as_bytes())?;
     let Found { mut request, message, has_url, code, .. } = fields_of(line);
     if request.status == 0 && !request.method.is_empty() {
