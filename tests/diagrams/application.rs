@@ -69,3 +69,15 @@ fn each_path_of_a_route_is_beside_its_own_target() {
         assert!((card.y..card.bottom()).contains(&label.center().y), "{name}: {label:?} beside {card:?}");
     }
 }
+
+#[test]
+fn large_tiles_count_the_workloads_that_they_do_not_list() {
+    let mut text = "$ kubectl get pods -A\nNAMESPACE   NAME       READY   STATUS    RESTARTS   AGE\n".to_owned();
+    for (namespace, count) in [500, 31, 31, 31, 31, 31, 31].into_iter().enumerate() {
+        text.extend((0..count).map(|n| format!("quay{namespace}       tug{n:03}-0   1/1     Running   0          2d\n")));
+    }
+    let scene = draw(&read(text.as_bytes()), &DiagramRequest { width: 1500, height: 1400, ..DiagramRequest::default() });
+    let drawn = words(&scene);
+    let folded: usize = drawn.lines().filter_map(|line| line.strip_prefix("Ok: ")?.split_once(" more")?.0.parse::<usize>().ok()).sum();
+    assert_eq!(drawn.matches("Ok: tug").count() + folded, 500 + 6 * 31, "{drawn}");
+}

@@ -123,16 +123,16 @@ impl Overview {
         let add_ons = areas::instead_of_namespaces(&central)
             .draw(if height.is_finite() { CENTRAL_ROWS } else { central.iter().map(|area| area.blocks.len()).sum() }, width);
         let below = areas::shelf(&placed(Place::Below), self.estimate.clone());
-        let (x, top) = (left.width(), if self.head.is_empty() { 0.0 } else { Head::HEIGHT + ARROW });
-        let w = width - x - right.width();
+        let (x, w) = (left.width(), width - left.width() - right.width());
+        let top = if self.head.is_empty() { 0.0 } else { Head::height(w) + ARROW };
         let wanted = (top + self.namespaces.wanted_height(w).max(add_ons.bottom())).max(left.wanted_height()).max(right.wanted_height());
         let bottom = self.bottom(&below, Size { w: width, h: height - ARROW }, wanted);
         let limit = height - ARROW - bottom.bottom();
 
         let (mut upper, mut wires) = (Canvas::default(), Vec::new());
         self.head.draw(&mut upper, &mut wires, x, w);
-        left.draw(&mut upper, &mut wires, 0.0, limit);
-        right.draw(&mut upper, &mut wires, width - COLUMN_WIDTH, limit);
+        left.draw(&mut upper, &mut wires, 0.0, Head::height(w), limit);
+        right.draw(&mut upper, &mut wires, width - COLUMN_WIDTH, Head::height(w), limit);
         if central.is_empty() {
             self.namespaces.draw(&mut upper, Rect { x, y: top, w, h: limit - top });
         } else {

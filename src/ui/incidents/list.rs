@@ -137,6 +137,6 @@ fn IncidentRow(props: &IncidentRowProps) -> Html {
 }
 
 fn open_row(app: &App, incident: &Incident) -> Html {
-    let name = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)).map(subject_name).unwrap_or_default();
+    let name = app.state.analysis.as_ref().map(|analysis| subject_name(analysis, incident)).unwrap_or_default();
     html! { <>{ app.t(SHOWN_NOW) }if !name.is_empty() { { app.t(COLON) }{ name } }</> }
 }

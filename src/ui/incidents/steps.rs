@@ -1,5 +1,7 @@
 //! The steps of an incident, numbered as in the diagram, each with its proof.
 
+use std::collections::BTreeSet;
+
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
@@ -66,20 +68,24 @@ pub(super) fn short_chain(app: &App, index: usize, answer: &ShortAnswer<'_>) -> 
     if effects.is_empty() {
         return Html::default();
     }
-    let is_cause = diagnosis.incidents.get(index).is_some_and(|incident| diagnosis.causes.contains(&incident.root));
+    let Some(incident) = diagnosis.incidents.get(index) else { return Html::default() };
+    let is_cause = diagnosis.causes.contains(&incident.root);
     let (class, label) = if is_cause { ("chain-cause", incidents::CAUSE) } else { ("chain-seen", headline_strings::SEEN) };
-    let root = html! { <><span class="chain-label">{ app.t(label) }</span>{ " " }{ subject_name(answer.root) }</> };
+    let root = html! { <><span class="chain-label">{ app.t(label) }</span>{ " " }{ subject_name(analysis, incident) }</> };
     html! { <ol class="chain is-short">{ step(class, 1, root) }{ for effects }</ol> }
 }
 
-/// The name of a finding's object, of a pod's workload, or of each of its nodes; empty if the text shows none.
-pub(super) fn subject_name(finding: &Finding) -> String {
-    match &finding.subject {
+/// The name of the root's object, of a pod's workload, or of all nodes with the same fault; empty if the text shows none.
+pub(super) fn subject_name(analysis: &Analysis, incident: &Incident) -> String {
+    let Some(root) = analysis.finding(incident.root) else { return String::new() };
+    match &root.subject {
         id if id.is_stand_in() || id.kind == Kind::Cluster => String::new(),
         id if id.kind == Kind::Pod => reveal_for_page(id.workload().1),
         id if id.kind == Kind::Node => {
-            let nodes = finding.objects().filter(|id| id.kind == Kind::Node);
-            reveal_for_page(&list_names(nodes.map(|id| id.name.as_str())))
+            let alike = incident.findings().filter_map(|at| analysis.finding(at)).filter(|finding| finding.rule == root.rule);
+            let nodes: BTreeSet<&str> =
+                alike.map(|finding| &finding.subject).filter(|id| id.kind == Kind::Node).map(|id| id.name.as_str()).collect();
+            reveal_for_page(&list_names(nodes.into_iter()))
         }
         id => reveal_for_page(&id.name),
     }

@@ -42,7 +42,7 @@ impl Column<'_> {
         counts
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, limit: f32) {
+    pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, head_height: f32, limit: f32) {
         let counts = self.counts(limit);
         let (mut y, mut spare) = (0.0, (limit - self.height(&counts)).max(0.0));
         for (area, count) in self.0.iter().zip(counts) {
@@ -50,19 +50,19 @@ impl Column<'_> {
             // What talks to pods belongs beside them.
             let reaches_pods = shown.iter().any(|block| talks_to(block, "pods"));
             if reaches_pods || area.name == TRAFFIC {
-                let shift = (Head::HEIGHT + ARROW + GAP - y).clamp(0.0, spare);
+                let shift = (head_height + ARROW + GAP - y).clamp(0.0, spare);
                 (y, spare) = (y + shift, spare - shift);
             }
             let line = |y: f32, h: f32| Rect { x, y, w: COLUMN_WIDTH, h };
             canvas.add(None, line(y, TITLE - 3.0), Shape::Section, &Card::new(group("area", area.name), vec![words(area.title.phrase())]));
-            if area.name == TRAFFIC && !reaches_pods && y >= Head::HEIGHT + ARROW {
+            if area.name == TRAFFIC && !reaches_pods && y >= head_height + ARROW {
                 wires.push(known(&group("area", area.name), &middle(), text!("requests from outside", "来自外部的请求")));
             }
             y += TITLE;
             for (at, block) in shown.iter().enumerate() {
                 let rect = line(y, block.height(COLUMN_WIDTH));
                 block.draw(canvas, None, rect, Format::Box);
-                wires.extend(wire_across(block, rect));
+                wires.extend(wire_across(block, rect, head_height));
                 wires.extend(called_next(shown, at).map(|next| known(&block.card.id, &next.card.id, text!("connects to", "连接"))));
                 y = rect.bottom() + gap_after(shown, at);
             }
@@ -90,10 +90,10 @@ fn gap_after(blocks: &[Block], at: usize) -> f32 {
 }
 
 /// The arrow to the band beside a block. Its other connections are drawn when it is selected.
-fn wire_across(block: &Block, rect: Rect) -> Option<Wire> {
-    if rect.y + MIN_OVERLAP <= Head::HEIGHT && talks_to(block, "kube-apiserver") {
+fn wire_across(block: &Block, rect: Rect, head_height: f32) -> Option<Wire> {
+    if rect.y + MIN_OVERLAP <= head_height && talks_to(block, "kube-apiserver") {
         return Some(known(&block.card.id, &Head::id(), text!("calls the API server", "调用 API Server")));
     }
-    let is_beside_pods = rect.bottom() - MIN_OVERLAP >= Head::HEIGHT + ARROW;
+    let is_beside_pods = rect.bottom() - MIN_OVERLAP >= head_height + ARROW;
     (is_beside_pods && talks_to(block, "pods")).then(|| known(&block.card.id, &middle(), text!("connects to pods", "连接 Pod")))
 }

@@ -2,7 +2,7 @@
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{HEADING, PAD, group, merged, words};
+use crate::layout::diagram::chips::{HEADING, HIGH, PAD, group, merged, words};
 use crate::layout::diagram::overview::areas::Workloads;
 use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::shelf::draw_in_heading;
@@ -17,8 +17,9 @@ use crate::{phrase, text};
 
 const BOX: f32 = 62.0;
 const MAX_WIDTH: f32 = 250.0;
-/// In a narrower band, etcd gives room to the longer names.
-const MIN_EVEN_WIDTH: f32 = 440.0;
+/// In a narrower band, etcd gets a row of its own.
+const MIN_ONE_ROW_WIDTH: f32 = 440.0;
+const ROW_GAP: f32 = 16.0;
 
 pub(super) struct Head {
     title: Card,
@@ -27,7 +28,9 @@ pub(super) struct Head {
 }
 
 impl Head {
-    pub const HEIGHT: f32 = HEADING + BOX + PAD;
+    pub fn height(width: f32) -> f32 {
+        HEADING + BOX + PAD + if width < MIN_ONE_ROW_WIDTH { ROW_GAP + HIGH } else { 0.0 }
+    }
 
     pub fn id() -> PartId {
         group("control-plane", "")
@@ -48,20 +51,25 @@ impl Head {
     }
 
     pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, width: f32) {
-        let area = Rect { x, y: 0.0, w: width, h: Self::HEIGHT };
+        let area = Rect { x, y: 0.0, w: width, h: Self::height(width) };
         let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.blocks.as_slice() else { return };
         let band = canvas.add(None, area, Shape::Band, &self.title);
-        let gap = if width < MIN_EVEN_WIDTH { 13.0 } else { ARROW };
-        let total = (width - 2.0 * PAD - 2.0 * gap).min(3.0 * MAX_WIDTH);
-        let w = (total * if width < MIN_EVEN_WIDTH { 0.385 } else { 1.0 / 3.0 }).floor();
-        let step = w + ((width - 2.0 * PAD - total) / 2.0).floor();
+        let (inner, has_one_row) = (width - 2.0 * PAD, width >= MIN_ONE_ROW_WIDTH);
+        let columns = if has_one_row { 3.0 } else { 2.0 };
+        let w = ((inner - (columns - 1.0) * ARROW) / columns).min(MAX_WIDTH).floor();
+        let step = ((inner - w) / (columns - 1.0)).floor();
         let first = Rect { x: x + PAD, y: HEADING, w, h: BOX };
         for (client, y) in [(scheduler, HEADING), (controllers, first.bottom() - Face::SMALL)] {
             client.draw(canvas, Some(band), Rect { y, h: Face::SMALL, ..first }, Format::Box);
             wires.push(known(&client.card.id, &api_server.card.id, text!("watches objects", "监视对象")));
         }
         api_server.draw(canvas, Some(band), Rect { x: first.x + step, ..first }, Format::Box);
-        etcd.draw(canvas, Some(band), Rect { x: first.x + 2.0 * step, w: total - 2.0 * w, ..first }, Format::Box);
+        let store = if has_one_row {
+            Rect { x: first.x + 2.0 * step, ..first }
+        } else {
+            Rect { y: first.bottom() + ROW_GAP, w: inner, h: HIGH, ..first }
+        };
+        etcd.draw(canvas, Some(band), store, Format::Box);
         wires.push(known(&api_server.card.id, &etcd.card.id, text!("reads, writes", "读写")));
         if let [chip] = nodes {
             draw_in_heading(canvas, band, chip);

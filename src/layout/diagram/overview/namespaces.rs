@@ -6,7 +6,7 @@ use crate::layout::diagram::chips::{GAP, HEADING, PAD, column_width, group, per_
 use crate::layout::diagram::map::plan::Style;
 use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::shelf::draw_in_heading;
-use crate::layout::diagram::overview::tile::{Detail, MAX_LISTED, MAX_ROWS, Tile, is_most};
+use crate::layout::diagram::overview::tile::{Detail, MAX_LISTED, MAX_ROWS, Tile};
 use crate::layout::diagram::overview::{fold, middle};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::Shape;
@@ -115,7 +115,7 @@ impl Namespaces {
 
 /// Whether it has most of these workloads.
 fn is_dominant(tile: &Tile, workloads: usize) -> bool {
-    tile.rows.len() > FIRST_ROWS && is_most(tile.rows.len(), workloads)
+    tile.rows.len() > FIRST_ROWS && 5 * tile.rows.len() > 3 * workloads
 }
 
 /// A wide tile continues a long list in further columns.

@@ -97,12 +97,11 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
         (tile.is_system, tile.heading.urgency(), Reverse(members.iter().map(|(_, item)| item.workloads()).sum::<usize>()))
     });
     let large_tiles = tiles.iter().filter(|(_, members)| members.len() > MAX_ROWS).count();
-    let all_members: usize = tiles.iter().filter(|(tile, _)| !tile.is_system).map(|(_, members)| members.len()).sum();
     for (tile, members) in tiles.iter_mut().take(MAX_LISTED) {
         let (finished, running): (Vec<_>, Vec<_>) = members.iter().copied().partition(|(_, item)| item.has_finished());
         let mut listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
         tile.counted = members.iter().map(|(_, item)| item.counted.len()).sum();
-        if large_tiles > MAX_WIDE_TILES && !is_most(members.len(), all_members) {
+        if large_tiles > MAX_WIDE_TILES {
             tile.counted += keep_one_list(&mut listed);
         }
         let mut rows: Vec<_> = listed.into_iter().map(row).collect();
@@ -124,11 +123,6 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
         }
     }
     tiles.into_iter().map(|(tile, _)| tile).collect()
-}
-
-/// Whether a tile has so many of all workloads that it gets the whole width.
-pub(super) fn is_most(own: usize, all: usize) -> bool {
-    5 * own > 3 * all
 }
 
 /// Removes the healthy workloads for which one list has no room, and returns their number.
