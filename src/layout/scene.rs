@@ -71,7 +71,6 @@ impl Part {
     }
 
     /// The id of the record that explains it.
-    #[cfg(feature = "web")]
     pub(crate) fn component(&self) -> Option<&str> {
         let labelled = self.captions.iter().find_map(|caption| if let Caption::Component(id) = caption { Some(id.as_str()) } else { None });
         labelled.or(self.product())

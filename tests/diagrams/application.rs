@@ -1,6 +1,7 @@
 //! The picture shows the fault itself: the failing setting, the refused nodes and the failing call.
 
 use porthole::base::i18n::Lang;
+use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Part, Scene};
@@ -80,4 +81,16 @@ fn large_tiles_count_the_workloads_that_they_do_not_list() {
     let drawn = words(&scene);
     let folded: usize = drawn.lines().filter_map(|line| line.strip_prefix("Ok: ")?.split_once(" more")?.0.parse::<usize>().ok()).sum();
     assert_eq!(drawn.matches("Ok: tug").count() + folded, 500 + 6 * 31, "{drawn}");
+}
+
+#[test]
+fn a_part_that_runs_alone_is_explained_as_itself() {
+    let report = read(
+        b"NAMESPACE     NAME                       READY   STATUS    RESTARTS   AGE
+kube-system   cloud-node-manager-b8k2p   1/1     Running   0          2d
+kube-system   cloud-node-manager-x2x4z   1/1     Running   0          2d
+",
+    );
+    let explained = explain(&report, &PartId::Product("cloud-controller-manager".to_owned()));
+    assert_eq!(explained.title.en, "Azure cloud node manager ×2");
 }

@@ -5,35 +5,33 @@ use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, sentences, unknown};
 use crate::explain::words::role;
+use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::pod_line;
-use crate::model::records::record;
+use crate::model::records::{naming_record, record, record_of_pod};
 use crate::phrase;
 
 /// Explains a product by its id.
 pub fn product(draft: &mut Draft<'_>, id: &str) {
     let cluster = draft.cluster();
-    let mut pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == id)).collect();
-    // The Jobs that installed it are no replicas.
-    if !pods.iter().all(|pod| pod.is_done()) {
-        pods.retain(|pod| !pod.is_done() || pod.is_well() != Some(true));
-    }
+    let pods = pods_of(cluster, id);
     let (Some(first), Some(component)) = (pods.first(), pods.first().and_then(|it| it.component.as_ref())) else {
         return unknown(draft, id);
     };
     if let [only] = pods.as_slice() {
         return pod::pod(draft, &only.id);
     }
-    let name = products::name(id);
+    let named = naming_record_of(&pods, id);
+    let name = products::name(named);
     let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
     let n = pods.len();
     draft.article_of_product(id);
     draft.title(
         phrase!("{name} ×{n}", "{name} ×{n}", name = name, n = n),
         sentences::join_with_dots([
-            record(id).map_or(role(component.role), |record| record.label).phrase(),
+            record(named).map_or(role(component.role), |record| record.label).phrase(),
             phrase!("{ready} of {n} ready", "{n} 个中就绪 {ready} 个", ready = ready, n = n),
         ]),
     );
@@ -64,6 +62,21 @@ pub fn product(draft: &mut Draft<'_>, id: &str) {
                 .step(phrase!("the Pod's containers, probes and events", "它的容器、探针和事件")),
         );
     }
+}
+
+pub(super) fn pods_of<'a>(cluster: &'a Cluster, id: &str) -> Vec<&'a Pod> {
+    let mut pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == id)).collect();
+    // The Jobs that installed it are no replicas.
+    if !pods.iter().all(|pod| pod.is_done()) {
+        pods.retain(|pod| !pod.is_done() || pod.is_well() != Some(true));
+    }
+    pods
+}
+
+/// As on the card, a failing part comes first.
+pub(super) fn naming_record_of<'a>(pods: &[&Pod], id: &'a str) -> &'a str {
+    let failing = pods.iter().find(|pod| pod.is_well() == Some(false));
+    naming_record(id, failing.into_iter().chain(pods).map(|pod| record_of_pod(pod)))
 }
 
 fn restarts(draft: &mut Draft<'_>, pods: &[&Pod]) {

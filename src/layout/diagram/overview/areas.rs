@@ -156,7 +156,7 @@ pub(super) fn calls(from: &Block, to: &Block) -> bool {
 }
 
 pub(super) fn talks_to(block: &Block, peer: &str) -> bool {
-    matches!(&block.card.id, PartId::Product(id) if record(id).is_some_and(|record| record.talks_to(peer)))
+    matches!(block.card.captions.first(), Some(Caption::Product(id)) if record(id).is_some_and(|record| record.talks_to(peer)))
 }
 
 /// The band that takes the place of the namespaces if the cluster has only add-ons.

@@ -83,10 +83,7 @@ impl Namespaces {
         let h = plan.height().max(canvas.bottom() - area.y).max(2.0 * HEADING);
         let system = words(phrase!("Other system pods", "其他系统 Pod"));
         let captions = match self.applications {
-            0 => vec![
-                words(phrase!("Namespaces", "命名空间")),
-                words(phrase!("only system and add-on pods are listed", "只列出了系统和插件的 Pod")),
-            ],
+            0 => vec![words(phrase!("Namespaces", "命名空间")), words(phrase!("no applications are listed", "未列出任何应用"))],
             n => {
                 vec![words(phrase!("Your applications", "你的应用")), words(phrase!("{n} ‹namespace|namespaces›", "{n} 个命名空间", n = n))]
             }
