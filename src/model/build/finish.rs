@@ -61,7 +61,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
         let mut seen = sorted(seen, &parts);
         let chronology = Chronology::new(&seen, &parts, builder.successive, builder.cautions.last_switch);
-        let superseded = Superseded::find(&seen, &chronology, &specs, &mut traffic);
+        let superseded = Superseded::find(at, &seen, &chronology, &specs, &mut traffic);
         seen.retain(|observed| !superseded.has(observed, &chronology));
         let is_own = |part: &u32| {
             !superseded.parts.contains(part)

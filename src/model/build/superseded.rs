@@ -39,8 +39,14 @@ type Lists<'a> = BTreeMap<&'a Kind, BTreeMap<&'a Reach, (u32, &'a Listing)>>;
 type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
 
 impl Superseded {
-    /// `seen` is sorted.
-    pub(super) fn find(seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs, traffic: &mut [(u32, Traffic)]) -> Self {
+    /// `seen` is sorted, and is all of the cluster with this number.
+    pub(super) fn find(
+        cluster: usize,
+        seen: &[Observed],
+        chronology: &Chronology<'_>,
+        specs: &Specs,
+        traffic: &mut [(u32, Traffic)],
+    ) -> Self {
         let mut found = Self::default();
         let lists = newest_lists(seen, chronology);
         let replicas = LazyCell::new(|| replicas_by_part(seen));
@@ -106,7 +112,7 @@ impl Superseded {
                 found.faults.push(PastFault { object: id.clone(), was, proof, successor: successor.map(|pod| pod.id.clone()) });
             }
         }
-        let reruns = found.find_outputs(seen, chronology, &ready);
+        let reruns = found.find_outputs(cluster, seen, chronology, &ready);
         let is_ready = |part: &u32| chronology.parts.get(*part).and_then(Part::logged_pod).is_some_and(|pod| ready.contains(pod));
         found.parts.extend(mark_recovered(traffic, &reruns, chronology).into_iter().filter(is_ready));
         found.find_shorter_tails(chronology, &ready);
@@ -115,10 +121,16 @@ impl Superseded {
 
     /// The logs of deleted pods, and the earlier runs of a log or a health check.
     /// A failing pod's earlier log may hold the only reason, so it stays. Returns the newest run of each part's command.
-    fn find_outputs<'a>(&mut self, seen: &[Observed], chronology: &'a Chronology<'_>, ready: &BTreeSet<&str>) -> BTreeMap<u32, u32> {
+    fn find_outputs<'a>(
+        &mut self,
+        cluster: usize,
+        seen: &[Observed],
+        chronology: &'a Chronology<'_>,
+        ready: &BTreeSet<&str>,
+    ) -> BTreeMap<u32, u32> {
         let mut reruns = BTreeMap::new();
         let mut newest_runs = BTreeMap::new();
-        let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.context.command_seen);
+        let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.cluster == cluster && part.context.command_seen);
         for (number, Part { context, .. }) in outputs() {
             let newest = newest_runs.entry((&context.typed.text, &context.typed.host, &context.asked)).or_insert((number, context));
             if chronology.is_newer(number, newest.0) {
