@@ -111,7 +111,7 @@ pub fn is_tool_command(typed: &str) -> bool {
     is_tool_and_verb(typed) || is_compound_with_tool(typed) && simple(typed).into_iter().any(is_tool_and_verb)
 }
 
-/// Whether a tool and a verb stand beside a separator of commands. It rules out nearly every line of output.
+/// Whether a line has several commands, and one starts with a tool and a verb. It rules out nearly every line of output.
 pub(super) fn is_compound_with_tool(typed: &str) -> bool {
     let mut separators = memchr::memchr2_iter(b';', b'&', typed.as_bytes()).peekable();
     if typed.len() > MAX_COMMAND_LEN || separators.peek().is_none() {
