@@ -16,7 +16,7 @@ TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
 RUST_TESTS := cargo test --quiet --lib --bins --tests
 # Tests that are slow without optimisation; most try variations of every input. `make check` and `make core` skip them, `make test` runs them.
-SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: terminal::collect:: \
+SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: terminal::collect:: terminal::pastes:: \
 	a_link_gives_the_same_report a_text_does_not_differ_from_itself aliases_do_not_change_the_findings \
 	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
 	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \
