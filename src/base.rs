@@ -1,10 +1,13 @@
 //! Building blocks that every layer may use. They import nothing from the other layers.
 
+pub(crate) mod command_line;
+pub(crate) mod failure;
 pub(crate) mod folded;
 pub mod i18n;
 pub mod kind;
 pub mod licences;
 pub mod order;
+pub(crate) mod pod_status;
 pub(crate) mod scan;
 pub(crate) mod sentences;
 pub(crate) mod shell;

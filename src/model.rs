@@ -25,6 +25,7 @@ pub mod log_fact;
 mod lookups;
 mod masking;
 pub mod moment;
+pub(crate) mod newer;
 pub mod node;
 pub mod node_group;
 pub mod object_ref;

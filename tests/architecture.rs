@@ -5,6 +5,7 @@ mod exports;
 mod files;
 mod isolation;
 mod layers;
+mod owners;
 
 /// Fails with all violations at once, one per line.
 fn report(rule: &str, violations: Vec<String>) {

@@ -158,20 +158,19 @@ pub(crate) fn tokens(line: &str) -> Vec<Token> {
     tokens
 }
 
-/// The value of an option before the first pipe, as in `-l a=b`, `-la=b` or `--selector=a=b`; empty if nothing follows the option.
-pub(crate) fn option_value<'a>(command: &'a str, names: &[&str]) -> Option<&'a str> {
-    let before_pipe = split(command, '|').into_iter().next()?;
-    let mut words = split(before_pipe, ' ').into_iter().filter(|word| !word.is_empty());
-    while let Some(word) = words.next() {
-        let value = match names.iter().find_map(|name| word.strip_prefix(name)) {
-            Some("") => words.next().unwrap_or_default(),
-            Some(rest) if rest.starts_with('=') => rest.trim_start_matches('='),
-            Some(rest) if !word.starts_with("--") => rest,
-            _ => continue,
-        };
-        return Some(value.trim_matches(['"', '\'']));
-    }
-    None
+/// The commands of a line, each with its pipes: `date; kubectl get pods`, `cd x && kubectl get pods`.
+pub(crate) fn commands(line: &str) -> Vec<&str> {
+    split(line, ';').into_iter().flat_map(|part| part.split(" && ")).map(str::trim).filter(|part| !part.is_empty()).collect()
+}
+
+/// The words of a command up to a redirection or a comment, and the commands that its output is piped through.
+pub(crate) fn pipeline(command: &str) -> (Vec<String>, Vec<String>) {
+    let mut stages = split(command, '|').into_iter().map(str::trim);
+    let mut words = words(stages.next().unwrap_or_default());
+    let is_end = |word: &String| word.trim_start_matches(['1', '2', '&']).starts_with('>') || word.starts_with('#') || word == "\\";
+    words.truncate(words.iter().position(is_end).unwrap_or(words.len()));
+    // An empty stage is the middle of `||`, which pipes nothing.
+    (words, stages.take_while(|stage| !stage.is_empty()).map(str::to_owned).collect())
 }
 
 #[cfg(test)]
@@ -249,19 +248,6 @@ mod tests {
                 _ => None,
             };
             assert_eq!(tokens(line).into_iter().filter_map(spelling).collect::<Vec<_>>(), expected, "{line}");
-        }
-    }
-
-    #[test]
-    fn an_option_counts_only_before_a_pipe() {
-        for (options, value) in [
-            ("-l a=b", Some("a=b")),
-            ("-la=b", Some("a=b")),
-            ("--selector='a in (b)'", Some("a in (b)")),
-            ("--selectors=a", None),
-            ("web | wc -l", None),
-        ] {
-            assert_eq!(super::option_value(&format!("kubectl logs {options}"), &["-l", "--selector"]), value, "{options}");
         }
     }
 }

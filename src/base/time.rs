@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 mod clock;
+pub(crate) mod duration;
 
 pub use clock::Clock;
 
@@ -15,7 +16,7 @@ pub(crate) const DAY_SECS: i64 = 86_400;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamp(pub i64);
 
-const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+pub(crate) const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 impl Stamp {
     /// Reads RFC 3339 (`2025-03-06T10:41:13.37+08:00`) or RFC 1123 with zone (`Thu, 20 Nov 2025 11:21:30 +0800`, as describe prints):
@@ -134,30 +135,9 @@ pub fn age(secs: i64) -> String {
     }
 }
 
-/// Seconds of an age as kubectl prints it: `118s`, `2m21s`, `33d`, `5y30d`, `3d20h`.
-/// Source: `duration.HumanDuration` of k8s.io/apimachinery (a year counts 365 days). `None` for anything else.
+/// Seconds of an age as kubectl prints it: `118s`, `2m21s`, `5y30d`. An age has no fraction of a second.
 pub fn parse_age(text: &str) -> Option<i64> {
-    let mut total: i64 = 0;
-    let mut number: Option<i64> = None;
-    if text.is_empty() {
-        return None;
-    }
-    for c in text.chars() {
-        if let Some(digit) = c.to_digit(10) {
-            number = Some(number.unwrap_or(0).checked_mul(10)?.checked_add(i64::from(digit))?);
-            continue;
-        }
-        let unit = match c {
-            's' => 1,
-            'm' => 60,
-            'h' => 3_600,
-            'd' => 86_400,
-            'y' => 365 * 86_400,
-            _ => return None,
-        };
-        total = total.checked_add(number.take()?.checked_mul(unit)?)?;
-    }
-    number.is_none().then_some(total)
+    duration::parse_duration(text).filter(|age| age.subsec_nanos() == 0)?.as_secs().try_into().ok()
 }
 
 /// Seconds of an age in words, as web consoles write it: `7 minutes ago`, `an hour ago`, `5m ago`, `3 分钟前`.

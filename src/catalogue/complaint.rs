@@ -1,94 +1,24 @@
-//! Keyword heuristics for failure messages that are not in the catalogue, and for telling people's text from program output.
+//! Distinguishes a program's error from what people write about it.
 
-/// Phrases with which programs report a failure.
-const COMPLAINTS: &[&str] = &[
-    "failed to ",
-    "unable to ",
-    "could not ",
-    "couldn't ",
-    "cannot ",
-    "can't ",
-    "does not exist",
-    "not found",
-    "no such ",
-    "timed out",
-    "timeout",
-    "refused",
-    "denied",
-    "forbidden",
-    "invalid ",
-    "unknown ",
-    "missing ",
-    "is not ",
-    "not ready",
-    "failed",
-    "not allowed",
-    "unexpected ",
-    "unsupported ",
-    "exceeded",
-    "expired",
-    "mismatch",
-    "does not support",
-    "error response",
-    "runtime error",
-    "exit status ",
-    "corrupt",
-    "crashed",
-    "terminated",
-    "conflict",
-    "still updating",
-    "likely due to",
-];
+use crate::base::failure::{Strength, has_phrase, phrases_in};
+
 /// Words that people write, and programs do not.
 const PERSONAL_WORDS: &[&str] = &["i ", "my ", "we ", "our ", "i'm ", "anyone ", "hi ", "hello ", "thanks "];
 /// Words that programs also write, in the hints after an error.
 const QUESTION_WORDS: &[&str] = &["please ", "how ", "why "];
 /// The same as `PERSONAL_WORDS`, in Chinese.
 const PERSONAL_WORDS_ZH: &[&str] = &["我", "请问", "怎么", "为什么", "求助", "大佬", "吗", "？"];
-/// Words with which people report a failure, in addition to `COMPLAINTS`.
-const TROUBLE: &[&str] = &[
-    "error",
-    "fail",
-    "crash",
-    "stuck",
-    "hang",
-    "broken",
-    "down",
-    "doesn't",
-    "does not",
-    "won't",
-    "restart",
-    "失败",
-    "报错",
-    "错误",
-    "异常",
-    "无法",
-    "不能",
-    "不通",
-    "不了",
-    "不可用",
-    "起不来",
-    "卡",
-    "超时",
-    "拒绝",
-    "故障",
-    "重启",
-];
-
-/// Phrases with which programs report that they are waiting or retrying.
-const WAITS: &[&str] = &["waiting for ", "retrying", "time out"];
 
 /// Whether a message reports a failure, a wait or a retry, regardless of its log level.
 pub fn tells_of_failure(message: &str) -> bool {
-    let lower = message.to_ascii_lowercase();
-    COMPLAINTS.iter().chain(WAITS).any(|it| lower.contains(it))
+    has_phrase(message, Strength::Wait)
 }
 
 /// Whether a line looks like a program's error: it has a failure phrase, plus quoted names, a colon or `[error]`.
 pub fn complains(text: &str) -> bool {
     let lower = text.to_ascii_lowercase();
     let has_error_syntax = lower.contains(": ") || lower.matches(['"', '\'', '`']).count() > 1 || lower.contains("[error]");
-    has_error_syntax && !is_of_people(text) && COMPLAINTS.iter().any(|it| lower.contains(it))
+    has_error_syntax && !is_of_people(text) && has_phrase(text, Strength::Weak)
 }
 
 /// Counts the lower-case words of a line. A sentence has several, a table row hardly any.
@@ -98,9 +28,8 @@ fn count_lower_case_words(text: &str) -> usize {
 
 /// Whether a line is a sentence about a failure, rather than a table row or a setting.
 pub fn is_sentence(text: &str) -> bool {
-    let lower = text.to_ascii_lowercase();
     let words = count_lower_case_words(text);
-    words > 2 && COMPLAINTS.iter().any(|it| lower.contains(it))
+    words > 2 && has_phrase(text, Strength::Weak)
 }
 
 /// Whether a person wrote the line.
@@ -158,7 +87,6 @@ pub fn quoted(text: &str) -> Option<&str> {
 
 /// Whether a line is a sentence that reports a problem, however vaguely.
 pub fn speaks_of_trouble(text: &str) -> bool {
-    let lower = text.to_ascii_lowercase();
     let sentence = text.split_whitespace().count() > 3 || !text.is_ascii();
-    sentence && !lower.contains("  ") && COMPLAINTS.iter().chain(TROUBLE).any(|it| lower.contains(it))
+    sentence && !text.contains("  ") && phrases_in(text, Strength::Informal).any(|(strength, _)| strength != Strength::Wait)
 }

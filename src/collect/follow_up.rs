@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::base::kind::Kind;
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
 use crate::collect::resources::{Resource, is_name, without_group};
-use crate::diagnose::command::{Command, Request};
+use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Place, Step};
 
@@ -38,18 +38,18 @@ fn details(step: &Step, resources: &[Resource]) -> Vec<Detail> {
     if step.place != Place::Kubectl {
         return Vec::new();
     }
-    Command::parse(&step.command).requests().iter().filter_map(|request| detail(request, resources)).collect()
+    Request::parse_all(&step.command).iter().filter_map(|request| detail(request, resources)).collect()
 }
 
-fn detail(request: &Request<'_>, resources: &[Resource]) -> Option<Detail> {
+fn detail(request: &Request, resources: &[Resource]) -> Option<Detail> {
     let (mut namespace, mut selector, mut containers, mut run) = (None, None, Containers::Default, Run::Current);
-    for (option, value) in &request.options {
-        match *option {
-            "-n" => namespace = Some(name(value)?),
-            "-l" => selector = Some(label_selector(value)?),
-            "-c" => containers = Containers::Named(name(value)?),
-            "--all-containers" => containers = Containers::All,
-            "--previous" => run = Run::Previous,
+    for (option, value) in request.options() {
+        match option {
+            "namespace" => namespace = Some(name(value)?),
+            "selector" => selector = Some(label_selector(value)?),
+            "container" => containers = Containers::Named(name(value)?),
+            "all-containers" => containers = Containers::All,
+            "previous" => run = Run::Previous,
             _ => return None,
         }
     }
@@ -102,6 +102,7 @@ fn described(kind: &str, resources: &[Resource]) -> Option<Resource> {
 mod tests {
     use super::*;
     use crate::base::i18n::Phrase;
+    use crate::diagnose::command::Command;
 
     fn queries(suggested: &str) -> String {
         let resources = Resource::wanted("certificates.cert-manager.io");

@@ -1,36 +1,26 @@
 //! Which of two texts is the older one.
 
-use std::cmp::Ordering;
-
 use crate::compare::comparison::KnownBy;
 use crate::model::cluster::Cluster;
+use crate::model::newer::{Dates, Signs, known};
 
-/// Whether the second text is the older, and how that is known. Objects are younger in the older text. The newest time in a text is only a
-/// lower bound, so it comes second.
+/// Whether the second text is the older, and how that is known.
 pub(super) fn is_second_older(first: &Cluster, second: &Cluster) -> (bool, KnownBy) {
-    let nodes = first.nodes.iter().filter_map(|(name, node)| {
-        let other = second.nodes.get(name)?.age_secs.as_ref()?;
-        Some((node.age_secs.as_ref()?.value, other.value))
-    });
-    let pods = first.pods.iter().filter_map(|(id, pod)| {
-        let other = second.pods.get(id)?.age_secs.as_ref()?;
-        Some((pod.age_secs.as_ref()?.value, other.value))
-    });
-    // A pod that was recreated with the same name is younger in the newer text; most are not.
-    let (mut grown, mut shrunk) = (0_usize, 0_usize);
-    for (before, after) in nodes.chain(pods) {
-        match before.cmp(&after) {
-            Ordering::Less => grown += 1,
-            Ordering::Greater => shrunk += 1,
-            Ordering::Equal => {}
-        }
+    let (own, its) = (&first.provenance.versions, &second.provenance.versions);
+    let mut signs = Signs::default();
+    for (pod, other) in first.pods.iter().filter_map(|(id, pod)| Some((pod, second.pods.get(id)?))) {
+        signs.add(&Dates::of_pod(pod, own), &Dates::of_pod(other, its));
     }
-    if grown != shrunk {
-        return (grown < shrunk, KnownBy::Ages);
+    for (node, other) in first.nodes.iter().filter_map(|(name, node)| Some((node, second.nodes.get(name)?))) {
+        signs.add(&Dates::of_node(node, own), &Dates::of_node(other, its));
     }
-    let instant = |cluster: &Cluster| cluster.now.as_ref().map(|now| now.value);
-    match (instant(first), instant(second)) {
-        (Some(one), Some(other)) if one != other => (one > other, KnownBy::Stamps),
-        _ => (false, KnownBy::Given),
+    for (object, other) in first.others.iter().filter_map(|(id, object)| Some((object, second.others.get(id)?))) {
+        signs.add(&Dates::of_object(&object.sightings, own), &Dates::of_object(&other.sightings, its));
     }
+    let [printed, other_printed] = [first, second].map(|cluster| cluster.now.as_ref().map(|now| now.value));
+    let order = signs.order().then(known(printed, other_printed));
+    if order.is_eq() {
+        return (false, KnownBy::Given);
+    }
+    (order.is_gt(), if signs.is_by_ages() { KnownBy::Ages } else { KnownBy::Stamps })
 }

@@ -126,9 +126,9 @@ impl Command {
         self.calls.first()
     }
 
-    /// The value of `-n` in its first call.
+    /// The namespace that its first call selects.
     pub(crate) fn namespace(&self) -> Option<&str> {
-        self.first()?.value_of("-n").or_else(|| self.first()?.value_of("--namespace"))
+        self.first()?.value_of("-n")
     }
 
     /// Whether it calls a program anywhere.

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::base::time::{Stamp, age};
 use crate::catalogue::entries::entry;
 use crate::catalogue::schema::Tag;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::statements::is_cause;
-use crate::diagnose::command::Command;
+use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::incident::Incident;
@@ -84,8 +85,8 @@ pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident
 /// Whether every prompt with the command of a step shows a different node from the one that the step names.
 pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
     let Place::Node(node) = &step.place else { return false };
-    let command = Command::parse(&step.command);
-    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Command::parse(typed))).peekable();
+    let command = Request::parse(&step.command);
+    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Request::parse(typed))).peekable();
     node != NODE && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 
@@ -136,12 +137,9 @@ fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) 
 
 /// For how many seconds a pod has been terminating, or has been waiting for its first start.
 fn stuck_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
-    let has_restarted = pod.restarts.as_ref().is_some_and(|it| it.value.count > 0);
-    match pod_status(pod) {
-        status if status.starts_with("Terminating") => hanging::since(cluster, pod).map(|(secs, _)| secs),
-        "Pending" | "ContainerCreating" | "ErrImagePull" | "ImagePullBackOff" | "CreateContainerConfigError" if !has_restarted => {
-            pod.age_secs.as_ref().map(|age| age.value)
-        }
+    match pod.state() {
+        PodState::Terminating => hanging::since(cluster, pod).map(|(secs, _)| secs),
+        state if state.is_waiting() && !pod.has_restarted() => pod.age_secs.as_ref().map(|age| age.value),
         _ => None,
     }
 }

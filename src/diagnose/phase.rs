@@ -1,5 +1,6 @@
 //! What fails for the object of a candidate. A cause explains only what fails in the same phase.
 
+use crate::base::pod_status::PodState;
 use crate::catalogue::probe::Probe;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::{Candidate, Depth, Input, Kind, Pod, Site};
@@ -75,13 +76,13 @@ pub(crate) fn of_message(message: &Message<'_>) -> Option<&'static [Phase]> {
 }
 
 fn of_state(pod: &Pod) -> &'static [Phase] {
-    match pod_reason(pod) {
-        "Pending" if pod.node.is_none() => &[Schedule],
-        "ContainerCreating" => &[Mount, Sandbox, Pull],
-        "CreateContainerConfigError" | "CreateContainerError" => &[Configure],
-        "Running" | "CrashLoopBackOff" | "Error" | "OOMKilled" => &[Run],
-        "Terminating" | "Evicted" => &[Stop],
-        reason if reason.contains("Image") => &[Pull],
+    match pod.state() {
+        PodState::Pending if pod.node.is_none() => &[Schedule],
+        PodState::Creating if pod_reason(pod) == "ContainerCreating" => &[Mount, Sandbox, Pull],
+        PodState::CannotConfigure => &[Configure],
+        state if state.has_run() => &[Run],
+        state if state == PodState::Terminating || pod_reason(pod) == "Evicted" => &[Stop],
+        PodState::CannotPull => &[Pull],
         _ if pod_status(pod).starts_with("Init:") => &[Mount, Sandbox, Pull, Run],
         _ => ANY,
     }

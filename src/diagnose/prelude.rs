@@ -2,6 +2,7 @@
 
 pub(crate) use crate::base::kind::Kind;
 pub(crate) use crate::base::order::SharedSort;
+pub(crate) use crate::base::pod_status::PodState;
 pub(crate) use crate::catalogue::schema::{Site, Tag};
 pub(crate) use crate::diagnose::candidate::{Candidate, Draft};
 pub(crate) use crate::diagnose::command::{Command, Suggestion, command, namespace_flag};

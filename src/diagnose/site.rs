@@ -142,9 +142,9 @@ fn of_program(fact: &LogFact) -> Option<Site> {
 /// The error of a tool at a prompt happens outside the cluster.
 fn of_command(cluster: &Cluster, line: Span) -> Option<Site> {
     let Some(origin) = cluster.provenance.origin(line) else { return Some(Site::Pod) };
-    match (origin.program.as_str(), origin.verb.as_str()) {
+    match (origin.typed.program.as_str(), origin.typed.verb.as_str()) {
         ("", _) | (_, "logs" | "exec" | "run" | "debug" | "describe" | "events") => Some(Site::Pod),
-        ("kubectl", _) => Some(Site::Kubectl),
+        _ if origin.typed.is_kubectl() => Some(Site::Kubectl),
         _ => None,
     }
 }

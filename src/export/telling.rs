@@ -1,5 +1,6 @@
 //! Highlights the significant words of a quoted line, and shortens long lines around them.
 
+use crate::base::failure::{Strength, phrases_in};
 use crate::base::order::SharedSort;
 use std::ops::Range;
 
@@ -32,40 +33,6 @@ const STATES: &[&str] = &[
     "panic:",
 ];
 
-/// Phrases that report a failure. The highlight extends to the end of the clause.
-const FAILURE_PHRASES: &[&str] = &[
-    "couldn't ",
-    "could not ",
-    "cannot ",
-    "can't ",
-    "failed to ",
-    "unable to ",
-    "is not ",
-    "not found",
-    "no such ",
-    "timed out",
-    "refused",
-    "denied",
-    "forbidden",
-    "unauthorized",
-    "insufficient ",
-    "exceeded",
-    "expired",
-    "didn't ",
-    "had untolerated ",
-    "no route to host",
-    "stopped posting",
-    "no leader",
-    "lost leader",
-    "does not exist",
-    "mismatch",
-    "too many ",
-    "no space left",
-    "already allocated",
-    "loop (",
-    "low on resource",
-];
-
 /// A longer line is shortened.
 const MAX_LINE_LEN: usize = 260;
 /// Bytes of context kept before the first highlight.
@@ -74,10 +41,7 @@ const CONTEXT_LEN: usize = 60;
 /// The ranges to highlight, in order and without overlaps.
 pub fn highlights(line: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = words(line).filter(|at| line.get(at.clone()).is_some_and(is_state)).collect();
-    let lower = line.to_ascii_lowercase();
-    for failure in FAILURE_PHRASES {
-        found.extend(lower.find(failure).map(|at| clause(line, at, at + failure.len())));
-    }
+    found.extend(phrases_in(line, Strength::Reason).map(|(_, phrase)| clause(line, phrase.start, phrase.end)));
     if found.is_empty() {
         // Fall back to the message field of a JSON log line.
         found.extend(["\"msg\":\"", "\"message\":\""].iter().find_map(|field| {

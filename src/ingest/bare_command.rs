@@ -1,6 +1,7 @@
 //! Commands that people write above their output without a prompt.
 
-use crate::ingest::command::{find_tool, is_tool_command, takes_value};
+use crate::base::command_line::CommandLine;
+use crate::ingest::command::{find_tool, is_tool_command};
 
 /// The marks around such a command.
 pub(super) const MARKS: [char; 8] = ['#', '*', '_', '`', ' ', ':', '：', '-'];
@@ -31,16 +32,7 @@ pub fn find_bare_command(line: &str) -> Option<&str> {
         let part = sentence.split(['：', '，', ',']).find(|part| find_tool(part).is_some() || is_tool_command(part.trim()))?.trim();
         let typed = part.get(find_tool(part).unwrap_or(0)..)?;
         // Verb, kind and name. More words would make it a sentence.
-        let mut words = typed.split(' ').skip(1).peekable();
-        let mut plain = 0;
-        while let Some(word) = words.next() {
-            if !word.starts_with('-') {
-                plain += 1;
-            } else if takes_value(word, "") {
-                words.next();
-            }
-        }
-        return (plain <= 3 && shows(typed)).then_some(typed);
+        return (CommandLine::parse(typed).operands.len() <= 2 && shows(typed)).then_some(typed);
     }
     let mut parts = line.split('`').filter(|part| !part.is_empty());
     let typed = parts.nth(1)?;

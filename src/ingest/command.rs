@@ -1,110 +1,14 @@
-//! A command line as typed: its words, and the commands that its output was piped through.
+//! Finds commands in a text. `base::command_line` parses them.
 
+use crate::base::command_line::clients::begins_with_client;
+pub use crate::base::command_line::clients::{is_tool, is_wrapper, program};
+use crate::base::command_line::main_command;
+pub use crate::base::command_line::options::takes_value;
 use crate::base::shell;
 use crate::base::span::Span;
 
-/// Programs whose output Porthole may read.
-const TOOLS: &[&str] = &["kubectl", "Kubectl", "oc", "k", "microk8s", "k3s", "k0s", "minikube", "kubecolor", "microk8s.kubectl"];
-
-/// Flags of kubectl that take a value as the next word.
-const WITH_VALUE: &[&str] = &[
-    "-n",
-    "--namespace",
-    "-o",
-    "--output",
-    "-l",
-    "--selector",
-    "--field-selector",
-    "--sort-by",
-    "-L",
-    "--label-columns",
-    "--context",
-    "--kubeconfig",
-    "-s",
-    "--server",
-    "-c",
-    "--container",
-    "--tail",
-    "--since",
-    "--token",
-    "--as",
-    "--as-group",
-    "--cluster",
-    "--user",
-    "--chunk-size",
-    "-f",
-    "--filename",
-    "--request-timeout",
-];
-
-/// Verbs that distinguish a command from prose about it.
-const VERBS: &[&str] = &[
-    "get",
-    "describe",
-    "logs",
-    "log",
-    "cluster-info",
-    "version",
-    "top",
-    "events",
-    "rollout",
-    "auth",
-    "config",
-    "api-resources",
-    "api-versions",
-    "explain",
-    "kubectl",
-    "kc",
-    "drain",
-    "cordon",
-    "uncordon",
-    "apply",
-    "create",
-    "delete",
-    "exec",
-    "scale",
-    "edit",
-    "patch",
-    "label",
-    "annotate",
-    "taint",
-    "adm",
-    "diff",
-    "run",
-    "expose",
-    "certificate",
-    "debug",
-    "wait",
-    "cp",
-    "port-forward",
-    "set",
-    "status",
-];
-
 /// Longer lines are not split into several commands.
 const MAX_COMMAND_LEN: usize = 1_000;
-
-/// Whether a word may precede a command: `sudo`, `watch`, `time`, their flags, an interval.
-pub fn is_wrapper(word: &str) -> bool {
-    matches!(word, "sudo" | "watch" | "time" | "command" | "rlwrap") || word.starts_with('-')
-}
-
-/// A program's name without its path and file extension.
-pub fn program(word: &str) -> &str {
-    let name = word.rsplit(['/', '\\']).next().unwrap_or(word);
-    let name = name.strip_suffix(".exe").unwrap_or(name);
-    name.strip_suffix(".sh").unwrap_or(name)
-}
-
-/// Whether Porthole reads that program's output.
-pub fn is_tool(word: &str) -> bool {
-    TOOLS.contains(&program(word))
-}
-
-/// Whether the flag's value is the next word. `logs -f` has none: there it means "follow".
-pub fn takes_value(flag: &str, verb: &str) -> bool {
-    WITH_VALUE.contains(&flag) && !(flag == "-f" && matches!(verb, "logs" | "log"))
-}
 
 /// Whether the line, or a command on it, starts with a tool and one of its verbs.
 pub fn is_tool_command(typed: &str) -> bool {
@@ -122,25 +26,7 @@ pub(super) fn is_compound_with_tool(typed: &str) -> bool {
 }
 
 fn is_tool_and_verb(typed: &str) -> bool {
-    let mut words = typed.split_whitespace().peekable();
-    let mut wrapped = false;
-    words.next_if(|word| word.starts_with("KUBECONFIG="));
-    // `watch -n 2 kubectl get pods`
-    while words.next_if(|word| is_wrapper(word) || wrapped && word.starts_with(|c: char| c.is_ascii_digit())).is_some() {
-        wrapped = true;
-    }
-    if !words.next().is_some_and(is_tool) {
-        return false;
-    }
-    while let Some(word) = words.next() {
-        if !word.starts_with('-') {
-            return VERBS.contains(&word);
-        }
-        if takes_value(word, "") {
-            words.next();
-        }
-    }
-    false
+    begins_with_client(typed.split_whitespace())
 }
 
 /// The position of a tool followed by one of its verbs, after other words.
@@ -164,41 +50,19 @@ pub struct Command {
 impl Command {
     /// Parses what was typed.
     pub fn parse(typed: &str, span: Span) -> Self {
-        let typed = typed.trim();
-        // If a line has several commands, use the one whose output is read.
-        let several = simple(typed);
-        let runs_tool = |text: &&str| words(text).iter().find(|word| !is_wrapper(word)).is_some_and(|word| is_tool(word));
-        let one = several.iter().copied().find(runs_tool).or(several.first().copied()).unwrap_or_default();
-        let mut parts = shell::split(one, '|').into_iter();
-        let words = words(parts.next().unwrap_or_default());
-        Self { text: typed.to_owned(), words, pipes: parts.map(|pipe| pipe.trim().to_owned()).filter(|it| !it.is_empty()).collect(), span }
+        let (words, pipes) = shell::pipeline(main_command(typed));
+        Self { text: typed.trim().to_owned(), words, pipes, span }
     }
 }
 
 /// The commands of a line: `date; kubectl get pods`, `cd x && kubectl get pods`.
 pub fn simple(typed: &str) -> Vec<&str> {
-    shell::split(typed, ';').into_iter().flat_map(|part| part.split(" && ")).map(str::trim).filter(|it| !it.is_empty()).collect()
+    shell::commands(typed)
 }
 
 /// Splits at `separator` outside of quotes.
 pub fn split_outside_quotes(text: &str, separator: char) -> Vec<&str> {
     shell::split(text, separator)
-}
-
-/// The words of a command without quotes, up to a redirection, `;`, `&&` or a comment.
-fn words(text: &str) -> Vec<String> {
-    let mut res = Vec::new();
-    for word in shell::split(text, ' ') {
-        let word = word.trim();
-        if word.is_empty() {
-            continue;
-        }
-        if matches!(word, ">" | ">>" | "2>&1" | "2>" | ";" | "&&" | "||" | "\\") || word.starts_with(['>', '#']) {
-            break;
-        }
-        res.push(word.trim_end_matches(';').replace(['\'', '"'], ""));
-    }
-    res
 }
 
 #[cfg(test)]

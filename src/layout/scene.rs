@@ -76,6 +76,11 @@ impl Part {
         labelled.or(self.product())
     }
 
+    /// [`Self::component`], if the part is the card of a product.
+    pub(crate) fn record_of_product(&self) -> Option<&str> {
+        self.product().and(self.component())
+    }
+
     pub(crate) fn reason(&self) -> Option<&Caption> {
         self.captions.iter().find(|caption| matches!(caption, Caption::Reason(_)))
     }

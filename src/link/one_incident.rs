@@ -57,19 +57,18 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
     let objects = objects::Objects::new(report, incident, &selection);
     selection.widen(objects.steps(&selection));
     drop_free_text(&mut selection, report);
-    if !could_fit(&selection, &objects, MOST) {
-        return Some(selection.payload());
+    let payload = selection.payload();
+    if fits_chat(&payload) || !could_fit(&selection, &objects, MOST) {
+        return Some(payload);
     }
     for cut in details::CUTS {
+        selection.widen(details::steps(&selection, &objects, cut));
         let payload = selection.payload();
         if fits_chat(&payload) {
             return Some(payload);
         }
-        selection.widen(details::steps(&selection, &objects, cut));
     }
-    if !fits_chat(&selection.payload()) {
-        selection.refine(objects.steps(&selection), |lines| objects.owner_near(lines).map(|id| group(&report.cluster, id)));
-    }
+    selection.refine(objects.steps(&selection), |lines| objects.owner_near(lines).map(|id| group(&report.cluster, id)));
     if !could_fit(&selection, &objects, COMFORTABLE) {
         return Some(selection.payload());
     }
@@ -86,7 +85,7 @@ pub(super) fn payload(original: &Report, incident: usize, whole: &Payload, repor
 /// Whether the link would have at most this length without any optional field. If not, the analyses that leave out fields cannot help.
 fn could_fit(selection: &Selection<'_>, objects: &objects::Objects<'_>, max_len: usize) -> bool {
     let steps = details::CUTS.into_iter().flat_map(|cut| details::steps(selection, objects, cut).into_values());
-    fits(&selection.payload(), max_len) || fits(&selection.unverified_without(&steps.flatten().collect::<Vec<_>>()), max_len)
+    fits(&selection.unverified_without(&steps.flatten().collect::<Vec<_>>()), max_len)
 }
 
 fn is_about_same(one: &Report, its: &Incident, other: &Report, others: &Incident) -> bool {

@@ -54,7 +54,7 @@ pub(super) fn correct_signatures(cluster: &mut Cluster) {
 impl LogFact {
     /// Whether it is known to be in the log of a pod.
     pub(crate) fn is_of_pod(&self, cluster: &Cluster) -> bool {
-        self.namespace.is_some() || cluster.provenance.origin(self.span).is_some_and(|it| it.program == "kubectl" && it.verb == "logs")
+        self.namespace.is_some() || cluster.provenance.origin(self.span).is_some_and(|it| it.typed.is_kubectl() && it.typed.verb == "logs")
     }
 
     /// Whether it is in the log of a pod that runs an application.

@@ -5,6 +5,7 @@
 
 mod absorb;
 mod admit;
+mod api_groups;
 mod append;
 pub(crate) mod budget;
 mod by_events;
@@ -260,6 +261,7 @@ impl Builder {
                 Observation::Other(Box::new(other::object(id, it, part)))
             }
         };
+        part.versions.extend(what.line().and_then(|line| Some((line, it.metadata.get("resourceVersion")?.str()?.parse().ok()?))));
         self.see(what);
     }
 }

@@ -7,6 +7,9 @@ mod hosts;
 mod parent;
 mod providers;
 
+use std::cmp::Ordering;
+use std::sync::OnceLock;
+
 pub(crate) use self::backends::{Backends, backends, serves};
 pub(crate) use self::hosts::{is_same_host, node_of_host};
 use self::parent::parent_by_name;
@@ -29,13 +32,15 @@ pub(crate) enum Basis {
     Proved,
 }
 
+pub(super) type Identity = (ObjectRef, Basis);
+
 /// What an object is a part of: the workload of a pod or revision, the Service of endpoints, or else the object itself.
 pub(crate) fn whole_of(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
     identify(cluster, id).0
 }
 
 /// [`whole_of`], and how it is known.
-pub(crate) fn identify(cluster: &Cluster, id: &ObjectRef) -> (ObjectRef, Basis) {
+pub(crate) fn identify(cluster: &Cluster, id: &ObjectRef) -> Identity {
     let without_hash = without_generated(&id.name, false);
     let whole = match id.kind {
         Kind::Pod => return workload_of_pod(cluster, id),
@@ -48,7 +53,18 @@ pub(crate) fn identify(cluster: &Cluster, id: &ObjectRef) -> (ObjectRef, Basis) 
     (whole, Basis::Proved)
 }
 
-fn workload_of_pod(cluster: &Cluster, id: &ObjectRef) -> (ObjectRef, Basis) {
+/// The workload of a listed pod is found once, and stored with the cluster.
+fn workload_of_pod(cluster: &Cluster, id: &ObjectRef) -> Identity {
+    let stored = cluster.graph.lookups.workloads.get_or_init(|| vec![OnceLock::new(); cluster.pods.len()]);
+    // The number of pods before it is its position.
+    let position = cluster.pods.part(&|other| if other < id { Ordering::Equal } else { Ordering::Greater }).len();
+    match stored.get(position).filter(|_| cluster.pods.nth(position).is_some_and(|(listed, _)| listed == id)) {
+        Some(workload) => Identity::clone(workload.get_or_init(|| Box::new(find_workload(cluster, id)))),
+        None => find_workload(cluster, id),
+    }
+}
+
+fn find_workload(cluster: &Cluster, id: &ObjectRef) -> Identity {
     if let Some(pod) = cluster.pods.get(id)
         && let Some(owner) = &pod.owner
     {

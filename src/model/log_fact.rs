@@ -105,7 +105,7 @@ impl LogFact {
         let Some(name) = &self.name else {
             let only = cluster.nodes.keys().next().filter(|_| cluster.nodes.len() == 1);
             let origin =
-                cluster.provenance.origin(self.span).filter(|it| self.is_of_node_service() && LOCAL_READERS.contains(&&*it.program));
+                cluster.provenance.origin(self.span).filter(|it| self.is_of_node_service() && LOCAL_READERS.contains(&&*it.typed.program));
             return only.or_else(|| origin?.host.as_ref()).map_or_else(ObjectRef::cluster, |node| ObjectRef::node(node.as_str()));
         };
         ObjectRef::node(cluster.node_of_hostname(name).unwrap_or(name))

@@ -13,6 +13,7 @@ use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::graph::{Direction, End, Policies, Verdict};
+use crate::model::identity::Identity;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -45,6 +46,8 @@ pub(crate) struct Lookups {
     are_nodes_busy: OnceLock<Option<bool>>,
     has_dated_pod: OnceLock<bool>,
     egress_denials: OnceLock<BTreeMap<ObjectRef, String>>,
+    /// The workload of each pod, in the order of the pods.
+    pub(super) workloads: OnceLock<Vec<OnceLock<Box<Identity>>>>,
     pub(super) capacity: CapacityCache,
     pub(super) labels: LabelCache,
 }

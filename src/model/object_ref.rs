@@ -41,6 +41,11 @@ impl ObjectRef {
         (self.namespace.as_deref(), without_generated(&self.name, true))
     }
 
+    /// Whether the namespaces of two objects are equal, or one is unknown.
+    pub(crate) fn may_share_namespace(&self, other: &Self) -> bool {
+        self.namespace.is_none() || other.namespace.is_none() || self.namespace == other.namespace
+    }
+
     /// A namespaced object.
     pub fn namespaced(kind: Kind, namespace: impl Into<String>, name: impl Into<String>) -> Self {
         Self { kind, namespace: Some(namespace.into()), name: name.into() }

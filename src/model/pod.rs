@@ -1,6 +1,7 @@
 //! A pod. Fields that the text does not show are empty.
 
 use crate::base::order::Map;
+use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::model::component::{Placement, Recognised};
@@ -184,33 +185,31 @@ impl Pod {
 
     /// Whether the pod has terminated permanently. Such a pod needs no resources and serves no requests.
     pub fn has_finished(&self) -> bool {
-        let again = self.restarts.as_ref().is_some_and(|it| it.value.count > 0);
-        let status = self.status.as_ref().map_or("", |it| it.value.as_str());
-        match status {
-            "Succeeded"
-            | "Failed"
-            | "Evicted"
-            | "DeadlineExceeded"
-            | "ContainerStatusUnknown"
-            | "UnexpectedAdmissionError"
-            | "NodeAffinity"
-            | "NodePorts"
-            | "Preempting" => true,
+        match self.status.as_ref().map_or("", |status| status.value.as_str()) {
+            "Succeeded" => true,
             // A container that is about to be restarted shows this in between.
-            "Completed" | "Error" => !again || self.fields.derived(ENDED).is_some(),
-            _ => status.starts_with("OutOf"),
+            "Completed" | "Error" => !self.has_restarted() || self.fields.derived(ENDED).is_some(),
+            _ => self.state().is_final(),
         }
+    }
+
+    pub(crate) fn state(&self) -> PodState {
+        self.status.as_ref().map_or(PodState::Other, |status| PodState::of(&status.value))
+    }
+
+    pub(crate) fn has_restarted(&self) -> bool {
+        self.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)
     }
 
     /// Whether the pod has finished or is being deleted.
     pub fn is_over(&self) -> bool {
-        self.has_finished() || self.deleted.is_some() || self.status.as_ref().is_some_and(|it| it.value.starts_with("Terminating"))
+        self.has_finished() || self.deleted.is_some() || self.state() == PodState::Terminating
     }
 
     /// Whether the pod is healthy, if known.
     pub fn is_well(&self) -> Option<bool> {
         let status = self.status.as_ref().map(|it| it.value.as_str());
-        if matches!(status, Some("Completed" | "Succeeded")) {
+        if self.state() == PodState::Completed {
             return Some(true);
         }
         let ready = self.ready.as_ref().map(|it| it.value.ready >= it.value.total);

@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::command_line::CommandLine;
 use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::{Clock, Stamp};
 use crate::model::cluster::Cluster;
+use crate::model::newer::Versions;
 use crate::model::object_ref::ObjectRef;
 use crate::model::remarks::{Remarks, RequestCount};
 use crate::model::spec::Spec;
@@ -22,6 +24,7 @@ pub struct Provenance {
     pub(crate) traffic: Vec<Traffic>,
     /// The newest time in each output, sorted by place.
     pub(crate) times: Vec<Seen<Stamp>>,
+    pub(crate) versions: Versions,
     pub(crate) stalls: Vec<Stall>,
     pub(crate) directories: Vec<Directory>,
     /// The revisions that `rollout history` has printed, with their numbers, sorted by workload and number.
@@ -122,18 +125,14 @@ pub(crate) enum Renderer {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Origin {
     pub start: Span,
-    /// The typed program, such as `helm`; empty if no command is visible.
-    pub program: String,
-    /// The verb of kubectl, or `logs` for any program that shows logs.
-    pub verb: String,
+    /// `command`, parsed.
+    pub typed: CommandLine,
     /// The typed command, with secrets masked.
     pub command: String,
     /// The line of the command, which distinguishes two runs of it.
     pub command_line: u32,
-    /// The host in the prompt.
+    /// The host on which the command ran: the one after `ssh`, else the one in the prompt.
     pub host: Option<String>,
-    /// The host after `ssh`, if the command ran there.
-    pub ssh_host: Option<String>,
     /// Whether the command is visible, but not which cluster it used.
     pub lacks_context: bool,
     /// Whether it is the log of a container's previous run.

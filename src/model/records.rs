@@ -83,7 +83,7 @@ pub(crate) fn record(id: &str) -> Option<&'static Record> {
 /// The id of the record that names these workloads of a product. Standalone parts do not show that the product itself runs.
 pub(crate) fn naming_record(product: &str, records: impl IntoIterator<Item = Option<&'static Record>>) -> &str {
     let parts: Option<Vec<&Record>> = records.into_iter().map(|record| record.filter(|part| part.is_standalone)).collect();
-    parts.and_then(|parts| Some(parts.first()?.id)).unwrap_or(product)
+    parts.and_then(|parts| parts.iter().map(|part| part.id).min()).unwrap_or(product)
 }
 
 /// The role that gives a product its icon and its place on the cluster level.

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::pod_status::PodState;
 use crate::base::strings::without_minute;
 use crate::base::time::HOUR_SECS;
 use crate::base::time::Stamp;
@@ -11,6 +12,7 @@ use crate::model::cluster::Other;
 use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::pod_reason;
 
 /// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
@@ -28,15 +30,12 @@ const MIN_STAMP_DIGITS: usize = 8;
 impl Pod {
     /// Whether its containers have stopped and have never been restarted.
     pub(crate) fn has_ended(&self) -> bool {
-        let status = self.status.as_ref().map_or("", |it| it.value.trim_start_matches("Init:"));
-        let never_restarted = self.restarts.as_ref().is_some_and(|it| it.value.count == 0);
-        let is_final = matches!(status, "Terminated" | "NodeShutdown" | "Shutdown" | "ContainerStatusUnknown");
-        self.has_finished() || is_final || self.has_exited() && never_restarted
+        self.has_finished() || (self.has_exited() && self.restarts.is_some() && !self.has_restarted())
     }
 
     fn has_exited(&self) -> bool {
-        let status = self.status.as_ref().map_or("", |status| status.value.trim_start_matches("Init:"));
-        matches!(status, "Error" | "OOMKilled" | "StartError" | "ContainerCannotRun") || status.starts_with("ExitCode:")
+        // The kubelet tries again after this error.
+        matches!(self.state(), PodState::Exited | PodState::CannotStart) && pod_reason(self) != "RunContainerError"
     }
 }
 

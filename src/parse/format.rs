@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::command_line::CommandLine;
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::base::time::Clock;
@@ -39,6 +40,7 @@ pub struct Context {
 #[derive(Clone, Debug, Default)]
 pub struct Typed {
     pub(crate) text: String,
+    pub(crate) command: CommandLine,
     pub(crate) line: u32,
     /// The host in the prompt.
     pub(crate) host: Option<String>,
@@ -49,11 +51,7 @@ pub struct Typed {
 impl Typed {
     /// The host on which the command ran: the one after `ssh`, else the one in the prompt.
     pub(crate) fn target_host(&self) -> Option<&str> {
-        let Some((_, arguments)) = self.text.split_once("ssh ") else { return self.host.as_deref() };
-        let mut words = arguments.split_whitespace();
-        let destination =
-            words.clone().find(|word| word.contains('@')).or_else(|| words.next().filter(|word| !word.starts_with(['-', '"', '\''])));
-        destination?.rsplit('@').next()
+        self.command.ssh_host.as_deref().or(self.host.as_deref())
     }
 }
 

@@ -5,13 +5,12 @@
 //! $ kubectl config set-context --current --namespace=shop
 //! ```
 
+use crate::base::command_line::CommandLine;
+use crate::base::command_line::switch::Switch;
 use crate::base::kind::Kind;
-use crate::ingest::command::{Command, program};
+use crate::ingest::command::Command;
 use crate::parse::cell::is_name;
 use crate::parse::kubectl_command::KubectlCommand;
-
-/// What kubectl, kubectx, `aws eks update-kubeconfig` and `az aks get-credentials` print before the name of the new context.
-const SWITCH_MESSAGES: [&str; 4] = ["Switched to context ", "Updated context ", "Added new context ", "Merged \""];
 
 /// The current context and namespace, if known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,80 +34,68 @@ impl KubeContext {
         }
     }
 
-    /// Reads the context from the first line that a command printed.
-    pub(crate) fn read_answer(&mut self, typed: &str, answer: &str) {
-        let named = SWITCH_MESSAGES.iter().find_map(|words| answer.trim_start_matches(['✔', ' ']).strip_prefix(words)?.split(' ').next());
-        if let Some(name) = named {
-            self.switch_to(Some(name.trim_end_matches('.').trim_matches('"')));
-        } else if typed.ends_with(" config current-context") && is_literal(answer.trim()) {
-            self.context = Some(answer.trim().to_owned());
+    /// Reads the context or the namespace from the first lines that a command printed.
+    pub(crate) fn read_answer(&mut self, command: &CommandLine, answer: [&str; 2]) {
+        let [first, second] = answer;
+        // kubens first reports that it has modified the context.
+        if let Some(switch) = Switch::confirmed_by(if first.starts_with("Context ") { second } else { first }) {
+            self.apply(switch);
+        } else if command.verb == "config" && command.has_operand("current-context") && is_literal(first.trim()) {
+            self.context = Some(first.trim().to_owned());
         }
     }
 
-    /// `None` is a context whose name the text does not show.
-    fn switch_to(&mut self, context: Option<&str>) {
-        self.has_switched = true;
-        (self.context, self.namespace) = (context.filter(|name| is_literal(name)).map(str::to_owned), None);
+    fn apply(&mut self, switch: Switch<'_>) {
+        let literal = |name: &str| is_literal(name).then(|| name.to_owned());
+        match switch {
+            Switch::Context(name) => (self.context, self.namespace, self.has_switched) = (literal(name), None, true),
+            // Without the name, later outputs cannot be compared with earlier ones.
+            Switch::Namespace(name) => (self.namespace, self.has_switched) = (literal(name), !is_literal(name)),
+            Switch::Kubeconfig(file) => {
+                // `--kubeconfig` takes no list of files, so a colon can only follow a drive letter.
+                let kubeconfig = literal(&file.replace("$HOME/", "~/").replace('\\', "/")).filter(|file| file.rfind(':') <= Some(1));
+                *self = Self { kubeconfig, has_switched: true, ..Self::default() };
+            }
+            Switch::Login(host) => *self = Self { remote: Some(host.to_owned()), ..Self::default() },
+            Switch::Logout => *self = Self::default(),
+        }
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.
     pub fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
-        let words: Vec<&str> = command.words.iter().map(String::as_str).skip_while(|word| *word == "sudo").collect();
-        let tool = words.first().map(|it| program(it)).unwrap_or_default();
-        if let Some(file) = exported_kubeconfig(&words) {
-            // `--kubeconfig` takes no list of files, so a colon can only follow a drive letter.
-            let file = Some(file.replace("$HOME/", "~/").replace('\\', "/")).filter(|file| is_literal(file) && file.rfind(':') <= Some(1));
-            *self = Self { kubeconfig: file, has_switched: true, ..Self::default() };
+        let line = CommandLine::from_words(&command.words, Vec::new());
+        if let Some(switch) = line.switch() {
+            self.apply(switch);
+            kubectl.namespace = None;
             return None;
         }
-        match (tool, words.get(1..).unwrap_or_default()) {
-            ("kubectx", ["-c" | "--current"]) => {}
-            ("kubectx", [context]) | (_, ["config", "use-context" | "use", context] | ["ctx", context]) => self.switch_to(Some(context)),
-            ("oc", ["login", ..]) => self.switch_to(None),
-            _ if words.contains(&"get-credentials") || words.contains(&"update-kubeconfig") => self.switch_to(None),
-            // The other machine has its own kubeconfig.
-            ("ssh", _) if !kubectl.verb.is_empty() => {}
-            ("ssh", [destination]) => *self = Self { remote: Some((*destination).to_owned()), ..Self::default() },
-            ("exit" | "logout", []) => *self = Self::default(),
-            ("kubens", [name]) | ("oc", ["project" | "new-project", name, ..]) => self.namespace = Some((*name).to_owned()),
-            (_, ["config", "set-context", ..]) => self.namespace = kubectl.namespace.take().or_else(|| self.namespace.take()),
-            _ if kubectl.foreign.is_none() && kubectl.context.is_none() && !kubectl.verb.is_empty() => {
-                let of_cluster = kubectl.resources.iter().any(|it| Kind::parse(it).namespaced() == Some(false));
-                let open = kubectl.namespace.is_none() && !kubectl.all_namespaces && !of_cluster;
-                let namespace = self.namespace.as_ref().filter(|_| open);
-                let selection = [("--context", self.context.as_ref()), ("--kubeconfig", self.kubeconfig.as_ref())];
-                let access: Vec<_> = selection.iter().filter_map(|(flag, value)| Some(((*flag).to_owned(), value.cloned()?))).collect();
-                let flags: String = selection
-                    .into_iter()
-                    .chain([("-n", namespace)])
-                    .filter_map(|(flag, value)| Some(format!(" {flag} {}", value?)))
-                    .collect();
-                kubectl.namespace = kubectl.namespace.take().or_else(|| namespace.cloned());
-                kubectl.context = access.iter().map(|(_, value)| value.clone()).reduce(|context, file| format!("{context}, {file}"));
-                kubectl.access.extend(access);
-                let at = command.text.find(&format!(" {}", kubectl.verb)).filter(|_| !flags.is_empty())?;
-                let (tool, rest) = command.text.split_at(at);
-                return Some(format!("{tool}{flags}{rest}"));
-            }
-            _ => {}
+        if kubectl.foreign.is_some() || kubectl.context.is_some() || kubectl.verb.is_empty() || line.ssh_host.is_some() {
+            return None;
         }
-        None
+        let mut flags = String::new();
+        for (flag, value) in [("--context", &self.context), ("--kubeconfig", &self.kubeconfig)] {
+            let Some(value) = value else { continue };
+            flags += &format!(" {flag} {value}");
+            kubectl.context = Some(kubectl.context.take().map_or_else(|| value.clone(), |context| format!("{context}, {value}")));
+            kubectl.access.push((flag.to_owned(), value.clone()));
+        }
+        let is_cluster_scoped = kubectl.resources.iter().any(|resource| Kind::parse(resource).namespaced() == Some(false));
+        if let Some(namespace) =
+            self.namespace.as_ref().filter(|_| kubectl.namespace.is_none() && !kubectl.all_namespaces && !is_cluster_scoped)
+        {
+            flags += &format!(" -n {namespace}");
+            kubectl.namespace = Some(namespace.clone());
+        }
+        // An alias may include the verb.
+        let at = command.text.find(&format!(" {}", kubectl.verb)).or_else(|| command.text.find(' ')).unwrap_or(command.text.len());
+        let (client, rest) = command.text.split_at(at);
+        (!flags.is_empty()).then(|| format!("{client}{flags}{rest}"))
     }
 }
 
 /// Whether a word means the same in another command, unlike `-` or `$NAME`.
 fn is_literal(word: &str) -> bool {
     !word.is_empty() && !word.starts_with('-') && word.chars().all(|c| c.is_alphanumeric() || "-_.:/@~<>".contains(c))
-}
-
-/// The new value of `KUBECONFIG`, if a command sets it for later commands; empty if it unsets it.
-fn exported_kubeconfig<'a>(words: &[&'a str]) -> Option<&'a str> {
-    match *words {
-        ["unset", "KUBECONFIG"] => Some(""),
-        ["$env:KUBECONFIG", "=", file] => Some(file),
-        ["export" | "set", setting] | [setting] => setting.trim_start_matches("$env:").strip_prefix("KUBECONFIG="),
-        _ => None,
-    }
 }
 
 /// Context and namespace after the symbol of Kubernetes: `(⎈|prod:shop)` of kube-ps1, `☸ prod (shop)` of Starship, `⎈ prod/shop` of

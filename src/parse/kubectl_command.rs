@@ -1,7 +1,8 @@
-//! The parsed command line of kubectl: verb, resources, namespace, filters.
+//! What a command asks kubectl for: the resources, their namespace and their cluster.
 
+use crate::base::command_line::{CommandLine, LOG_VIEWERS, without_pod_kind};
 use crate::base::kind::Kind;
-use crate::ingest::command::{Command, is_wrapper, program, takes_value};
+use crate::ingest::command::{Command, is_tool};
 use crate::parse::cell::is_name;
 
 /// A parsed kubectl command.
@@ -103,116 +104,53 @@ const FOREIGN_PROGRAMS: &[&str] = &[
 ];
 /// Flags without which the next command would go to another cluster, or as another user. Not `--server`: with it, kubectl hands the
 /// user's own credentials to whatever address a text names.
-const ACCESS: &[&str] = &["--context", "--kubeconfig", "--cluster", "--as", "--as-group"];
+const ACCESS: &[&str] = &["context", "kubeconfig", "cluster", "as", "as-group"];
 /// Output formats with a template.
 const VALUES: &[&str] = &["jsonpath", "go-template", "template", "custom-columns"];
-/// Programs that show the logs of several pods.
-const TAILS: &[&str] = &["stern", "kubetail", "kail"];
-/// Pipes that keep every line.
-const HARMLESS_PIPES: &[&str] = &["cat", "tee", "less", "more", "sort", "column", "nl"];
 
 impl KubectlCommand {
     /// Reads the words of a command.
     pub fn parse(command: &Command) -> Self {
-        let before = |word: &&str| is_wrapper(word) || word.starts_with(|c: char| c.is_ascii_digit());
-        let mut words = command.words.iter().map(String::as_str).skip_while(before).peekable();
-        let tool = program(words.next().unwrap_or_default());
-        match tool {
-            "kubectl" | "Kubectl" | "oc" | "k" | "kubecolor" | "microk8s.kubectl" => {}
-            "microk8s" | "k3s" | "k0s" | "minikube" => while words.next_if(|word| matches!(*word, "kubectl" | "kc" | "--")).is_some() {},
-            // `ssh cp-1 kubectl get nodes`, `docker exec kind-control-plane kubectl get nodes`.
-            _ if words.clone().any(|word| program(word) == "kubectl") => {
-                words.find(|word| program(word) == "kubectl");
-            }
-            other => {
-                return Self::of_other_program(other, &words.collect::<Vec<_>>());
-            }
-        }
-        let mut parsed = Self { program: tool.to_owned(), ..Self::default() };
-        let mut place: Vec<(&str, &str)> = Vec::new();
-        // `KUBECONFIG=staging.yaml kubectl get pods`
-        if let Some((_, file)) = command.words.iter().map_while(|word| word.split_once('=')).find(|(name, _)| *name == "KUBECONFIG") {
-            place.push(("--kubeconfig", file));
-            parsed.access.push(("--kubeconfig".to_owned(), file.to_owned()));
-        }
-        let mut plain = Vec::new();
-        while let Some(word) = words.next() {
-            if !word.starts_with('-') || word == "-" {
-                plain.push(word);
-                continue;
-            }
-            let (flag, value) = match word.split_once('=') {
-                Some((flag, value)) => (flag, Some(value)),
-                None if takes_value(word, plain.first().copied().unwrap_or_default()) => (word, words.next()),
-                // -nkube-system, -owide
-                None if word.len() > 2
-                    && !word.starts_with("--")
-                    && ["-n", "-o", "-l", "-L"].contains(&word.get(..2).unwrap_or_default()) =>
-                {
-                    (word.get(..2).unwrap_or_default(), word.get(2..))
-                }
-                None => (word, None),
-            };
-            if let Some(value) = value.filter(|it| ACCESS.contains(&flag) && !it.is_empty()) {
-                parsed.access.push((flag.to_owned(), value.to_owned()));
-            }
-            match flag {
-                "-n" | "--namespace" => parsed.namespace = value.filter(|it| is_name(it)).map(str::to_owned),
-                "-A" | "--all-namespaces" => parsed.all_namespaces = value != Some("false"),
-                "-l" | "--selector" | "--field-selector" => {
-                    parsed.by = Some(String::new()).filter(|_| !parsed.filtered && flag != "--field-selector");
-                    parsed.filtered = true;
-                }
-                "-c" | "--container" => parsed.container = value.map(str::to_owned),
-                "-o" | "--output" => parsed.values = value.is_some_and(|it| VALUES.iter().any(|form| it.starts_with(form))),
-                "--no-headers" => parsed.no_headers = value != Some("false"),
-                "--context" | "--kubeconfig" | "-s" | "--server" | "--cluster" => place.extend(value.map(|value| (flag, value))),
-                _ => {}
-            }
-        }
-        // Two kubeconfigs may both call their context `admin`.
-        place.sort_unstable();
-        let place: Vec<&str> = place.into_iter().map(|(_, value)| value).collect();
-        parsed.context = Some(place.join(", ")).filter(|it| !it.is_empty());
-        for pipe in command.pipes.iter().filter(|pipe| !pipe.split_whitespace().next().is_some_and(|tool| HARMLESS_PIPES.contains(&tool))) {
-            let word = pipe.trim().strip_prefix("grep ").map(|it| it.trim_start_matches("-i ").trim_matches(['"', '\'', ' ']));
-            parsed.by = word.filter(|it| !parsed.filtered && is_name(it)).map(str::to_owned);
-            parsed.filtered = true;
-        }
-        let mut plain = plain.into_iter();
-        parsed.verb = plain.next().unwrap_or_default().to_owned();
-        parsed.dump = parsed.verb == "cluster-info" && plain.clone().any(|word| word == "dump");
-        if matches!(parsed.verb.as_str(), "get" | "describe" | "top" | "delete" | "edit") {
-            parsed.read_objects(plain);
-        } else if matches!(parsed.verb.as_str(), "logs" | "log") {
-            // `logs POD`, `logs deployment/web`, and in old releases `logs POD CONTAINER`.
-            let mut plain = plain.map(str::to_owned);
-            let pod = plain.next().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned());
-            parsed.names.extend(pod);
-            parsed.container = parsed.container.or_else(|| plain.next());
-        }
-        parsed
+        Self::new(&CommandLine::from_words(&command.words, command.pipes.clone()))
     }
 
-    /// A command of a program other than kubectl, with the words after its name.
-    fn of_other_program(program: &str, words: &[&str]) -> Self {
-        let is_tail = TAILS.contains(&program);
-        let renders = words.contains(&"template") || words.array_windows().any(|pair| matches!(pair, ["get", "manifest" | "hooks"]));
-        let verb = match program {
-            // `docker logs`, `crictl logs`, and programs that only show logs.
-            _ if is_tail || words.first() == Some(&"logs") => "logs",
-            "helm" if renders => "template",
-            _ => "",
-        };
-        let flagged = words.array_windows().find(|[flag, _]| matches!(*flag, "-n" | "--namespace")).map(|[_, value]| *value);
-        let namespace = flagged.or_else(|| words.iter().find_map(|word| word.strip_prefix("--namespace=")));
-        Self {
-            program: program.to_owned(),
-            foreign: FOREIGN_PROGRAMS.contains(&program).then(|| program.to_owned()),
-            verb: verb.to_owned(),
-            namespace: namespace.filter(|it| is_tail && is_name(it)).map(str::to_owned),
-            ..Self::default()
+    pub(crate) fn new(line: &CommandLine) -> Self {
+        let namespace = line.option("namespace").filter(|name| is_name(name)).map(str::to_owned);
+        let mut command = Self { program: line.launcher.clone(), verb: line.verb.clone(), filtered: line.is_filtered(), ..Self::default() };
+        let mut operands = line.operands.iter().map(String::as_str);
+        if !is_tool(&line.program) {
+            if line.program == "helm"
+                && matches!((operands.next(), operands.next()), (Some("template"), _) | (Some("get"), Some("manifest" | "hooks")))
+            {
+                command.verb = "template".to_owned();
+            }
+            command.foreign = FOREIGN_PROGRAMS.contains(&line.launcher.as_str()).then(|| line.launcher.clone());
+            command.namespace = namespace.filter(|_| command.is_tail());
+            return command;
         }
+        command.namespace = namespace;
+        command.all_namespaces = line.has("all-namespaces");
+        command.by = only_filter(line);
+        command.container = line.option("container").map(str::to_owned);
+        command.no_headers = line.has("no-headers");
+        command.values = line.option("output").is_some_and(|format| VALUES.iter().any(|form| format.starts_with(form)));
+        // Two kubeconfigs may both call their context `admin`.
+        let place: Vec<&str> = ["cluster", "context", "kubeconfig", "server"].iter().filter_map(|name| line.option(name)).collect();
+        command.context = Some(place.join(", ")).filter(|place| !place.is_empty());
+        for (name, value) in line.options.iter().filter(|(name, value)| ACCESS.contains(&&**name) && !value.is_empty()) {
+            command.access.push((format!("--{name}"), value.clone()));
+        }
+        match line.verb.as_str() {
+            "cluster-info" => command.dump = line.has_operand("dump"),
+            "get" | "describe" | "top" | "delete" | "edit" => command.read_objects(line.option("raw").into_iter().chain(operands)),
+            // `logs POD`, `logs deployment/web`, and in old releases `logs POD CONTAINER`.
+            "logs" => {
+                command.names.extend(operands.next().map(|target| without_pod_kind(target).to_owned()));
+                command.container = command.container.or_else(|| operands.next().map(str::to_owned));
+            }
+            _ => {}
+        }
+        command
     }
 
     /// `pods a b`, `pods,svc`, `pod/a node/b`.
@@ -253,7 +191,7 @@ impl KubectlCommand {
 
     /// Whether the command follows the logs of several pods, as a standalone program or as a kubectl plugin.
     pub(crate) fn is_tail(&self) -> bool {
-        TAILS.contains(&self.program.as_str()) || matches!(self.verb.as_str(), "stern" | "tail")
+        LOG_VIEWERS.contains(&self.program.as_str()) || matches!(self.verb.as_str(), "stern" | "tail")
     }
 
     /// The resource, if it is only one.
@@ -263,6 +201,17 @@ impl KubectlCommand {
             _ => None,
         }
     }
+}
+
+/// The value of [`KubectlCommand::by`].
+fn only_filter(line: &CommandLine) -> Option<String> {
+    let filters: Vec<&str> = line.filtering_options().chain(line.filtering_pipes()).collect();
+    let [filter] = filters[..] else { return None };
+    if filter == "selector" {
+        return Some(String::new());
+    }
+    let word = filter.strip_prefix("grep ")?.trim_start_matches("-i ").trim_matches(['"', '\'', ' ']);
+    is_name(word).then(|| word.to_owned())
 }
 
 #[cfg(test)]
@@ -312,14 +261,19 @@ mod tests {
     #[test]
     fn filters_make_a_list_a_lower_bound() {
         for typed in [
-            "kubectl get po -l app=x",
+            "kubectl get po -lapp=x",
+            "kubectl get -f web.yaml",
+            "kubectl get po --only-some",
+            "cat pods.txt | grep web",
             "kubectl get po --field-selector=status.phase=Running",
             "kubectl get po -A | grep web",
             "kubectl get po | head -3",
         ] {
             assert!(parsed(typed).filtered, "{typed}");
         }
-        for typed in ["kubectl get po | cat", "kubectl get po --sort-by=.metadata.name", "kubectl get po > all.txt"] {
+        for typed in
+            ["kubectl get po | cat", "kubectl get po --sort-by=.metadata.name", "kubectl get po > all.txt", "kgp -Aowide 2>&1 || true"]
+        {
             assert!(!parsed(typed).filtered, "{typed}");
         }
     }

@@ -3,6 +3,7 @@
 pub(crate) mod access;
 pub mod begin;
 pub mod clock;
+pub(crate) mod containers;
 pub mod event;
 pub mod level;
 pub mod line;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::base::command_line::CommandLine;
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::catalogue::complaint::speaks_of_trouble;
@@ -275,7 +276,7 @@ impl Reader<'_> {
         self.just_typed = !typed.is_empty();
         let span = look.span(0).to(look.span(used - 1));
         self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
-        self.kube_context.read_answer(&typed, look.text(used));
+        self.kube_context.read_answer(&self.context.typed.command, [look.text(used), look.text(used + 1)]);
         if std::mem::take(&mut self.kube_context.has_switched) {
             self.sink.record(Record::ContextSwitch(span));
         }
@@ -290,12 +291,14 @@ impl Reader<'_> {
     }
 
     fn set_command(&mut self, command: Option<Command>) {
-        let mut parsed = command.as_ref().map(KubectlCommand::parse).unwrap_or_default();
+        let line = command.as_ref().map(|typed| CommandLine::from_words(&typed.words, typed.pipes.clone())).unwrap_or_default();
+        let mut parsed = KubectlCommand::new(&line);
         self.whole = command.as_ref().and_then(|command| self.kube_context.add_selection(&mut parsed, command)).map(Rc::from);
         self.context.command_seen = command.is_some() && parsed.foreign.is_none();
         self.context.asked = Rc::new(parsed);
         let remote = self.kube_context.remote.clone().filter(|_| self.host.is_none());
-        let typed = command.as_ref().map(|it| Typed { text: it.text.clone(), line: it.span.line, host: self.host.take(), remote });
+        let typed =
+            command.as_ref().map(|it| Typed { text: it.text.clone(), command: line, line: it.span.line, host: self.host.take(), remote });
         self.context.typed = Rc::new(typed.unwrap_or_default());
         self.command = command.map(|it| it.text.into());
     }

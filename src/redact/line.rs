@@ -1,5 +1,8 @@
 //! Classifies lines for masking.
 
+use crate::base::command_line::CommandLine;
+use crate::base::command_line::clients::find_client;
+use crate::base::strings::contains_word;
 use crate::redact::keys::{Collection, collection, secret_of_key};
 use crate::redact::words::extent;
 
@@ -110,13 +113,18 @@ pub(super) fn base64(word: &str) -> bool {
 }
 
 /// The prompt before a command that prints the value of a secret: `kubectl get secret db -o jsonpath='{.data.password}' | base64 -d`.
+///
+/// Words decide, so that an unknown alias or a command that cannot be parsed counts too.
 pub(super) fn prints_secret(content: &str) -> Option<&str> {
-    let (prompt, command) = content.split_at_checked(content.find("kubectl ").or_else(|| content.find("oc get"))?)?;
-    let value = ["jsonpath", "template", "custom-columns", "base64 -d", "base64 --d", "base64 -D"].iter().any(|it| command.contains(it));
+    ["jsonpath", "template", "custom-columns", "base64 -d", "base64 --d", "base64 -D"].iter().find(|word| content.contains(**word))?;
+    let is_of_unknown_client = || content.contains(" secret") && content.contains(" get ") && content.contains(".data");
+    let start = find_client(content).or_else(|| is_of_unknown_client().then(|| typed(content).map_or(0, str::len)))?;
+    let (before, command) = content.split_at_checked(start)?;
     // `{.metadata.annotations.api-token}`
     let path = command.split_once("path=").and_then(|(_, it)| it.split(" | ").next()).unwrap_or_default();
     let named = path.split(['{', '}', ' ', '\'', '"', '[', ']', '/']).any(|it| secret_of_key(it).is_some());
-    (value && (command.contains("secret") || named)).then_some(prompt)
+    let is_of_secret = contains_word(command, "secret") || CommandLine::parse(command).has_operand("secrets");
+    (is_of_secret || named).then(|| typed(before).unwrap_or(before))
 }
 
 /// The collection that a command prints as JSON without its key: `-o jsonpath='{.data}'`, `| jq .data`.

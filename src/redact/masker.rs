@@ -4,6 +4,7 @@ mod area;
 
 use std::borrow::Cow;
 
+use crate::base::command_line::clients::{begins_with_client, find_client};
 use crate::redact::columns::{Columns, has_named_columns};
 use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};
@@ -339,7 +340,8 @@ impl Masker {
             return true;
         }
         let is_message = ["Error", "error", "NAME", "No resources", "Unable", "Warning"].iter().any(|it| content.starts_with(it));
-        if is_message || next.is_some() || line.contains("kubectl ") {
+        let is_command = find_client(line).and_then(|at| line.get(at..)).is_some_and(|rest| begins_with_client(rest.split_whitespace()));
+        if is_message || next.is_some() || is_command || line.contains("kubectl ") {
             self.output = None;
             finds.push(0, next.unwrap_or(0), Secret::Output);
             return false;

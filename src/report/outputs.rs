@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::command::{Command, Request};
+use crate::base::command_line::CommandLine;
+use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Step;
 use crate::diagnose::glance::was_run_on_other_node;
@@ -12,8 +13,8 @@ use crate::report::{BlockReport, SourceReport};
 #[derive(Default)]
 pub(crate) struct Outputs<'a> {
     /// The blocks that show their command.
-    typed: Vec<(Command, &'a BlockReport)>,
-    /// Positions in `typed`, by each word of the command and by the arguments of each of its requests.
+    typed: Vec<(Request, &'a BlockReport)>,
+    /// Positions in `typed`, by each argument and by all arguments.
     by_word: BTreeMap<String, Vec<usize>>,
     by_arguments: BTreeMap<Vec<String>, Vec<usize>>,
     /// The descriptions without a command or its namespace, by what they were taken for.
@@ -27,12 +28,13 @@ impl<'a> Outputs<'a> {
         let mut outputs = Self::default();
         for block in sources.iter().flat_map(|source| &source.blocks) {
             if let Some(command) = block.whole.as_deref().or(block.command.as_deref()) {
-                let typed = Command::parse(command);
                 // A suggestion names the namespace that the description has shown.
-                if block.format == "describe" && typed.namespace().is_none() && !command.contains('|') {
+                if block.format == "describe" && !CommandLine::parse(command).has("namespace") && !command.contains('|') {
                     outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
                 }
-                outputs.add_typed(typed, block);
+                for request in Request::parse_all(command) {
+                    outputs.add_typed(request, block);
+                }
             } else if block.format == "describe" {
                 outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
             } else if block.format == "table"
@@ -44,14 +46,14 @@ impl<'a> Outputs<'a> {
         outputs
     }
 
-    fn add_typed(&mut self, command: Command, block: &'a BlockReport) {
-        for word in command.short_words() {
-            self.by_word.entry(word.to_owned()).or_default().push(self.typed.len());
+    fn add_typed(&mut self, request: Request, block: &'a BlockReport) {
+        for word in &request.arguments {
+            self.by_word.entry(word.clone()).or_default().push(self.typed.len());
         }
-        for request in command.requests().into_iter().filter(|_| has_beginning(block)) {
-            self.by_arguments.entry(request.arguments).or_default().push(self.typed.len());
+        if has_beginning(block) {
+            self.by_arguments.entry(request.arguments.clone()).or_default().push(self.typed.len());
         }
-        self.typed.push((command, block));
+        self.typed.push((request, block));
     }
 
     /// Whether they contain everything that a step would print, on its node. A step that makes changes is never redundant.
@@ -65,44 +67,44 @@ impl<'a> Outputs<'a> {
     }
 
     pub(crate) fn was_run(&self, command: &str) -> bool {
-        let command = Command::parse(command);
-        let words = command.short_words();
-        let with_rarest_word = words.iter().map(|word| self.by_word.get(*word)).min_by_key(|places| places.map(Vec::len)).flatten();
+        let command = Request::parse(command);
+        let words = &command.arguments;
+        let with_rarest_word = words.iter().map(|word| self.by_word.get(word)).min_by_key(|places| places.map(Vec::len)).flatten();
         if self.typed_at(with_rarest_word).any(|(typed, _)| command.was_run_as(typed)) {
             return true;
         }
         // A description that was copied without its command still names what it describes.
-        words.get(1) == Some(&"describe") && words.iter().skip(3).any(|name| !self.descriptions_of(name).is_empty())
+        words.get(1).is_some_and(|verb| verb == "describe") && words.iter().skip(3).any(|name| !self.descriptions_of(name).is_empty())
     }
 
     fn contains(&self, command: &str) -> bool {
-        Command::parse(command).requests().iter().all(|request| self.has_typed(request) || self.has_untyped(request))
+        Request::parse_all(command).iter().all(|request| self.has_typed(request) || self.has_untyped(request))
     }
 
-    fn has_typed(&self, request: &Request<'_>) -> bool {
+    fn has_typed(&self, request: &Request) -> bool {
         // A broader request has the first of these arguments.
         let beginnings = (1..=request.arguments.len()).filter_map(|count| request.arguments.get(..count));
         beginnings.flat_map(|arguments| self.typed_at(self.by_arguments.get(arguments))).any(|(typed, block)| {
             // A narrower request can succeed where a broader one was refused.
-            typed.requests().iter().any(|own| own.includes(request) && (block.format != "server-error" || request.includes(own)))
+            typed.includes(request) && (block.format != "server-error" || request.includes(typed))
         })
     }
 
-    fn has_untyped(&self, request: &Request<'_>) -> bool {
+    fn has_untyped(&self, request: &Request) -> bool {
         match request.arguments.as_slice() {
             [_, verb, kind, name] if verb == "describe" => {
                 self.descriptions_of(name).iter().any(|block| block.resource.as_ref() == Some(kind) && has_beginning(block))
             }
             [_, verb, kind] if verb == "get" => {
-                let only_selects_namespace = request.options.iter().all(|(name, _)| matches!(*name, "-A" | "-n"));
+                let only_selects_namespace = request.options().all(|(name, _)| matches!(name, "all-namespaces" | "namespace"));
                 self.tables.contains(&(kind, true)) && only_selects_namespace
-                    || self.tables.contains(&(kind, false)) && request.options.is_empty()
+                    || self.tables.contains(&(kind, false)) && request.options().next().is_none()
             }
             _ => false,
         }
     }
 
-    fn typed_at(&self, places: Option<&Vec<usize>>) -> impl Iterator<Item = &(Command, &'a BlockReport)> {
+    fn typed_at(&self, places: Option<&Vec<usize>>) -> impl Iterator<Item = &(Request, &'a BlockReport)> {
         places.into_iter().flatten().filter_map(|at| self.typed.get(*at))
     }
 

@@ -8,6 +8,7 @@ use std::ops::ControlFlow;
 use crate::base::i18n::Phrase;
 use crate::base::span::SourceId;
 use crate::ingest::sources::{Source, offset};
+use crate::ingest::unpack::Refusal;
 use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack_with};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
@@ -226,7 +227,10 @@ impl<'a> Reading<'a> {
         for Refused { path, why } in refused {
             if !noted.contains(&discriminant(&why)) && self.note(input, &path, Stop::Archive(why)) {
                 noted.push(discriminant(&why));
-                continue;
+                // Damage is also a problem of the file itself.
+                if !matches!(why, Refusal::Damaged(_) | Refusal::Unreadable) {
+                    continue;
+                }
             }
             // The reason why unpacking failed is more useful than a guess from the file's bytes.
             let mut own = self.reports.iter_mut().rev().take_while(|it| it.input == input);

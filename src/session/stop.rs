@@ -32,7 +32,7 @@ pub(super) enum Stop {
 }
 
 impl Stop {
-    /// The notice for the file where reading stopped; `None` for a refusal that is not about a limit.
+    /// The notice for the file where reading stopped; `None` for a refusal that only skips one entry.
     pub fn notice(self, name: &str) -> Option<Phrase> {
         let (why, command) = match self {
             Self::Budget(resource, limit) => over_budget(resource, limit),
@@ -53,6 +53,14 @@ impl Stop {
                 ),
                 SMALL_DUMP,
             ),
+            Self::Archive(refusal @ (Refusal::Damaged(_) | Refusal::Unreadable)) => {
+                return Some(phrase!(
+                    "Reading stopped at {name}. {why} This report covers only what was read.",
+                    "读取在 {name} 处停止。{why}本报告只涵盖已读取的内容。",
+                    name = name,
+                    why = refusal.phrase()
+                ));
+            }
             Self::Archive(refusal) => (over_archive_limit(refusal)?, SMALL_DUMP),
         };
         Some(notice(name, &why, command))

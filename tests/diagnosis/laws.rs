@@ -13,6 +13,7 @@ mod one_more_pod;
 mod outages;
 mod safe_advice;
 mod sharing;
+mod spelling;
 mod strangers;
 mod substitution;
 mod twins;

@@ -1,9 +1,8 @@
 //! Timestamps in logs. They often lack the year, zone or date, so they can only be compared within one log.
 
 use crate::base::time::Stamp;
+use crate::base::time::{DAY_SECS, MONTHS};
 
-const DAY_SECS: i64 = 86_400;
-const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 /// Days before each month, in a year of 365 days.
 const DAYS_BEFORE: [i64; 12] = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
 

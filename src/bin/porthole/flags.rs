@@ -315,9 +315,8 @@ pub const TIMEOUT: Flag = Flag::new(
     text!("stop each kubectl command after this time (default: 60)", "每条 kubectl 命令的时限（默认：60）"),
     |it, value| {
         let value = value.to_string_lossy();
-        let (number, unit) =
-            value.strip_suffix('m').map_or_else(|| (value.strip_suffix('s').unwrap_or(&value), 1), |minutes| (minutes, 60));
-        let seconds = number.parse::<u64>().ok().map(|it| it.saturating_mul(unit)).filter(|it| (1..=MAX_TIMEOUT).contains(it));
+        let seconds = value.parse().ok().or_else(|| porthole::base::time::parse_age(&value).map(i64::unsigned_abs));
+        let seconds = seconds.filter(|seconds| (1..=MAX_TIMEOUT).contains(seconds));
         let expected =
             || phrase!("between 1 and {max} seconds, such as 90 or 5m", "1 到 {max} 之间的秒数，例如 90 或 5m", max = MAX_TIMEOUT);
         set(&mut it.timeout, Some(Duration::from_secs(seconds.ok_or_else(expected)?)))

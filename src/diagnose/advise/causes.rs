@@ -42,7 +42,9 @@ pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
     other_products::leave_out(&case.facts, &mut fix);
     let (check, alternatives) = case.checks(&open);
     (candidate.why, candidate.fix) = (why, fix);
-    if let Some(check) = check.filter(|check| candidate.next.iter().all(|step| !check.command.was_run_as(&step.command))) {
+    if let Some(check) =
+        check.filter(|check| candidate.next.iter().all(|step| !check.command.request().was_run_as(&step.command.request())))
+    {
         // The short answer has one command. Without an object to examine, that should test the likeliest cause.
         let is_first =
             open.len() > 1 && candidate.subject.kind == Kind::Cluster && open.first().is_some_and(|cause| !cause.check.is_empty());

@@ -92,7 +92,7 @@ pub(super) fn blamed<'d, 'a>(
 fn is_unpulled_image(input: &Input<'_>, root: &Candidate, difference: &Difference<'_>) -> bool {
     let containers = input.pods.get(&root.subject).into_iter().flat_map(|pod| &pod.containers);
     let mut reasons = containers.filter(|own| own.name == difference.container).flat_map(|own| &own.reason);
-    difference.field == "image" && reasons.any(|reason| matches!(reason.value.as_str(), "ErrImagePull" | "ImagePullBackOff"))
+    difference.field == "image" && reasons.any(|reason| PodState::of(&reason.value) == PodState::CannotPull)
 }
 
 /// Whether a container has been killed at a memory limit that is lower than before.

@@ -128,7 +128,7 @@ fn has_matched(meaning: &Meaning, words: &str) -> bool {
 fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Wording {
     let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
     let program = match message.speaker {
-        Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.program.as_str()).filter(|it| !it.is_empty()),
+        Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.typed.program.as_str()).filter(|it| !it.is_empty()),
         Some(Speaker::Person) => None,
         _ => message.statement.program.filter(|_| message.statement.carrier == Carrier::Log),
     };

@@ -55,7 +55,7 @@ fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
         [command] => say!(run, command),
         [command, then, ..] => say!(run_both, command, then),
     };
-    Some(match origin.and_then(|origin| origin.ssh_host.as_ref()) {
+    Some(match origin.and_then(|origin| origin.typed.ssh_host.as_ref()) {
         Some(host) => run.then(&say!(run_on_host, host)),
         None => run,
     })

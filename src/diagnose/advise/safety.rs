@@ -104,7 +104,7 @@ impl Case<'_> {
     fn has_failed_install(&self, installer: &str) -> bool {
         let runs = |verbs: &[&str]| {
             let mut origins = self.quoted.iter().filter_map(|it| it.origin);
-            origins.any(|it| it.program == installer && it.command.split(' ').any(|word| verbs.contains(&word)))
+            origins.any(|it| it.typed.program == installer && verbs.iter().any(|verb| it.typed.verb == *verb || it.typed.has_operand(verb)))
         };
         let says = |signs: &[&str]| self.quoted.iter().any(|it| signs.iter().any(|sign| it.statement.text.contains(sign)));
         (runs(&["init", "join"]) || says(&INSTALL_SIGNS)) && !runs(&["upgrade", "phase"]) && !says(&["upgrade"])

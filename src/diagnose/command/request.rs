@@ -1,124 +1,94 @@
 //! Compares a suggested command with one that was typed in the text.
 
-use crate::base::kind::Kind;
-use crate::diagnose::command::call::Program;
-use crate::diagnose::command::{Call, Command};
+use std::borrow::Cow;
 
-/// Short and long forms of the same word.
-const SYNONYMS: &[(&str, &str)] = &[
-    ("k", "kubectl"),
-    ("oc", "kubectl"),
-    ("po", "pod"),
-    ("pods", "pod"),
-    ("no", "node"),
-    ("nodes", "node"),
-    ("--namespace", "-n"),
-    ("--all-namespaces", "-A"),
-    ("--output", "-o"),
-    ("--container", "-c"),
-    ("--selector", "-l"),
-    ("--unit", "-u"),
-    ("-p", "--previous"),
-];
-/// Options whose value may be the next word.
-const WITH_VALUE: &[&str] = &["-n", "-o", "-c", "-l", "-u", "--context", "--kubeconfig", "--field-selector", "--sort-by", "--tail"];
-const SHOW_EVENTS: &str = "--show-events";
+use crate::base::command_line::{CommandLine, without_pod_kind};
+use crate::base::kind::Kind;
+use crate::base::shell;
+use crate::diagnose::command::Command;
+use crate::diagnose::command::call::Program;
+
 /// Options that change only the length, order or labels of an output, or select the cluster.
 const IRRELEVANT: &[&str] = &[
-    SHOW_EVENTS,
-    "--limit-bytes",
-    "--prefix",
-    "--ignore-errors",
-    "--tail",
-    "--no-pager",
-    "--sort-by",
-    "--timestamps",
-    "--context",
-    "--kubeconfig",
+    "show-events",
+    "limit-bytes",
+    "prefix",
+    "ignore-errors",
+    "tail",
+    "lines",
+    "no-pager",
+    "sort-by",
+    "timestamps",
+    "context",
+    "kubeconfig",
 ];
 
 impl Command {
-    /// Whether the user ran this command, in any order of its words, with any further options and through any pipe.
-    pub(crate) fn was_run_as(&self, typed: &Self) -> bool {
-        let (own, typed) = (self.short_words(), typed.short_words());
-        !own.is_empty() && own.iter().all(|word| typed.contains(word))
-    }
-
-    /// Its words up to the first pipe or `;`, in their short forms.
-    pub(crate) fn short_words(&self) -> Vec<&str> {
-        let first = self.calls.iter().take_while(|call| !call.follows("|") && !call.follows(";")).flat_map(Call::texts);
-        first.filter(|word| !word.starts_with("--tail") && *word != SHOW_EVENTS).flat_map(|word| word.split('=')).map(short_form).collect()
+    pub(crate) fn request(&self) -> Request {
+        Request::parse(&self.render())
     }
 
     /// Since 1.36, kubectl omits the events when it describes several objects, unless they are requested.
     pub(crate) fn with_events(mut self) -> Self {
         for call in self.calls.iter_mut().filter(|call| call.program() == Program::Kubectl && call.verb() == Some("describe")) {
-            let words = Request::new(std::slice::from_ref(call)).arguments.len();
+            let line = CommandLine::from_words(&call.arguments().into_iter().map(str::to_owned).collect::<Vec<_>>(), Vec::new());
             // The program, the verb and the kind come before the names.
-            let is_about_several = words == 3 || words > 4;
-            if is_about_several && !call.texts().any(|word| word.starts_with(SHOW_EVENTS)) {
-                call.add_option(SHOW_EVENTS);
+            if matches!(Request::new(&line).arguments.len(), 3 | 5..) && line.option("show-events").is_none() {
+                call.add_option("--show-events");
             }
         }
         self
     }
-
-    /// The outputs that the command requests: `ls; df -h` requests two.
-    pub(crate) fn requests(&self) -> Vec<Request<'_>> {
-        let pipelines = self.calls.chunk_by(|_, next| !next.follows(";") && !next.follows("&&"));
-        pipelines.map(Request::new).filter(|it| !it.arguments.is_empty()).collect()
-    }
 }
 
-fn short_form(word: &str) -> &str {
-    SYNONYMS.iter().find(|(long, _)| *long == word).map_or(word, |(_, short)| short)
-}
-
-/// The output that a pipeline requests, in a normalised form.
-pub(crate) struct Request<'a> {
-    /// The program and its arguments, with kinds in the plural.
+/// The output that a command requests, in a normalised form.
+#[derive(Clone)]
+pub(crate) struct Request {
+    /// The program, its verb and its operands, with kinds in the plural.
     pub arguments: Vec<String>,
-    /// Options with their values, which may be empty.
-    pub options: Vec<(&'a str, &'a str)>,
-    /// The words of the commands that the output is piped through.
-    filter: Vec<&'a str>,
+    options: Vec<(Cow<'static, str>, String)>,
+    /// The words of the commands that filter the output.
+    filter: Vec<String>,
 }
 
-impl<'a> Request<'a> {
-    fn new(pipeline: &'a [Call]) -> Self {
-        let own = pipeline.iter().take_while(|call| !call.follows("|")).count();
-        let filter = pipeline.iter().skip(own).flat_map(Call::texts).collect();
-        let mut request = Self { arguments: Vec::new(), options: Vec::new(), filter };
-        let mut words = pipeline.iter().take(own).flat_map(Call::texts).skip_while(|word| *word == "sudo");
-        while let Some(word) = words.next() {
-            if !word.starts_with('-') {
-                request.add_argument(word);
-                continue;
-            }
-            let (name, value) = word.split_once('=').unwrap_or((word, ""));
-            let name = short_form(name);
-            let is_kubectl = request.arguments.first().is_some_and(|program| program == "kubectl");
-            // In `ls -l` and `ip -o` no value follows.
-            let has_value = WITH_VALUE.contains(&name) && (is_kubectl || !matches!(name, "-l" | "-o" | "-c"));
-            let value = if value.is_empty() && has_value { words.next().unwrap_or_default() } else { value };
-            // For journalctl, `-n` is a number of lines.
-            if !IRRELEVANT.contains(&name) && (is_kubectl || name != "-n") {
-                request.options.push((name, value));
+impl Request {
+    pub(crate) fn parse(line: &str) -> Self {
+        Self::new(&CommandLine::parse(line))
+    }
+
+    /// The outputs that a line requests: `ls; df -h` requests two.
+    pub(crate) fn parse_all(line: &str) -> Vec<Self> {
+        shell::commands(line).into_iter().map(Self::parse).collect()
+    }
+
+    pub(crate) fn new(line: &CommandLine) -> Self {
+        let mut options = line.options.clone();
+        options.retain(|(name, value)| !IRRELEVANT.contains(&&**name) && value != "false" && (line.is_kubectl() || name != "namespace"));
+        let first_words = [if line.is_kubectl() { "kubectl" } else { &line.program }, &line.verb];
+        let arguments = first_words.into_iter().filter(|word| !word.is_empty()).map(str::to_owned).collect();
+        let mut request = Self { arguments, options, filter: line.filtering_pipes().flat_map(shell::words).collect() };
+        for word in line.operands.iter().chain(&line.passed_on) {
+            if request.arguments.len() == 2 && request.shows_objects() {
+                let (kind, name) = word.split_once('/').map_or((word.as_str(), None), |(kind, name)| (kind, Some(name)));
+                request.arguments.push(Kind::parse(kind).plural().to_owned());
+                request.arguments.extend(name.map(str::to_owned));
+            } else {
+                request.arguments.push(without_pod_kind(word).to_owned());
             }
         }
         request
     }
 
-    fn add_argument(&mut self, word: &str) {
-        if self.arguments.is_empty() {
-            self.arguments.push(short_form(word).to_owned());
-        } else if self.arguments.len() == 2 && self.shows_objects() {
-            let (kind, name) = word.split_once('/').map_or((word, None), |(kind, name)| (kind, Some(name)));
-            self.arguments.push(Kind::parse(kind).plural().to_owned());
-            self.arguments.extend(name.map(str::to_owned));
-        } else {
-            self.arguments.push(word.to_owned());
-        }
+    /// The long names of its options, with their values.
+    pub(crate) fn options(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.options.iter().map(|(name, value)| (&**name, value.as_str()))
+    }
+
+    /// Whether the user ran this command, with any further arguments and options, and through any pipe.
+    pub(crate) fn was_run_as(&self, typed: &Self) -> bool {
+        !self.arguments.is_empty()
+            && self.arguments.iter().all(|word| typed.arguments.contains(word))
+            && self.options.iter().all(|option| typed.options.contains(option))
     }
 
     fn shows_objects(&self) -> bool {
@@ -126,31 +96,32 @@ impl<'a> Request<'a> {
     }
 
     fn has(&self, option: &str) -> bool {
-        self.options.iter().any(|(name, _)| *name == option)
+        self.options().any(|(name, _)| name == option)
     }
 
     /// Whether its output contains everything that the other request would print.
-    pub(crate) fn includes(&self, other: &Request<'_>) -> bool {
+    pub(crate) fn includes(&self, other: &Self) -> bool {
         let is_log = self.arguments.iter().take(2).any(|word| word == "logs" || word == "journalctl");
-        let is_whole = self.filter.is_empty() || self.filter == other.filter || is_log && self.filter.first() == Some(&"tail");
+        let is_whole =
+            self.filter.is_empty() || self.filter == other.filter || (is_log && self.filter.first().is_some_and(|word| word == "tail"));
         let is_list = self.shows_objects() && self.arguments.len() == 3;
-        let has_objects = self.arguments == other.arguments || is_list && other.arguments.starts_with(&self.arguments);
+        let has_objects = self.arguments == other.arguments || (is_list && other.arguments.starts_with(&self.arguments));
         // Whole objects show everything that a table of them would.
-        let has_whole_objects = self.options.iter().any(|option| matches!(option, ("-o", "yaml" | "json")));
-        let is_given = |option: &(&str, &str)| match *option {
-            _ if self.options.contains(option) => true,
-            ("-n", _) => self.has("-A"),
-            ("-c", _) => self.has("--all-containers"),
-            ("-o", "wide" | "yaml" | "json") | ("--show-labels", _) => has_whole_objects,
-            ("-l", _) => has_whole_objects && !self.has("-l"),
+        let has_whole_objects = self.options().any(|option| matches!(option, ("output", "yaml" | "json")));
+        let is_given = |option: (&str, &str)| match option {
+            _ if self.options().any(|own| own == option) => true,
+            ("namespace", _) => self.has("all-namespaces"),
+            ("container", _) => self.has("all-containers"),
+            ("output", "wide" | "yaml" | "json") | ("show-labels", _) => has_whole_objects,
+            ("selector", _) => has_whole_objects && !self.has("selector"),
             _ => false,
         };
-        let hides_nothing = |option: &(&str, &str)| match *option {
-            ("-A" | "--show-labels" | "--all-containers", _) | ("-o", "wide" | "yaml" | "json") => true,
-            ("-n" | "-c", _) if !other.has(option.0) => true,
-            _ => other.options.contains(option),
+        let hides_nothing = |option: (&str, &str)| match option {
+            ("all-namespaces" | "show-labels" | "all-containers", _) | ("output", "wide" | "yaml" | "json") => true,
+            ("namespace" | "container", _) if !other.has(option.0) => true,
+            _ => other.options().any(|own| own == option),
         };
-        is_whole && has_objects && other.options.iter().all(is_given) && self.options.iter().all(hides_nothing)
+        is_whole && has_objects && other.options().all(is_given) && self.options().all(hides_nothing)
     }
 }
 
@@ -179,8 +150,7 @@ mod tests {
             ("kubectl logs -n shop cart-1 -c proxy", "kubectl logs -n shop cart-1 -c cart", false),
             ("journalctl -u containerd", "journalctl -u kubelet", false),
         ] {
-            let (typed, suggested) = (Command::parse(typed), Command::parse(suggested));
-            assert_eq!(Request::new(&typed.calls).includes(&Request::new(&suggested.calls)), expected, "{typed} / {suggested}");
+            assert_eq!(Request::parse(typed).includes(&Request::parse(suggested)), expected, "{typed} / {suggested}");
         }
     }
 }

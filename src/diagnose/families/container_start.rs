@@ -17,9 +17,7 @@ pub fn start_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
     let own = |text: &str| RUNTIME.iter().any(|it| text.contains(it));
     let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Failed" && own(&it.message)));
     // With these reasons, the message always comes from the runtime.
-    let refused = |reason: &Option<Seen<String>>| {
-        reason.as_ref().is_some_and(|it| matches!(it.value.as_str(), "StartError" | "ContainerCannotRun" | "RunContainerError"))
-    };
+    let refused = |reason: &Option<Seen<String>>| reason.as_ref().is_some_and(|it| PodState::of(&it.value) == PodState::CannotStart);
     let mut states = pod.containers.iter().flat_map(|it| [(&it.message, &it.reason), (&it.last_message, &it.last_reason)]);
     let state = states.find_map(|(message, reason)| message.as_ref().filter(|it| own(&it.value) || refused(reason)));
     state.cloned().or_else(|| event.map(|it| Seen::new(it.message.clone(), it.span)))

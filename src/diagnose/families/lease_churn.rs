@@ -34,9 +34,13 @@ pub(crate) fn lease_holders(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
     pods_of(cluster, Role::ControllerManager).chain(pods_of(cluster, Role::Scheduler))
 }
 
+pub(crate) fn restarting_holders(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
+    lease_holders(cluster).filter(|pod| restarts_often(pod))
+}
+
 /// The lease holders that restart often. One alone is no sign of a common cause.
 pub(crate) fn churning<'a>(input: &'a Input<'_>) -> Vec<&'a Pod> {
-    let pods: Vec<&Pod> = lease_holders(input).filter(|pod| restarts_often(pod)).collect();
+    let pods: Vec<&Pod> = restarting_holders(input).collect();
     // kube-proxy has no lease. If it restarts as often and as recently, the cause is the node or its runtime.
     let is_as_recent = |pod: &Pod| latest_restart(&[pod]).zip(latest_restart(&pods)).is_none_or(|(own, latest)| own <= latest + HOUR_SECS);
     let is_of_node = || lost(input).is_empty() && pods_of(input, Role::KubeProxy).any(|pod| restarts_often(pod) && is_as_recent(pod));

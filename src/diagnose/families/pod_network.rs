@@ -7,7 +7,6 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
-use crate::model::query::pods::pod_reason;
 
 /// Whether all pods are listed and none belongs to a network plugin.
 pub fn is_absent(cluster: &Cluster) -> bool {
@@ -20,7 +19,7 @@ pub fn is_absent(cluster: &Cluster) -> bool {
 
 /// Whether the DNS pods wait for a missing pod network.
 pub fn dns_waits(input: &Input<'_>, pods: &[&Pod]) -> bool {
-    let waiting = !pods.is_empty() && pods.iter().all(|pod| matches!(pod_reason(pod), "Pending" | "ContainerCreating"));
+    let waiting = !pods.is_empty() && pods.iter().all(|pod| pod.state().is_starting());
     let otherwise = pods.iter().flat_map(|pod| input.events_of(pod)).any(fails_otherwise);
     waiting && !otherwise && !no_nodes(input) && is_absent(input)
 }

@@ -7,7 +7,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_termination as texts;
 use crate::model::log_fact::LogFact;
 use crate::model::pod::Container;
-use crate::model::query::pods::pod_reason;
 
 /// The meaning of an exit code, and the fix.
 pub struct Meaning {
@@ -45,7 +44,7 @@ pub fn out_of_memory(it: &Container) -> bool {
 
 /// Whether a container has just failed or waits for its next start.
 pub fn failing(pod: &Pod) -> bool {
-    matches!(pod_reason(pod), "CrashLoopBackOff" | "OOMKilled" | "Error" | "RunContainerError" | "StartError")
+    pod.state().is_crashing()
 }
 
 /// The fix for what a program logs before it exits.

@@ -104,10 +104,7 @@ fn about(input: &Input<'_>, event: &Event) -> Option<ObjectRef> {
 /// Whether the pod still waits: it is not known to run, to be gone, or to have started since.
 fn still(cluster: &Cluster, id: &ObjectRef) -> bool {
     match cluster.pods.get(id) {
-        Some(pod) => match pod_status(pod) {
-            "" | "Pending" | "ContainerCreating" | "PodInitializing" => true,
-            other => other.starts_with("Init:"),
-        },
+        Some(pod) => pod.status.is_none() || pod.state().is_starting() || pod_status(pod).starts_with("Init:"),
         None => cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_none(),
     }
 }

@@ -1,5 +1,6 @@
 //! Links a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
+use crate::diagnose::command::Request;
 use crate::diagnose::finding::Place;
 use crate::diagnose::link::Edge;
 use crate::diagnose::prelude::*;
@@ -17,8 +18,9 @@ pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
         // A journal names its host in every line.
         let of_line = node_of_host(input.cluster, Some(candidate.subject.name.as_str()));
         let host = node_of_host(input.cluster, origin.host.as_deref()).or(of_line);
-        let typed = Command::parse(&origin.command);
-        let is_answered = |it: &&Question<'_>| it.command.was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
+        let typed = Request::new(&origin.typed);
+        let is_answered =
+            |it: &&Question<'_>| it.command.request().was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
         let answered: Vec<&Question<'_>> = questions.iter().filter(is_answered).collect();
         // Without a host, an answer is ambiguous if the command was suggested for several nodes.
         if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {

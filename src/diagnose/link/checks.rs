@@ -43,7 +43,9 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
         // An error from inside the pod can be the reason for its state, but kubectl's own error cannot.
         let is_refused = message.statement.carrier == Carrier::Answer;
         let stops_pod = |cause: &Fault<'_>, name: &str| {
-            input.pod_named(command.namespace(), name).is_some_and(|pod| cause.wholes.contains(&whole_of(input, &pod.id)))
+            input
+                .pod_named(message.origin.and_then(|origin| origin.typed.option("namespace")), name)
+                .is_some_and(|pod| cause.wholes.contains(&whole_of(input, &pod.id)))
         };
         let is_about = |cause: &Fault<'_>, operand: &str| {
             is_refused && faults.stops(cause) && stops_pod(cause, operand)
@@ -57,9 +59,12 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
 
 fn is_failed_check(message: &Message<'_>) -> bool {
     let Some(origin) = message.origin.filter(|origin| !origin.collected) else { return false };
-    match origin.verb.as_str() {
+    match origin.typed.verb.as_str() {
         // `cat` usually prints what another program wrote.
-        "" => CHECKS.contains(&origin.program.as_str()) && (origin.program != "cat" || message.statement.text.starts_with("cat: ")),
+        "" => {
+            CHECKS.contains(&origin.typed.program.as_str())
+                && (origin.typed.program != "cat" || message.statement.text.starts_with("cat: "))
+        }
         "exec" => true,
         verb => CHECKS.contains(&verb) && message.statement.carrier == Carrier::Answer,
     }

@@ -78,7 +78,7 @@ fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
 /// Whether a pod has been failing for over a week. An old pod that has run may have failed a minute ago.
 pub(super) fn has_failed_for_long(pod: &Pod) -> bool {
     let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count);
-    let has_never_run = restarts == 0 && (matches!(pod_reason(pod), "Pending" | "ContainerCreating") || pod_reason(pod).contains("Image"));
+    let has_never_run = restarts == 0 && pod.state().is_waiting();
     let has_looped =
         pod_reason(pod) == "CrashLoopBackOff" && i64::try_from(restarts).is_ok_and(|count| count > LEFTOVER_SECS / BACK_OFF_SECS);
     pod.age_secs.as_ref().is_some_and(|age| age.value > LEFTOVER_SECS) && (has_never_run || has_looped)

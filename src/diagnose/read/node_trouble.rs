@@ -6,7 +6,7 @@ use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::model::query::pods::{pod_line, pod_reason};
+use crate::model::query::pods::pod_line;
 
 /// Why a node is not Ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,15 +98,5 @@ pub fn failing_agent<'a>(cluster: &'a Cluster, node: &'a Node) -> Option<&'a Pod
 
 /// Whether a pod is failing, as opposed to not being ready yet.
 pub fn is_failing(pod: &Pod) -> bool {
-    matches!(
-        pod_reason(pod),
-        "CrashLoopBackOff"
-            | "Error"
-            | "ImagePullBackOff"
-            | "ErrImagePull"
-            | "CreateContainerConfigError"
-            | "CreateContainerError"
-            | "RunContainerError"
-            | "StartError"
-    )
+    pod.state().is_failing()
 }

@@ -57,7 +57,7 @@ pub(super) fn is_outside_pods(speaker: Option<Speaker>, statement: &Statement<'_
     match speaker {
         Some(Speaker::Installer) => true,
         Some(Speaker::Node) => statement.carrier == Carrier::Log,
-        Some(Speaker::Tool) => origin.is_some_and(|it| !CLIENTS.contains(&&*it.program)),
+        Some(Speaker::Tool) => origin.is_some_and(|it| !CLIENTS.contains(&&*it.typed.program)),
         _ => false,
     }
 }
@@ -78,7 +78,7 @@ pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record
         (Carrier::Log, Record::Log(fact)) => of_log(cluster, fact, origin),
         // kubectl prints its own errors in place of the log or the output that it was asked for.
         (Carrier::Answer, _)
-            if origin.is_some_and(|it| it.verb == "logs") && OF_KUBECTL.iter().any(|it| statement.text.starts_with(it)) =>
+            if origin.is_some_and(|it| it.typed.verb == "logs") && OF_KUBECTL.iter().any(|it| statement.text.starts_with(it)) =>
         {
             Some(Speaker::Tool)
         }
@@ -95,8 +95,7 @@ pub(crate) fn container_of<'a>(cluster: &Cluster, statement: &Statement<'a>) -> 
     }
     let program = statement.program?;
     let is_declared = cluster.pods.get(pod).is_some_and(|pod| pod.containers.iter().any(|container| container.name == program));
-    let command = cluster.provenance.origin(statement.span).map_or("", |origin| &origin.command);
-    let was_asked_for = command.split([' ', '=']).skip_while(|word| !matches!(*word, "-c" | "--container")).nth(1) == Some(program);
+    let was_asked_for = cluster.provenance.origin(statement.span).is_some_and(|origin| origin.typed.option("container") == Some(program));
     (is_declared || was_asked_for).then_some(program)
 }
 
@@ -118,7 +117,7 @@ fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<
         return Some(Speaker::Installer);
     }
     let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
-    if from_journal || fact.is_of_node_service() || origin.is_some_and(|it| matches!(&*it.program, "journalctl" | "systemctl")) {
+    if from_journal || fact.is_of_node_service() || origin.is_some_and(|it| matches!(&*it.typed.program, "journalctl" | "systemctl")) {
         return Some(Speaker::Node);
     }
     match object_of_log(cluster, fact).map(|it| it.kind) {
@@ -129,10 +128,10 @@ fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<
 }
 
 fn of_command(origin: &Origin) -> Option<Speaker> {
-    let program = origin.program.to_ascii_lowercase();
-    if origin.verb == "logs" && program != "minikube" {
+    let program = origin.typed.program.to_ascii_lowercase();
+    if origin.typed.verb == "logs" && program != "minikube" {
         Some(Speaker::Pod)
-    } else if program.is_empty() || RELAYS.contains(&&*program) || RELAYING_VERBS.contains(&&*origin.verb) {
+    } else if program.is_empty() || RELAYS.contains(&&*program) || RELAYING_VERBS.contains(&&*origin.typed.verb) {
         None
     } else if INSTALLERS.contains(&&*program) {
         Some(Speaker::Installer)

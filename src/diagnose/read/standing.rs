@@ -24,6 +24,7 @@ use crate::base::time::Stamp;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::{Role, Speaker};
+use crate::diagnose::command::Request;
 use crate::diagnose::read::recency::{ended_ago, is_deletion_recent, recovered_secs};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
@@ -32,7 +33,6 @@ use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
-use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::replaced::family_of;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
@@ -295,9 +295,7 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
             && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone))
             && is_same_revision
     };
-    let is_earlier_stage = |pod: &Pod| {
-        matches!(pod_reason(pod), "Pending" | "ContainerCreating") && cluster.events_about(gone).any(|it| it.reason == "Started")
-    };
+    let is_earlier_stage = |pod: &Pod| pod.state().is_starting() && cluster.events_about(gone).any(|it| it.reason == "Started");
     cluster.noteworthy_pods().any(|pod| is_successor(pod) && pod.is_well() == Some(false) && !is_earlier_stage(pod))
 }
 
@@ -309,10 +307,8 @@ pub(super) fn resolve_earlier_attempts(cluster: &Cluster, messages: &mut [Messag
         messages.iter().filter(|it| is_error(it)).filter_map(|it| Some((run_of(it.origin?), it.statement.text))).collect();
     for message in messages.iter_mut().filter(|it| is_error(it) && it.statement.carrier != Carrier::Event) {
         let Some(own) = message.origin.filter(|it| !it.command.is_empty()) else { continue };
-        let is_retry = |later: &&Origin| {
-            let words: BTreeSet<&str> = later.command.split_whitespace().collect();
-            later.program == own.program && own.command.split_whitespace().all(|word| words.contains(word))
-        };
+        let request = Request::new(&own.typed);
+        let is_retry = |later: &&Origin| later.typed.program == own.typed.program && request.was_run_as(&Request::new(&later.typed));
         let Some(retry) = cluster.provenance.origins_after(message.statement.span).find(is_retry) else { continue };
         // A later run that succeeds with other options does not resolve the first error.
         if errors.get(&run_of(retry)).is_some_and(|error| !same_but_for_digits(error, message.statement.text)) {

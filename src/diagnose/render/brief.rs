@@ -104,7 +104,7 @@ fn of_state(root: &Candidate, pod: &Pod) -> Option<Phrase> {
         "CrashLoopBackOff" => text!("Keeps crashing", "反复崩溃"),
         "Error" => text!("Exited with an error", "出错退出"),
         "CreateContainerConfigError" => text!("Configuration error", "配置错误"),
-        "CreateContainerError" | "RunContainerError" | "StartError" => text!("Cannot start", "无法启动"),
+        _ if matches!(pod.state(), PodState::CannotConfigure | PodState::CannotStart) => text!("Cannot start", "无法启动"),
         "Pending" | "ContainerCreating" => text!("Has not started", "尚未启动"),
         "Evicted" => text!("Evicted", "已被驱逐"),
         "Running" if pod.is_ready() == Some(false) => text!("Not ready", "未就绪"),

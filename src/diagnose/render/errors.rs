@@ -16,7 +16,7 @@ use crate::phrase;
 pub(super) fn unexplained(group: &ErrorGroup<'_>) -> Unexplained {
     let subject = subject(group);
     let statement = &group.message.statement;
-    let typed = group.message.origin.map(|it| it.program.as_str()).filter(|_| group.message.speaker == Some(Speaker::Tool));
+    let typed = group.message.origin.map(|it| it.typed.program.as_str()).filter(|_| group.message.speaker == Some(Speaker::Tool));
     let writer = statement.program.filter(|it| statement.carrier == Carrier::Log && *it != PEOPLE).or(typed);
     let summary = group.summary();
     Unexplained {

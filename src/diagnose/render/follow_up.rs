@@ -43,7 +43,7 @@ pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {
 
 /// The typed commands of other programs than kubectl, each with the node in its prompt.
 pub(super) fn shell_commands(cluster: &Cluster) -> Vec<(Option<String>, String)> {
-    let typed = cluster.provenance.origins.iter().filter(|it| !it.command.is_empty() && it.program != "kubectl");
+    let typed = cluster.provenance.origins.iter().filter(|it| !it.command.is_empty() && !it.typed.is_kubectl());
     let distinct: BTreeSet<(Option<&str>, &str)> = typed.map(|it| (it.host.as_deref(), it.command.as_str())).collect();
     distinct.into_iter().map(|(host, command)| (node_of_host(cluster, host).map(str::to_owned), command.to_owned())).collect()
 }

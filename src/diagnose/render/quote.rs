@@ -5,8 +5,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use crate::base::failure::{Strength, has_phrase};
 use crate::base::order::SharedSort;
-use crate::base::strings::{cells_of, contains_word};
+use crate::base::strings::cells_of;
 use crate::catalogue::fixed_words;
 use crate::catalogue::schema::Role;
 use crate::diagnose::read::innermost_error::innermost;
@@ -19,50 +20,6 @@ const MAX_VALUE_BYTES: usize = 40;
 /// A clause that appears this often is boilerplate: in a list, the item that differs has the reason.
 const MIN_REPEATS: usize = 3;
 
-/// Substrings that mark a clause as an error.
-const COMPLAINTS: &[&str] = &[
-    "already ",
-    "backoff",
-    "cannot",
-    "conflict",
-    "denied",
-    "\"err",
-    "err=",
-    "error",
-    "exceed",
-    "expected",
-    "expired",
-    "fail",
-    "fatal",
-    "forbidden",
-    "immutable",
-    "insufficient",
-    "invalid",
-    "killed",
-    "mismatch",
-    "missing",
-    "\"msg\"",
-    "msg=",
-    "must ",
-    "n't ",
-    "no space",
-    "no route",
-    "no such",
-    "not ",
-    "panic",
-    "refused",
-    "required",
-    "timed out",
-    "too ",
-    "unable",
-    "unauthorized",
-    "unavailable",
-    "unknown",
-    "unreachable",
-    "unsupported",
-    "untolerated",
-    "violat",
-];
 /// Parts of a stack trace.
 const TRACES: &[&str] = &["stacktrace", "\\n\\t", "\\tat "];
 
@@ -159,11 +116,8 @@ fn weights(line: &str, clauses: &[Range<usize>]) -> Vec<Weight> {
     }
     let repeats = |at: usize| counts.get(shapes.get(at)?.as_str()).copied().filter(|(_, count)| *count >= MIN_REPEATS);
     let is_trace = |text: &str| TRACES.iter().any(|part| text.contains(part));
-    let complains: Vec<bool> = texts
-        .iter()
-        .enumerate()
-        .map(|(at, text)| repeats(at).is_none() && !is_trace(text) && COMPLAINTS.iter().any(|part| contains_word(text, part)))
-        .collect();
+    let complains: Vec<bool> =
+        texts.iter().enumerate().map(|(at, text)| repeats(at).is_none() && !is_trace(text) && has_phrase(text, Strength::Clue)).collect();
     let complains = |at: Option<usize>| at.and_then(|at| complains.get(at)).is_some_and(|it| *it);
     let reason = innermost(line).filter(|it| it.len() <= 2 * MAX_CLAUSE_BYTES).and_then(|it| line.rfind(it).map(|at| at..at + it.len()));
     let known = fixed_words(line);

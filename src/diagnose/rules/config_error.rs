@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn waiting(pod: &Pod) -> bool {
-    matches!(pod_reason(pod), "CreateContainerConfigError" | "CreateContainerError")
+    pod.state() == PodState::CannotConfigure
 }
 
 /// The kubelet's current error: the message of the waiting container, else the newest event. Older ones may be fixed by now.
@@ -35,7 +35,7 @@ fn current_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
 /// The error in an event, unless it only repeats the container's state.
 fn error_of(event: &Event) -> Option<&str> {
     let Some(Setback::Error(error)) = setback(&event.message) else { return None };
-    (event.reason == "Failed" && !matches!(error, "CreateContainerConfigError" | "CreateContainerError")).then_some(error)
+    (event.reason == "Failed" && PodState::of(error) != PodState::CannotConfigure).then_some(error)
 }
 
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Candidate {

@@ -64,7 +64,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
         next.insert(0, command!("kubectl get nodes").suggest(say!(shows_any_node)));
     }
     // A container that was never started has no log.
-    if !matches!(state, "Pending" | "ContainerCreating") {
+    if !PodState::of(state).is_waiting() {
         let previous = if state == "CrashLoopBackOff" { command!(" --previous") } else { Command::default() };
         next.push(
             command!("kubectl logs{of} {name}{previous} --tail=30", of = namespace_flag(&first.id), name, previous)

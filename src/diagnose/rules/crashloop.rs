@@ -55,7 +55,7 @@ fn crashing(pod: &Pod) -> bool {
     !static_pod
         && !never_restarts(pod)
         && match pod_reason(pod) {
-            "CrashLoopBackOff" | "RunContainerError" | "StartError" | "ContainerCannotRun" => true,
+            _ if matches!(pod.state(), PodState::CrashLooping | PodState::CannotStart) => true,
             "Error" => restarts >= MIN_RESTARTS || pod_status(pod) == "Init:Error",
             "Running" => restarts >= MIN_RESTARTS && pod.containers.iter().any(runs_again),
             // Pods of a Deployment should never complete. Those on a node that was shut down remain, but are not started again.
@@ -85,7 +85,7 @@ fn gave_up(input: &Input<'_>, pod: &Pod) -> bool {
 
 /// The runtime could not start its program, so there is no log.
 fn never_ran(pod: &Pod) -> bool {
-    matches!(pod_reason(pod), "RunContainerError" | "StartError" | "ContainerCannotRun")
+    pod.state() == PodState::CannotStart
 }
 
 /// Groups pods whose container has just failed with those that wait for the next start.

@@ -1,5 +1,6 @@
 //! etcd keeps electing a new leader.
 
+use crate::base::time::DAY_SECS;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_leader_changes as texts;
@@ -49,4 +50,3 @@ const STALL: Because = |_, _, _| Some(say!(leases_cannot_renewed));
 
 /// Lines of one log: at least three elections besides the one at the start.
 const MIN_LINES: u64 = 8;
-const DAY_SECS: i64 = 86_400;

@@ -45,16 +45,7 @@ fn waiting_image(pod: &Pod) -> Option<&str> {
 }
 
 fn waiting(pod: &&Pod) -> bool {
-    matches!(
-        pod_reason(pod),
-        "ImagePullBackOff"
-            | "ErrImagePull"
-            | "InvalidImageName"
-            | "ErrImageNeverPull"
-            | "ImageInspectError"
-            | "RegistryUnavailable"
-            | "SignatureValidationFailed"
-    )
+    pod.state() == PodState::CannotPull
 }
 
 /// The kubelet alternates between `ErrImagePull` and `ImagePullBackOff`.

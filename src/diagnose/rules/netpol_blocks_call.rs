@@ -92,7 +92,7 @@ fn blocked<'a>(
 
 /// Whether a pod has started, and is not ready or logs an error.
 fn is_failing(input: &Input<'_>, pod: &Pod) -> bool {
-    let has_started = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") || pod_reason(pod).contains('/');
+    let has_started = pod.state().has_run() || pod_reason(pod).contains('/');
     has_started && pod.is_well() == Some(false) || worst_line(input, &pod.id).is_some()
 }
 

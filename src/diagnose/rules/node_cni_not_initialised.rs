@@ -17,7 +17,12 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Kubelet, Site::Network],
     check,
-    explains: &[Link::new("crashloop", agent), Link::new("image-pull", agent), Link::new("config-error", agent)],
+    explains: &[
+        Link::new("crashloop", agent),
+        Link::new("exit-137-oom", agent),
+        Link::new("image-pull", agent),
+        Link::new("config-error", agent),
+    ],
     ..Rule::DEFAULT
 };
 

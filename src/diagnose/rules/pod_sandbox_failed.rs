@@ -46,7 +46,7 @@ fn waits(input: &Input<'_>, pod: &Pod) -> bool {
         let has_failed = input.events_of(pod).any(|it| failed(&it) && it.age_secs.is_some());
         return has_failed && !input.events_of(pod).any(|it| matches!(it.reason.as_str(), "Created" | "Started"));
     }
-    matches!(state, "Pending" | "ContainerCreating" | "PodInitializing" | "Unknown") || state.contains('/')
+    PodState::of(state).is_starting() || state == "Unknown" || state.contains('/')
 }
 
 /// Pods known by their events alone that have not started since.

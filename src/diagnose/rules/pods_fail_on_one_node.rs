@@ -29,12 +29,12 @@ const TOGETHER_SECS: i64 = 120;
 
 /// Whether the state of the pod's containers is unknown.
 fn is_unknown(pod: &Pod) -> bool {
-    matches!(pod_reason(pod), "Unknown" | "NodeLost" | "ContainerStatusUnknown")
+    pod.state() == PodState::Lost || pod_reason(pod) == "ContainerStatusUnknown"
 }
 
 /// Whether it fails, and the text does not say why.
 fn fails(input: &Input<'_>, pod: &Pod) -> bool {
-    let not_ready = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") && pod.is_ready() == Some(false);
+    let not_ready = pod.state().has_run() && pod.is_ready() == Some(false);
     let is_explained = input.events_of(pod).any(|it| it.kind == "Warning" && it.reason != "BackOff")
         || pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some())
         || worst_line(input, &pod.id).is_some();

@@ -61,8 +61,8 @@ const OWN_CHECKS: [&str; 6] = ["etcd", "poststarthook/", "autoregister-completio
 
 fn is_api_server(cluster: &Cluster) -> bool {
     cluster.checks.iter().any(|check| {
-        let command = cluster.provenance.origin(check.span).map_or("", |it| it.command.as_str());
-        OWN_CHECKS.iter().any(|name| check.name.starts_with(name)) || command.contains("--raw") && !command.contains("/proxy/")
+        let path = cluster.provenance.origin(check.span).and_then(|origin| origin.typed.option("raw"));
+        OWN_CHECKS.iter().any(|name| check.name.starts_with(name)) || path.is_some_and(|path| !path.contains("/proxy/"))
     })
 }
 

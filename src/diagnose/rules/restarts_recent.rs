@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::time::{DAY_SECS, HOUR_SECS};
 use crate::diagnose::families::last_run::back_off_secs;
-use crate::diagnose::families::lease_churn::{churning, lease_holders, restarts_often};
+use crate::diagnose::families::lease_churn::{churning, restarting_holders};
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::reboot::reboot;
 use crate::diagnose::families::termination::{exit_code_meaning, out_of_memory};
@@ -77,7 +77,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut restarted: Vec<(i64, &Pod)> = input.noteworthy_pods().filter_map(|pod| Some((recent(pod)?.1, pod))).collect();
     restarted.order_by_key(|(ago, _)| *ago);
     // These exit by themselves whenever they lose their lease, so they are no sign that others were stopped.
-    let self_stopping: BTreeSet<&ObjectRef> = lease_holders(input).filter(|pod| restarts_often(pod)).map(|pod| &pod.id).collect();
+    let self_stopping: BTreeSet<&ObjectRef> = restarting_holders(input).map(|pod| &pod.id).collect();
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b) && !self_stopping.contains(&pod.id);

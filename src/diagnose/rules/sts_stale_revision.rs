@@ -4,7 +4,7 @@
 use crate::diagnose::families::wiring::SAME_WORKLOAD;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sts_stale_revision as texts;
-use crate::model::query::pods::{pod_line, pod_reason};
+use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -21,10 +21,6 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// States that a pod does not leave by itself.
-const STUCK: [&str; 7] =
-    ["CrashLoopBackOff", "Error", "OOMKilled", "ImagePullBackOff", "ErrImagePull", "CreateContainerConfigError", "RunContainerError"];
-
 fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
     let (wanted, spec) = (set.at("status.updateRevision")?, cluster.graph.spec(&set.id)?);
     // With `OnDelete` or a partition, old pods are kept on purpose.
@@ -38,7 +34,7 @@ fn finding(cluster: &Cluster, set: &Other) -> Option<Candidate> {
     if pods.iter().any(|pod| !is_old(pod) && pod.is_ready() == Some(false)) {
         return None;
     }
-    let pod = pods.into_iter().find(|pod| is_old(pod) && pod.deleted.is_none() && STUCK.contains(&pod_reason(pod)))?;
+    let pod = pods.into_iter().find(|pod| is_old(pod) && pod.deleted.is_none() && pod.state().is_failing())?;
     let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     Some(
         Candidate::critical(say!(title, name, set = set.id.name))

@@ -9,6 +9,7 @@ use std::cmp::Reverse;
 use crate::base::i18n::{Phrase, Text, thousands};
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::base::pod_status::PodState;
 use crate::base::span::Span;
 use crate::catalogue::probe::Probe;
 use crate::diagnose::finding::Finding;
@@ -170,29 +171,25 @@ fn progress(pod: &Pod, fails: Option<Stage>) -> Option<Progress> {
     let reported = |least: Stage| fails.filter(|stage| (least..=Stage::Network).contains(stage)).map(at);
     let between = |from: Stage| Progress { from, to: Stage::Configured, fails: false };
     let connected = pod.conditions.get("PodReadyToStartContainers").is_some_and(|it| it.value.status == "True");
-    Some(match status {
-        "Pending" if pod.node.is_some() || fails > Some(Stage::Scheduled) => reported(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
-        "Pending" | "SchedulingGated" | "UnexpectedAdmissionError" | "NodeAffinity" | "NodePorts" => at(Stage::Scheduled),
-        "ContainerCreating" if connected => between(Stage::Image),
-        "ContainerCreating" => reported(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
-        "PodInitializing" => between(Stage::Image),
+    Some(match pod.state() {
         // STATUS already shows `Init:0/N` before the sandbox exists.
         _ if status.starts_with("Init:") => reported(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
-        _ if status.starts_with("OutOf") => at(Stage::Scheduled),
-        _ if status.contains("Image") || matches!(status, "RegistryUnavailable" | "SignatureValidationFailed") => at(Stage::Image),
-        _ if status.starts_with("CreateContainer") || status == "PreCreateHookError" => at(Stage::Configured),
-        "Evicted" => Progress { from: Stage::Volumes, ..at(Stage::StaysUp) },
-        "CrashLoopBackOff" if pod.containers.iter().any(could_not_start) => at(Stage::Started),
+        PodState::Pending if pod.node.is_none() && fails <= Some(Stage::Scheduled) => at(Stage::Scheduled),
+        PodState::Rejected => at(Stage::Scheduled),
+        PodState::Creating if connected || status == "PodInitializing" => between(Stage::Image),
+        PodState::Pending | PodState::Creating => reported(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
+        PodState::CannotPull => at(Stage::Image),
+        PodState::CannotConfigure => at(Stage::Configured),
+        PodState::CannotStart | PodState::HookFailed => at(Stage::Started),
+        PodState::Stopped if status == "Evicted" => Progress { from: Stage::Volumes, ..at(Stage::StaysUp) },
+        PodState::CrashLooping if pod.containers.iter().any(could_not_start) => at(Stage::Started),
         // Without the reason of the last exit, the command may never have run.
-        "CrashLoopBackOff" if pod.containers.iter().all(|container| container.last_reason.is_none()) => {
+        PodState::CrashLooping if pod.containers.iter().all(|container| container.last_reason.is_none()) => {
             Progress { from: Stage::Started, ..at(Stage::StaysUp) }
         }
-        "CrashLoopBackOff" | "Error" | "OOMKilled" | "Completed" => at(Stage::StaysUp),
-        "Running" if fails == Some(Stage::StaysUp) && pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0) => {
-            at(Stage::StaysUp)
-        }
-        "RunContainerError" | "StartError" | "ContainerCannotRun" | "PreStartHookError" | "PostStartHookError" => at(Stage::Started),
-        "Running" | "NotReady" => Progress { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
+        PodState::CrashLooping | PodState::Exited | PodState::Completed => at(Stage::StaysUp),
+        PodState::Running if fails == Some(Stage::StaysUp) && pod.has_restarted() => at(Stage::StaysUp),
+        PodState::Running => Progress { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
         _ => return None,
     })
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::product::{naming_record_of, pods_of};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::object_ref::ObjectRef;
@@ -18,9 +17,8 @@ pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();
     let known = match part {
         PartId::Pod(id) => cluster.record_of(id),
-        PartId::Product(product) => record(naming_record_of(&pods_of(cluster, product), product)),
         PartId::Component { product, .. } => record(product),
-        _ => None,
+        _ => return,
     };
     draft.inspection().component = known.map(|record| record.id.to_owned());
     if let (None, PartId::Pod(id)) = (known, part) {

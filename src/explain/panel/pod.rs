@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::articles::named;
 use crate::explain::flags;
@@ -140,17 +141,9 @@ fn is_row(pod: &Pod) -> bool {
     pod.ready.is_some() && pod.containers.is_empty() && pod.conditions.is_empty()
 }
 
-/// Whether a container has been restarted, so that there is a log of a previous run.
-fn has_restarted(pod: &Pod) -> bool {
-    pod.restarts.as_ref().is_some_and(|it| it.value.count > 0) || pod.containers.iter().any(|it| it.last_reason.is_some())
-}
-
 /// Whether the text shows that none of its containers has run yet.
 fn never_ran(pod: &Pod) -> bool {
-    let reason = pod_reason(pod);
-    let waits =
-        matches!(reason, "Pending" | "ContainerCreating" | "SchedulingGated" | "CreateContainerConfigError" | "CreateContainerError");
-    (waits || reason.contains("Image")) && !has_restarted(pod)
+    PodState::of(pod_reason(pod)).is_waiting() && !pod.has_restarted()
 }
 
 /// Explains what the pod's state means for its role in this cluster.
@@ -267,7 +260,7 @@ fn proof(draft: &mut Draft<'_>, pod: &Pod) {
 
 fn steps(draft: &mut Draft<'_>, pod: &Pod) {
     let (at, name) = (namespace_flag(&pod.id), pod.id.name.as_str());
-    if pod.is_ready() == Some(false) && has_restarted(pod) {
+    if pod.is_ready() == Some(false) && pod.has_restarted() {
         draft.suggest(
             command!("kubectl logs{at} {name} --previous --tail=50", at, name)
                 .step(phrase!("the log from before the last exit", "上次退出前的日志")),

@@ -17,13 +17,14 @@ use crate::phrase;
 pub fn product(draft: &mut Draft<'_>, id: &str) {
     let cluster = draft.cluster();
     let pods = pods_of(cluster, id);
+    let named = naming_record(id, pods.iter().map(|pod| record_of_pod(pod)));
+    draft.inspection().component = record(named).map(|record| record.id.to_owned());
     let (Some(first), Some(component)) = (pods.first(), pods.first().and_then(|it| it.component.as_ref())) else {
         return unknown(draft, id);
     };
     if let [only] = pods.as_slice() {
         return pod::pod(draft, &only.id);
     }
-    let named = naming_record_of(&pods, id);
     let name = products::name(named);
     let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
     let n = pods.len();
@@ -64,19 +65,13 @@ pub fn product(draft: &mut Draft<'_>, id: &str) {
     }
 }
 
-pub(super) fn pods_of<'a>(cluster: &'a Cluster, id: &str) -> Vec<&'a Pod> {
+fn pods_of<'a>(cluster: &'a Cluster, id: &str) -> Vec<&'a Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == id)).collect();
     // The Jobs that installed it are no replicas.
     if !pods.iter().all(|pod| pod.is_done()) {
         pods.retain(|pod| !pod.is_done() || pod.is_well() != Some(true));
     }
     pods
-}
-
-/// As on the card, a failing part comes first.
-pub(super) fn naming_record_of<'a>(pods: &[&Pod], id: &'a str) -> &'a str {
-    let failing = pods.iter().find(|pod| pod.is_well() == Some(false));
-    naming_record(id, failing.into_iter().chain(pods).map(|pod| record_of_pod(pod)))
 }
 
 fn restarts(draft: &mut Draft<'_>, pods: &[&Pod]) {

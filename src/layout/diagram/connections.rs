@@ -36,7 +36,7 @@ enum End {
 
 impl End {
     fn of(part: &Part) -> Option<Self> {
-        let Some(id) = part.product().and(part.component()) else { return (part.id == PartId::Kubectl).then_some(Self::Kubectl) };
+        let Some(id) = part.record_of_product() else { return (part.id == PartId::Kubectl).then_some(Self::Kubectl) };
         Some(match (id, products::product(id).map(|it| it.role)) {
             ("kubelet", _) => Self::Kubelet,
             ("coredns" | "kube-dns" | "openshift-dns", _) => Self::Dns,
@@ -259,7 +259,7 @@ pub fn draw(scene: &Scene, selected: &Part) -> Scene {
 
 /// The connections that the records of the drawn products name. Nearly all of them call the API server, which does not show that.
 fn recorded<'a>(scene: &'a Scene, selected: &'a Part) -> Vec<(&'a Part, &'a Part)> {
-    let Some(own) = selected.product().and(selected.component()).and_then(record) else { return Vec::new() };
+    let Some(own) = selected.record_of_product().and_then(record) else { return Vec::new() };
     let mut all = Vec::new();
     for (name, end) in [("kube-apiserver", End::ApiServer), ("kubelet", End::Kubelet)] {
         all.extend(peer(scene, selected, end).filter(|_| own.talks_to(name)).map(|peer| (selected, peer)));

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
+use crate::base::time::duration::human_duration;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;
@@ -188,10 +189,10 @@ fn pod_cell(pod: &Pod, title: &str) -> String {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
         "STATUS" => pod.status.as_ref().map(|it| it.value.clone()),
         "RESTARTS" => pod.restarts.as_ref().map(|it| match it.value.last_ago_secs {
-            Some(secs) => format!("{} ({} ago)", it.value.count, age(secs)),
+            Some(secs) => format!("{} ({} ago)", it.value.count, human_duration(secs)),
             None => it.value.count.to_string(),
         }),
-        "AGE" => pod.age_secs.as_ref().map(|it| age(it.value)),
+        "AGE" => pod.age_secs.as_ref().map(|it| human_duration(it.value)),
         _ => pod.node.as_ref().map(|it| it.value.clone()),
     };
     cell.unwrap_or_default()
@@ -211,39 +212,7 @@ fn node_cell(cluster: &Cluster, node: &Node, title: &str) -> String {
         "PODS" => cluster.on_node.get(name).map(|it| it.len().to_string()),
         "CPU REQUESTS" => requests("cpu"),
         "MEMORY REQUESTS" => requests("memory"),
-        _ => node.age_secs.as_ref().map(|it| age(it.value)),
+        _ => node.age_secs.as_ref().map(|it| human_duration(it.value)),
     };
     cell.unwrap_or_default()
-}
-
-/// Seconds as kubectl prints an age: the source is `duration.HumanDuration` of k8s.io/apimachinery.
-fn age(secs: i64) -> String {
-    const UNITS: [(i64, char); 5] = [(365 * 86_400, 'y'), (86_400, 'd'), (3_600, 'h'), (60, 'm'), (1, 's')];
-    let at = match secs {
-        ..120 => 4,
-        120..10_800 => 3,
-        10_800..172_800 => 2,
-        172_800..63_072_000 => 1,
-        _ => 0,
-    };
-    let Some((unit, letter)) = UNITS.get(at) else { return String::new() };
-    let (whole, rest) = (secs.max(0) / unit, secs.max(0) % unit);
-    let fine = matches!(secs, 120..600 | 10_800..28_800 | 172_800..691_200 | 63_072_000..252_288_000);
-    match UNITS.get(at + 1).filter(|(unit, _)| fine && rest >= *unit) {
-        Some((smaller, second)) => format!("{whole}{letter}{}{second}", rest / smaller),
-        None => format!("{whole}{letter}"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::age;
-    use crate::base::time::parse_age;
-
-    #[test]
-    fn ages_as_kubectl_prints_them() {
-        for text in ["0s", "118s", "2m21s", "9m", "10m", "179m", "3h", "7h59m", "8h", "47h", "2d", "3d20h", "33d", "729d", "2y", "5y30d"] {
-            assert_eq!(parse_age(text).map(age).as_deref(), Some(text));
-        }
-    }
 }

@@ -137,7 +137,7 @@ pub(crate) fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)>
                 })
         };
         for origin in &cluster.provenance.origins {
-            let host = origin.host.as_deref().filter(|&host| origin.program != "kubectl" && is_node(host));
+            let host = origin.host.as_deref().filter(|&host| !origin.typed.is_kubectl() && is_node(host));
             hosts.push(((origin.start.source.0, origin.start.line), host.map(str::to_owned)));
         }
     }

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
+use crate::base::time::duration::human_duration;
 use crate::diagnose::finding::Severity;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::Detail;
@@ -142,14 +143,7 @@ fn node_row(node: &Node, now: Option<Stamp>) -> [String; NODE_COLUMNS.len()] {
     ]
 }
 
-/// An age in its largest unit.
 fn age(shown: Option<&Seen<i64>>, created: Option<&Seen<Stamp>>, now: Option<Stamp>) -> String {
     let secs = shown.map(|it| it.value).or_else(|| Some(now?.0 - created?.value.0));
-    let units = [(86_400, 'd'), (3_600, 'h'), (60, 'm')];
-    secs.map_or_else(
-        || "<unknown>".to_owned(),
-        |secs| {
-            units.iter().find(|(unit, _)| secs >= *unit).map_or_else(|| format!("{secs}s"), |(unit, sign)| format!("{}{sign}", secs / unit))
-        },
-    )
+    secs.map_or_else(|| "<unknown>".to_owned(), human_duration)
 }

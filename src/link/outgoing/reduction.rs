@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
 use crate::link::outgoing::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
@@ -207,8 +208,9 @@ fn errors_in_objects(cluster: &Cluster) -> impl Iterator<Item = &str> {
     let containers = cluster.pods.values().flat_map(|pod| &pod.containers);
     let states =
         containers.flat_map(|container| [(&container.reason, &container.message), (&container.last_reason, &container.last_message)]);
-    let own = states
-        .filter(|(reason, _)| reason.as_ref().is_some_and(|reason| matches!(reason.value.as_str(), "Error" | "Completed" | "OOMKilled")));
+    let own = states.filter(|(reason, _)| {
+        reason.as_ref().is_some_and(|reason| matches!(PodState::of(&reason.value), PodState::Exited | PodState::Completed))
+    });
     let of_probes = cluster.events.iter().filter(|event| event.reason == "Unhealthy").map(|event| event.message.as_str());
     own.filter_map(|(_, message)| Some(message.as_ref()?.value.as_str())).chain(of_probes)
 }

@@ -1,6 +1,7 @@
 //! Merges a newer observation of a pod, a node or another object into an older one.
 
 use crate::base::order::Map;
+use crate::base::pod_status::{PodState, phase_of};
 use crate::base::span::{Seen, Span};
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
@@ -45,11 +46,8 @@ impl Container {
 impl Pod {
     /// The phase that goes with a STATUS which names a failure or a wait.
     fn failing_phase(&self) -> Option<&'static str> {
-        match pod_status(self) {
-            "CrashLoopBackOff" => Some("Running"),
-            "ContainerCreating" | "ErrImagePull" | "ImagePullBackOff" | "CreateContainerConfigError" => Some("Pending"),
-            status => status.starts_with("Init:").then_some("Pending"),
-        }
+        let state = self.state();
+        (state.is_failing() || state == PodState::Creating).then(|| phase_of(pod_status(self), self.has_restarted()))
     }
 
     /// Merges a newer observation and records what it changes.

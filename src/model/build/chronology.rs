@@ -1,14 +1,12 @@
-//! Which of two outputs is newer: by their own versions, ages and times, else by their place in a text, else by the order of pastes.
+//! Orders the outputs of an input: by [their objects](crate::model::newer), else by their place in a text, else by the order of pastes.
 
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::base::strings::has_random_end;
-use crate::base::time::Stamp;
 use crate::model::build::observed::{Observed, same};
 use crate::model::build::part::{Part, Parts};
+use crate::model::newer::{Signs, known};
 
 /// A loop can print an object thousands of times, so each sighting is compared only with the next few.
 pub(super) const MAX_COMPARED: usize = 8;
@@ -16,26 +14,20 @@ pub(super) const MAX_COMPARED: usize = 8;
 /// The folder of the texts in a link. Two runs of a command keep the order in which the sender pasted them.
 const SHARED: &str = "shared/";
 
-/// For each kind of sign, the strongest first: how many more objects show the first output as newer than the second.
-type Votes = [i64; 4];
-
 pub(super) struct Chronology<'a> {
     pub parts: &'a Parts,
     is_successive: bool,
     /// The last command that selected another cluster.
     switch: Option<Span>,
-    /// The pairs of outputs that show the same pod with a generated name, and so are of one place.
-    with_common_pod: BTreeSet<(u32, u32)>,
-    of_sources: BTreeMap<(u32, u32), Votes>,
-    /// For two outputs in one text.
-    of_parts: BTreeMap<(u32, u32), Votes>,
+    of_parts: BTreeMap<(u32, u32), Signs>,
+    /// The same for whole texts.
+    of_sources: BTreeMap<(u32, u32), Signs>,
 }
 
 impl<'a> Chronology<'a> {
     /// `seen` is sorted.
     pub(super) fn new(seen: &[Observed], parts: &'a Parts, is_successive: bool, switch: Option<Span>) -> Self {
-        let mut chronology =
-            Self { parts, is_successive, switch, with_common_pod: BTreeSet::new(), of_sources: BTreeMap::new(), of_parts: BTreeMap::new() };
+        let mut chronology = Self { parts, is_successive, switch, of_sources: BTreeMap::new(), of_parts: BTreeMap::new() };
         for sightings in seen.chunk_by(same).filter(|sightings| sightings.len() > 1) {
             for (index, one) in sightings.iter().enumerate() {
                 for other in sightings.iter().skip(index + 1).take(MAX_COMPARED) {
@@ -52,19 +44,33 @@ impl<'a> Chronology<'a> {
         let sources = (first.first.source.0, second.first.source.0);
         let is_corrected = [first, second].iter().any(|part| part.context.told.as_ref().is_some_and(|correction| correction.at.is_some()));
         let by_user = if is_corrected { known(self.parts.printed(one), self.parts.printed(other)) } else { Ordering::Equal };
-        let has_common_pod = self.with_common_pod.contains(&(one.min(other), one.max(other)));
-        if self.is_switched(first, second) || !has_common_pod && may_be_apart(first, second) {
+        if by_user.is_ne() || self.is_switched(first, second) || (!self.signs(one, other).has_common_pod && may_be_apart(first, second)) {
             return by_user;
         }
-        if sources.0 == sources.1 {
-            return by_user.then(count(&self.of_parts, (one, other))).then(one.cmp(&other));
-        }
+        let (signs, by_position) = if sources.0 == sources.1 {
+            (self.signs(one, other), one.cmp(&other))
+        } else {
+            (self.of_sources.get(&sources).copied().unwrap_or_default(), self.order_of_pastes(first, second))
+        };
+        let later_first = if by_position.is_gt() { self.signs(one, other) } else { self.signs(other, one) };
+        signs.order().then(if later_first.allows_first_newer() { by_position } else { Ordering::Equal })
+    }
+
+    /// The longest time that can have passed between two outputs, in seconds.
+    pub(super) fn max_secs_between(&self, older: u32, newer: u32) -> i64 {
+        self.signs(newer, older).max_secs()
+    }
+
+    fn signs(&self, first: u32, second: u32) -> Signs {
+        self.of_parts.get(&(first, second)).copied().unwrap_or_default()
+    }
+
+    fn order_of_pastes(&self, first: &Part, second: &Part) -> Ordering {
         let paths = [first, second].map(|part| &*part.context.path);
-        let are_pastes = self.is_successive || paths.iter().all(|path| path.starts_with(SHARED)) && first.has_command_of(second);
+        let are_pastes = self.is_successive || (paths.iter().all(|path| path.starts_with(SHARED)) && first.has_command_of(second));
         // The files of a folder or an archive were not pasted one after the other.
         let [own, its] = paths.map(|path| path.trim_start_matches(SHARED).split_once('/').map(|(folder, _)| folder));
-        let by_paste = if are_pastes && (own.is_none() || own != its) { sources.0.cmp(&sources.1) } else { Ordering::Equal };
-        by_user.then(count(&self.of_sources, sources)).then(by_paste)
+        if are_pastes && (own.is_none() || own != its) { first.first.source.cmp(&second.first.source) } else { Ordering::Equal }
     }
 
     pub(super) fn is_newer(&self, one: u32, other: u32) -> bool {
@@ -77,40 +83,18 @@ impl<'a> Chronology<'a> {
         !is_same && self.switch.is_some_and(|switch| (one.first < switch) != (other.first < switch))
     }
 
+    /// Notes what two sightings of one object show about their outputs, for both orders.
     fn vote(&mut self, one: &Observed, other: &Observed) {
-        let source = |observed: &Observed| self.parts.get(observed.part).map_or(0, |part| part.first.source.0);
-        let sources = (source(one), source(other));
-        let by_version = known(one.what.version(), other.what.version());
-        let by_age = known(one.what.age(), other.what.age());
-        // Any other object may have been deleted and created again, and is then younger in the newer output.
-        let is_unique = one.what.id().is_some_and(|id| id.kind == Kind::Node || id.kind == Kind::Pod && has_random_end(&id.name));
-        let is_node = one.what.id().is_some_and(|id| id.kind == Kind::Node);
-        if is_unique && !is_node {
-            self.with_common_pod.insert((one.part.min(other.part), one.part.max(other.part)));
+        let Some((own, its)) = self.parts.get(one.part).zip(self.parts.get(other.part)).filter(|_| one.part != other.part) else { return };
+        let (mut first, mut second) = (one.what.dates(&own.versions), other.what.dates(&its.versions));
+        self.of_parts.entry((one.part, other.part)).or_default().add(&first, &second);
+        self.of_parts.entry((other.part, one.part)).or_default().add(&second, &first);
+        let (own, its) = (own.first.source.0, its.first.source.0);
+        if own != its {
+            (first.printed, second.printed) = (self.parts.printed(one.part), self.parts.printed(other.part));
+            self.of_sources.entry((own, its)).or_default().add(&first, &second);
+            self.of_sources.entry((its, own)).or_default().add(&second, &first);
         }
-        let if_unique = |order: Ordering| if is_unique { order } else { Ordering::Equal };
-        if sources.0 == sources.1 {
-            return add(
-                &mut self.of_parts,
-                (one.part, other.part),
-                &[by_version, if is_node { Ordering::Equal } else { if_unique(by_age) }],
-            );
-        }
-        let ((count, ago), (its_count, its_ago)) = (one.what.restarts(), other.what.restarts());
-        let have_states = one.what.is_healthy().and(other.what.is_healthy()).is_some();
-        let by_life = if have_states { by_age.then(count.cmp(&its_count)).then(known(ago, its_ago)) } else { by_age };
-        let by_time = known(self.instant(one, other), self.instant(other, one));
-        // The order of pastes is the better sign for an object that may have been created again.
-        let by_any_life = if self.is_successive { Ordering::Equal } else { by_life };
-        add(&mut self.of_sources, sources, &[by_version, if_unique(by_life), by_time, by_any_life]);
-    }
-
-    /// The earliest time at which a sighting can have been printed. An age gives one if the other sighting dates the creation or last exit.
-    fn instant(&self, own: &Observed, other: &Observed) -> Option<Stamp> {
-        let by_age = other.what.created().zip(own.what.age()).map(|(created, age)| Stamp(created.0 + age));
-        let (count, ago) = own.what.restarts();
-        let by_exit = other.what.ended().filter(|(restarts, _)| *restarts == count).zip(ago).map(|((_, exit), ago)| Stamp(exit.0 + ago));
-        by_age.max(by_exit).max(self.parts.printed(own.part))
     }
 }
 
@@ -125,24 +109,6 @@ fn may_be_apart(one: &Part, other: &Part) -> bool {
     let is_same_question =
         own.verb == "get" && (&own.verb, &own.resources, own.all_namespaces) == (&its.verb, &its.resources, its.all_namespaces);
     let namespaces_differ = one.context.namespace().unwrap_or("default") != other.context.namespace().unwrap_or("default");
-    own.context != its.context || own.context.is_none() && hosts_differ || is_same_question && namespaces_differ
-}
-
-fn known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
-    one.zip(other).map_or(Ordering::Equal, |(one, other)| one.cmp(&other))
-}
-
-fn add(all: &mut BTreeMap<(u32, u32), Votes>, (one, other): (u32, u32), signs: &[Ordering]) {
-    if one == other || signs.iter().all(|sign| sign.is_eq()) {
-        return;
-    }
-    for (pair, direction) in [((one, other), 1), ((other, one), -1)] {
-        for (votes, sign) in all.entry(pair).or_default().iter_mut().zip(signs) {
-            *votes += direction * *sign as i64;
-        }
-    }
-}
-
-fn count(all: &BTreeMap<(u32, u32), Votes>, pair: (u32, u32)) -> Ordering {
-    all.get(&pair).map_or(Ordering::Equal, |votes| votes.cmp(&Votes::default()))
+    let aliases_differ = own.program != its.program && [one, other].iter().any(|part| part.context.typed.command.has_personal_alias);
+    own.context != its.context || (own.context.is_none() && (hosts_differ || aliases_differ)) || (is_same_question && namespaces_differ)
 }

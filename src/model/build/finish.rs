@@ -10,6 +10,7 @@ use crate::base::strings::has_random_end;
 use crate::base::time::Stamp;
 use crate::model::application;
 use crate::model::build::Builder;
+use crate::model::build::api_groups::separate_namesakes;
 use crate::model::build::chronology::Chronology;
 use crate::model::build::hide::hide;
 use crate::model::build::observed::{Observation, Observed, sorted};
@@ -48,6 +49,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     forget(&mut seen, &mut parts, &duplicates);
     scope::discount_failed_lists(&mut seen, &parts);
     subject::from_names(&mut seen, &parts);
+    separate_namesakes(&mut seen, &builder.specs);
     let names = partition(&mut parts);
     let mut of_clusters: Vec<Vec<Observed>> = names.iter().map(|_| Vec::new()).collect();
     for it in seen {
@@ -70,6 +72,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         let provenance = Provenance {
             origins: origins(&parts, at),
             series: series.clone(),
+            versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
             units: units(builder.units.iter().filter(|(part, _)| is_own(part)).map(|(_, report)| report.clone()).collect()),
             traffic: traffic.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
             stalls: stalls.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),

@@ -6,7 +6,7 @@ mod routines;
 mod work;
 
 use core::net::IpAddr;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use self::burst::Burst;
 use self::group::{Group, Moment};
@@ -41,15 +41,12 @@ pub(super) struct Logs {
     /// The fact of the previous line.
     last: usize,
     burst: Burst,
-    pub routines: Routines,
-    pub work: Work,
+    pub open: OpenLog,
+    /// The other logs of an output with several, by their numbers.
+    paused: BTreeMap<usize, OpenLog>,
     /// Each with its part.
     pub stalls: Vec<(u32, Stall)>,
-    /// Counts the lines of normal work.
-    progress: u32,
     is_next_undated: bool,
-    /// The facts whose last line waits for the time of a later one.
-    undated: BTreeSet<usize>,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
     /// The addresses that logs call or listen on, each with its part.
@@ -64,6 +61,18 @@ pub(super) struct Logs {
     pub next_values: Option<Vec<(&'static str, String)>>,
 }
 
+/// The state of one container's log while it is read.
+#[derive(Default)]
+pub(super) struct OpenLog {
+    number: usize,
+    pub routines: Routines,
+    pub work: Work,
+    /// Counts the lines of normal work.
+    progress: u32,
+    /// The facts whose last line waits for the time of a later one.
+    undated: BTreeSet<usize>,
+}
+
 fn last_index(parts: usize) -> u32 {
     u32::try_from(parts.saturating_sub(1)).unwrap_or(u32::MAX)
 }
@@ -72,7 +81,7 @@ impl Logs {
     /// Adds a line.
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
-        let moment = Moment { clock, is_undated: std::mem::take(&mut self.is_next_undated), progress: self.progress };
+        let moment = Moment { clock, is_undated: std::mem::take(&mut self.is_next_undated), progress: self.open.progress };
         let mut values = self.next_values.take();
         values.iter_mut().flatten().for_each(|(_, value)| masking::text("", value));
         let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
@@ -83,14 +92,14 @@ impl Logs {
         } else if self.facts.len() < MAX_FACTS {
             self.last = self.facts.len();
             let mut group = Group::new(&line, part, pod, clock);
-            group.series.from_journal = from_journal;
+            (group.log, group.series.from_journal) = (self.open.number, from_journal);
             self.facts.push(group);
         } else {
             return;
         }
         let Some(group) = self.facts.get_mut(self.last) else { return };
         group.add(&line, moment);
-        self.undated.extend(moment.is_undated.then_some(self.last));
+        self.open.undated.extend(moment.is_undated.then_some(self.last));
         let opening = self.burst.add(&line, clock);
         if group.fact.last_span == line.span {
             (group.series.values, group.series.opening) = (values, opening);
@@ -126,8 +135,9 @@ impl Logs {
         let (part, pod) = (last_index(parts), of.name.unwrap_or(POD));
         self.mark(Mark::Progress((request.status < 400).into()));
         let mut recent = self.traffic.iter_mut().rev().take(RECENT_FACTS);
-        if let Some((_, traffic)) = recent.find(|(own, traffic)| *own == part && traffic.pod.name == pod.rsplit('/').next().unwrap_or(pod))
-        {
+        if let Some((_, traffic)) = recent.find(|(own, traffic)| {
+            *own == part && traffic.pod.namespace.as_deref() == of.namespace && traffic.pod.name == pod.rsplit('/').next().unwrap_or(pod)
+        }) {
             traffic.push(request, time, line);
         } else if self.traffic.len() < MAX_FACTS {
             let mut traffic = Traffic::new(ObjectRef::pod(of.namespace, pod), line);
@@ -138,10 +148,15 @@ impl Logs {
 
     pub fn mark(&mut self, mark: Mark) {
         match mark {
-            Mark::Progress(lines) => self.progress = self.progress.wrapping_add(lines),
+            Mark::Progress(lines) => self.open.progress = self.open.progress.wrapping_add(lines),
+            Mark::Log(number) if number == self.open.number => {}
+            Mark::Log(number) => {
+                let next = self.paused.remove(&number).unwrap_or_else(|| OpenLog { number, ..OpenLog::default() });
+                self.paused.insert(self.open.number, std::mem::replace(&mut self.open, next));
+            }
             Mark::Undated => self.is_next_undated = true,
             Mark::Dated(time) => {
-                for at in std::mem::take(&mut self.undated) {
+                for at in std::mem::take(&mut self.open.undated) {
                     if let Some(group) = self.facts.get_mut(at) {
                         group.date(time);
                     }
@@ -160,16 +175,22 @@ impl Logs {
                 own.observed(Some(at), log.span);
             }
         }
-        let split: Vec<Group> = self.facts.iter_mut().rev().take_while(|group| group.part == part).flat_map(Group::split).collect();
+        let OpenLog { number, routines, work, progress, .. } = std::mem::take(&mut self.open);
+        let split: Vec<Group> = self
+            .facts
+            .iter_mut()
+            .rev()
+            .take_while(|group| group.part == part)
+            .filter(|group| group.log == number)
+            .flat_map(Group::split)
+            .collect();
         self.facts.extend(split.into_iter().take(MAX_FACTS.saturating_sub(self.facts.len())));
-        self.undated.clear();
         let pod = log.of.name.filter(|_| self.stalls.len() < MAX_FACTS).map(|name| ObjectRef::pod(log.of.namespace, name));
-        self.stalls.extend(std::mem::take(&mut self.work).stall(pod).map(|stall| (part, stall)));
-        let routines = std::mem::take(&mut self.routines);
-        for group in self.facts.iter_mut().rev().take_while(|group| group.part == part) {
+        self.stalls.extend(work.stall(pod).map(|stall| (part, stall)));
+        for group in self.facts.iter_mut().rev().take_while(|group| group.part == part).filter(|group| group.log == number) {
             group.series.replaced_lines = routines.replaced_by(group);
             group.series.lines_after = log.span.last.saturating_sub(group.last_line);
-            group.series.progress_after = self.progress.wrapping_sub(group.progress);
+            group.series.progress_after = progress.wrapping_sub(group.progress);
             group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));
         }
         if self.texts.len() < MAX_FACTS {

@@ -3,15 +3,17 @@
 use std::collections::BTreeMap;
 
 use crate::base::order;
+use crate::base::pod_status::PodState;
 use crate::base::span::Seen;
 use crate::base::span::Span;
-use crate::base::time::{Stamp, parse_age};
+use crate::base::time::parse_age;
 use crate::model::build::part::Parts;
 use crate::model::change::Change;
 use crate::model::cluster::{Check, Endpoint, KubectlMessage, Other};
 use crate::model::event::Event;
 use crate::model::health::is_healthy_by_itself;
 use crate::model::log_fact::LogFact;
+use crate::model::newer::{Dates, Versions};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -86,29 +88,6 @@ impl Observation {
         }
     }
 
-    /// The restart count and the seconds since the last restart. As a pair, they only grow over time.
-    pub fn restarts(&self) -> (u64, Option<i64>) {
-        let Self::Pod(it) = self else { return (0, None) };
-        it.restarts.as_ref().map_or((0, None), |it| (it.value.count, it.value.last_ago_secs.filter(|_| self.age().is_some())))
-    }
-
-    /// The restart count and the time of the latest container termination.
-    pub fn ended(&self) -> Option<(u64, Stamp)> {
-        let Self::Pod(it) = self else { return None };
-        let last = it.containers.iter().filter_map(|it| it.last_finished.as_ref()).map(|it| it.value).max()?;
-        Some((it.restarts.as_ref()?.value.count, last))
-    }
-
-    /// When it was created.
-    pub fn created(&self) -> Option<Stamp> {
-        match self {
-            Self::Pod(it) => it.created.as_ref().map(|it| it.value),
-            Self::Node(it) => it.created.as_ref().map(|it| it.value),
-            Self::Other(it) => it.fields.get("metadata.creationTimestamp").and_then(|it| Stamp::parse(&it.value)),
-            _ => None,
-        }
-    }
-
     /// The line with the object's name.
     pub fn line(&self) -> Option<Span> {
         match self {
@@ -119,9 +98,12 @@ impl Observation {
         }
     }
 
-    pub fn version(&self) -> Option<u64> {
-        let Self::Other(other) = self else { return None };
-        other.fields.get("metadata.resourceVersion")?.value.parse().ok()
+    pub fn dates(&self, versions: &Versions) -> Dates {
+        match self {
+            Self::Pod(pod) => Dates::of_pod(pod, versions),
+            Self::Node(node) => Dates::of_node(node, versions),
+            _ => Dates::of_object(self.line().as_slice(), versions),
+        }
     }
 
     pub fn is_healthy(&self) -> Option<bool> {
@@ -144,7 +126,8 @@ impl Observation {
         };
         let state = word.cloned().unwrap_or_else(|| Seen::new(String::new(), line));
         let is_starting = matches!(state.value.as_str(), "" | "Pending") && self.age().is_some_and(|age| age < START_SECS);
-        (!is_starting && !matches!(state.value.as_str(), "ContainerCreating" | "PodInitializing" | "Terminating")).then_some(state)
+        (!is_starting && !matches!(PodState::of(state.value.trim_start_matches("Init:")), PodState::Creating | PodState::Terminating))
+            .then_some(state)
     }
 
     /// Merges a newer observation of the same object and records what it changes.

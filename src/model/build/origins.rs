@@ -3,6 +3,7 @@
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::command_line::CommandLine;
 use crate::base::order::SharedSort;
 use crate::base::strings::folders_of;
 use crate::model::build::part::{Part, Parts};
@@ -65,18 +66,16 @@ fn is_archive(name: &str) -> bool {
 fn origin(part: &Part, is_collected: bool) -> Origin {
     let context = &part.context;
     let file = context.path.rsplit('/').next().unwrap_or_default();
-    let has_flag = context.typed.text.split_whitespace().any(|word| matches!(word, "-p" | "--previous" | "--previous=true"));
+    let command = redact::value("", &context.typed.text).into_owned();
     let is_of_collector = [COLLECTOR_LOG_OPTIONS, COLLECTOR_LIST_OPTIONS].iter().any(|options| context.typed.text.contains(options));
     Origin {
         start: part.first,
-        program: context.asked.program.clone(),
-        verb: context.asked.verb.clone(),
-        command: redact::value("", &context.typed.text).into_owned(),
+        typed: CommandLine::parse(&command),
+        command,
         command_line: context.typed.line,
-        host: context.typed.host.clone(),
-        ssh_host: if context.typed.text.starts_with("ssh ") { context.typed.target_host().map(str::to_owned) } else { None },
+        host: context.typed.target_host().map(str::to_owned),
         lacks_context: context.command_seen && context.asked.context.is_none(),
-        previous_run: has_flag && context.asked.verb == "logs" || file.contains("previous") || file.contains("-prev."),
+        previous_run: context.typed.command.has("previous") || file.contains("previous") || file.contains("-prev."),
         collected: part.is_of_dump() || is_collected || is_of_collector,
     }
 }

@@ -5,9 +5,11 @@ use crate::base::time::Stamp;
 use crate::base::tree::Value;
 use crate::model::build::uids::Uids;
 use crate::model::details::LastText;
+use crate::model::newer::Versions;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::parse::format::Context;
+use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::objects::of_path::is_of_dump;
 use crate::parse::record::Object;
 
@@ -32,6 +34,7 @@ pub(super) struct Part<C = Context> {
     /// The pod of events without an object, once one of them has named it.
     pub about: Option<ObjectRef>,
     pub uids: Uids,
+    pub versions: Versions,
     /// The spec of a pod, which its siblings share.
     pub last_spec: LastText,
 }
@@ -43,8 +46,22 @@ const MAX_NODE_NAMES: usize = 5_000;
 impl<C> Part<C> {
     /// The same part with its context in another form.
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
-        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, last_spec } = self;
-        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, last_spec }
+        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, versions, last_spec } =
+            self;
+        Part {
+            first,
+            context: convert(context),
+            newest,
+            nodes,
+            lists_nodes,
+            has_labelled_log,
+            is_section,
+            cluster,
+            about,
+            uids,
+            versions,
+            last_spec,
+        }
     }
 }
 
@@ -61,6 +78,7 @@ impl Part {
             cluster: 0,
             about: None,
             uids: Uids::default(),
+            versions: Vec::new(),
             last_spec: LastText::default(),
         }
     }
@@ -70,14 +88,23 @@ impl Part {
         self.context.asked.dump || is_of_dump(&self.context.path)
     }
 
+    /// What its command asks for, whichever client ran it.
+    pub fn question(&self) -> KubectlCommand {
+        KubectlCommand { program: self.context.typed.command.program.clone(), ..KubectlCommand::clone(&self.context.asked) }
+    }
+
     pub fn has_command_of(&self, other: &Self) -> bool {
-        self.context.command_seen && other.context.command_seen && self.context.asked == other.context.asked
+        self.context.command_seen && other.context.command_seen && self.question() == other.question()
     }
 
     /// What follows `kubectl logs` in its command.
     pub fn logged_pod(&self) -> Option<&str> {
         let command = &self.context.asked;
         command.names.first().filter(|_| self.context.command_seen && command.verb == "logs").map(String::as_str)
+    }
+
+    pub fn logged_pod_id(&self) -> Option<ObjectRef> {
+        Some(ObjectRef::pod(self.context.namespace(), self.logged_pod()?))
     }
 
     /// Updates the latest time of the part.

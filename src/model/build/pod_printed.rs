@@ -1,6 +1,7 @@
 //! READY, STATUS and RESTARTS as `kubectl get` prints them, derived from the containers in a description or an object.
 //! Source: the API server's printers, `printPod` in pkg/printers/internalversion/printers.go.
 
+use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::model::pod::{Condition, Container, ENDED, Pod, Ratio, Restarts};
@@ -20,7 +21,7 @@ fn is(pod: &Pod, condition: &str) -> bool {
 /// Whether the main containers have started. Init containers that are still running are then sidecars.
 pub(super) fn has_begun(pod: &Pod) -> bool {
     let begun = |it: &Container| match state(it) {
-        "Waiting" => it.reason.as_ref().is_some_and(|reason| !matches!(reason.value.as_str(), "PodInitializing" | "ContainerCreating")),
+        "Waiting" => it.reason.as_ref().is_some_and(|reason| PodState::of(&reason.value) != PodState::Creating),
         state => !state.is_empty(),
     };
     pod.containers.iter().any(|it| !it.init && begun(it))

@@ -51,8 +51,8 @@ impl Sink for Builder {
 
     fn ordinary_line(&mut self, of: LogOf<'_>, message: &str, time: Clock, line: Span) {
         if let Some(pod) = of.name.filter(|_| !self.ignored()) {
-            self.logs.routines.add(pod, message, time, line);
-            self.logs.work.add(message, line);
+            self.logs.open.routines.add(pod, message, time, line);
+            self.logs.open.work.add(message, line);
         }
     }
 

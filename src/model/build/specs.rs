@@ -52,6 +52,13 @@ pub(super) struct Specs {
 }
 
 impl Specs {
+    /// The API group of a custom resource that was printed whole.
+    pub(super) fn custom_group_of(&self, sighting: &Observation) -> Option<&str> {
+        let Observation::Other(object) = sighting else { return None };
+        let line = object.sightings.first().filter(|_| object.id.kind.is_custom())?;
+        Some(self.by_sighting.get(line)?.group()).filter(|group| !group.is_empty())
+    }
+
     /// Whether to keep the spec of this pod.
     pub(super) fn wants(&mut self, pod: &Pod) -> bool {
         let Some(revision) = pod.revision() else { return true };
@@ -86,7 +93,7 @@ impl Specs {
     pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>, context: &Context) {
         let mut spec = object::spec(id, object);
         // What `kubectl get` printed is live, even if its status and its timestamps were removed. Below a table, a manifest is not its output.
-        if context.asked.verb == "get" && ["yaml", "json"].iter().any(|format| context.typed.text.contains(format)) {
+        if context.asked.verb == "get" && matches!(context.typed.command.option("output"), Some("yaml" | "kyaml" | "json")) {
             spec.form = Form::Live;
         }
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));

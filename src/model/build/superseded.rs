@@ -4,8 +4,8 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
-use crate::base::shell::option_value;
 use crate::base::span::{Seen, Span};
+use crate::model::build::api_groups::ApiGroups;
 use crate::model::build::chronology::Chronology;
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
@@ -19,9 +19,6 @@ use crate::model::scope::{Listing, Reach};
 use crate::model::spec::Form;
 use crate::model::traffic::Traffic;
 use crate::parse::format::Context;
-
-/// A fault and its repair are pasted within this time.
-const MAX_REPAIR_SECS: i64 = 86_400;
 
 #[derive(Default)]
 pub(super) struct Superseded {
@@ -38,6 +35,9 @@ type Lists<'a> = BTreeMap<&'a Kind, BTreeMap<&'a Reach, (u32, &'a Listing)>>;
 /// The pods that a part shows of a workload.
 type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
 
+/// The pods whose name is that of a log, each with whether it is ready.
+type ReadyPods<'a> = BTreeMap<&'a str, Vec<(&'a ObjectRef, bool)>>;
+
 impl Superseded {
     /// `seen` is sorted, and is all of the cluster with this number.
     pub(super) fn find(
@@ -53,7 +53,8 @@ impl Superseded {
         let overlapping = LazyCell::new(|| {
             seen.chunk_by(same).filter(|sightings| sightings.len() > 1).flatten().map(|sighting| sighting.part).collect::<BTreeSet<_>>()
         });
-        let mut ready = BTreeSet::new();
+        let groups = LazyCell::new(|| ApiGroups::new(seen, chronology.parts, specs));
+        let mut ready = ReadyPods::new();
         let logged: BTreeSet<&str> = chronology.parts.all.iter().filter_map(|part| part.logged_pod()).collect();
         let lists_of_pods: BTreeSet<u32> = lists.get(&Kind::Pod).into_iter().flatten().map(|(_, (part, _))| *part).collect();
         for sightings in seen.chunk_by(same) {
@@ -66,8 +67,8 @@ impl Superseded {
             }
             let newest = sightings.iter().reduce(|newest, next| if chronology.is_newer(newest.part, next.part) { newest } else { next });
             let Some((last, id)) = newest.and_then(|last| Some((last, last.what.id()?))) else { continue };
-            if id.kind == Kind::Pod && logged.contains(id.name.as_str()) && last.what.is_healthy() == Some(true) {
-                ready.insert(id.name.as_str());
+            if id.kind == Kind::Pod && logged.contains(id.name.as_str()) {
+                ready.entry(&id.name).or_default().push((id, last.what.is_healthy() == Some(true)));
             }
             if id.kind != Kind::Pod
                 && sightings.len() > 1
@@ -77,7 +78,8 @@ impl Superseded {
                 found.repaired.insert(id.clone(), last.part);
             }
             let Some((part, list)) = omitting_list(id, sightings, &lists, chronology) else { continue };
-            if sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) {
+            if sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) || groups.differ(&id.kind, part, last.part)
+            {
                 continue;
             }
             let pods_in = |part: u32| replicas.get(&(part, id.workload())).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);
@@ -99,10 +101,10 @@ impl Superseded {
             if !list.command_seen && !(is_replaced && new_pod.is_some()) {
                 continue;
             }
-            // The same command would have shown so old a pod before, had it asked the same cluster.
+            // The same command would have shown so old a pod before, so the outputs are of two clusters, or in the wrong order.
             let is_rerun =
                 chronology.parts.get(part).zip(chronology.parts.get(last.part)).is_some_and(|(new, old)| new.has_command_of(old));
-            if is_rerun && !overlapping.contains(&part) && new_pod.is_some_and(|pod| pod.printed_age_secs() > Some(MAX_REPAIR_SECS)) {
+            if is_rerun && new_pod.is_some_and(|pod| pod.printed_age_secs() > Some(chronology.max_secs_between(last.part, part))) {
                 continue;
             }
             found.objects.insert(id.clone());
@@ -113,7 +115,7 @@ impl Superseded {
             }
         }
         let reruns = found.find_outputs(cluster, seen, chronology, &ready);
-        let is_ready = |part: &u32| chronology.parts.get(*part).and_then(Part::logged_pod).is_some_and(|pod| ready.contains(pod));
+        let is_ready = |part: &u32| chronology.parts.get(*part).is_some_and(|part| is_log_of_ready(part, &ready));
         found.parts.extend(mark_recovered(traffic, &reruns, chronology).into_iter().filter(is_ready));
         found.find_shorter_tails(chronology, &ready);
         found
@@ -126,7 +128,7 @@ impl Superseded {
         cluster: usize,
         seen: &[Observed],
         chronology: &'a Chronology<'_>,
-        ready: &BTreeSet<&str>,
+        ready: &ReadyPods<'_>,
     ) -> BTreeMap<u32, u32> {
         let mut reruns = BTreeMap::new();
         let mut newest_runs = BTreeMap::new();
@@ -145,7 +147,7 @@ impl Superseded {
         };
         // A collection reads more of a log only while something fails, so the next one repeats only the first command for that log.
         let mut reruns_of_logs = BTreeMap::new();
-        for (number, part) in outputs().filter(|(_, part)| part.logged_pod().is_some() && !part.context.typed.text.contains('|')) {
+        for (number, part) in outputs().filter(|(_, part)| part.logged_pod().is_some() && part.context.typed.command.pipes.is_empty()) {
             reruns_of_logs.extend(rerun_of(number, &part.context).map(|rerun| (&part.context.asked, rerun)));
         }
         for (number, part @ Part { context, .. }) in outputs() {
@@ -153,15 +155,17 @@ impl Superseded {
             let rerun = rerun_of(number, context).or_else(of_same_log);
             let was_run_again = rerun.is_some();
             reruns.extend(rerun.map(|(newest, _)| (number, newest)));
-            if let Some((pod, (newest, _))) = part.logged_pod().filter(|pod| ready.contains(pod)).zip(rerun)
+            if let Some((pod, (newest, _))) = part.logged_pod().filter(|_| is_log_of_ready(part, ready)).zip(rerun)
                 && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(&newest), chronology.parts.get(newest))
             {
                 let (object, was) = (ObjectRef::pod(context.namespace(), pod), Seen::new(LOGGED_ERRORS.to_owned(), *error));
                 self.faults.push(PastFault { successor: Some(object.clone()), object, was, proof: newer.first });
             }
             let is_superseded = match part.logged_pod() {
-                Some(pod) => was_run_again && ready.contains(pod) || self.objects.contains(&ObjectRef::pod(context.namespace(), pod)),
-                None => was_run_again && context.typed.text.contains("--raw"),
+                Some(pod) => {
+                    (was_run_again && is_log_of_ready(part, ready)) || self.objects.contains(&ObjectRef::pod(context.namespace(), pod))
+                }
+                None => was_run_again && context.typed.command.has("raw"),
             };
             if is_superseded {
                 self.parts.insert(number);
@@ -171,14 +175,13 @@ impl Superseded {
     }
 
     /// The logs of ready pods that were then fetched again with more lines.
-    fn find_shorter_tails(&mut self, chronology: &Chronology<'_>, ready: &BTreeSet<&str>) {
+    fn find_shorter_tails(&mut self, chronology: &Chronology<'_>, ready: &ReadyPods<'_>) {
         let mut last_tails = BTreeMap::new();
-        for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| part.logged_pod().is_some_and(|pod| ready.contains(pod)))
-        {
-            let command = &part.context.typed.text;
-            let Some(lines) = option_value(command, &["--tail"]).and_then(|word| word.parse::<u32>().ok()) else { continue };
-            if !command.contains('|')
-                && option_value(command, &["-p", "--previous"]).is_none()
+        for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| is_log_of_ready(part, ready)) {
+            let command = &part.context.typed.command;
+            let Some(lines) = command.option("tail").and_then(|word| word.parse::<u32>().ok()) else { continue };
+            if command.pipes.is_empty()
+                && !command.has("previous")
                 && let Some((earlier, fewer)) = last_tails.insert(&part.context.asked, (number, lines))
                 && fewer < lines
                 && chronology.is_newer(number, earlier)
@@ -266,4 +269,11 @@ fn lacks_reason_of(pod: &Pod, earlier: &Observation) -> bool {
         && pod.is_well() == Some(false)
         && earlier.is_well() == Some(false)
         && replica_set(pod) == replica_set(earlier)
+}
+
+/// A log without a namespace may be that of any namesake, so all must be ready.
+fn is_log_of_ready(part: &Part, pods: &ReadyPods<'_>) -> bool {
+    let Some(logged) = part.logged_pod_id().filter(|id| id.kind == Kind::Pod) else { return false };
+    let namesakes = pods.get(logged.name.as_str()).into_iter().flatten().filter(|(pod, _)| pod.may_share_namespace(&logged));
+    namesakes.map(|(_, is_ready)| *is_ready).min() == Some(true)
 }

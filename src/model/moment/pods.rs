@@ -1,5 +1,6 @@
 //! The history of pods: restarts, started and terminated containers, conditions.
 
+use crate::base::pod_status::PodState;
 use crate::model::moment::events::of_event;
 use crate::model::moment::{Gathered, Grade, Moment, MomentKind};
 use crate::model::pod::{Container, Pod};
@@ -74,7 +75,7 @@ fn ends(gathered: &mut Gathered<'_>, pod: &Pod, container: &Container) {
 }
 
 fn conditions(gathered: &mut Gathered<'_>, pod: &Pod) {
-    let done = pod.status.as_ref().is_some_and(|it| matches!(it.value.as_str(), "Completed" | "Succeeded"));
+    let done = pod.state() == PodState::Completed;
     for (kind, seen) in &pod.conditions {
         let condition = &seen.value;
         let Some(since) = condition.since else { continue };

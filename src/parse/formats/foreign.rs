@@ -268,7 +268,7 @@ impl Reading for Output {
             self.emit_fault(fault, "etcdctl endpoint health", line, sink);
         }
         // Releases before 3.4 have no column for errors.
-        if let Some(row) = self.members.without_leader().filter(|_| self.emitted == 0 && self.context.typed.text.contains(" --cluster")) {
+        if let Some(row) = self.members.without_leader().filter(|_| self.emitted == 0 && self.context.typed.command.has("cluster")) {
             self.emit_line(etcdctl::NO_LEADER, row, sink);
         }
         if self.release.is_dry_run() && self.emitted == 0 {

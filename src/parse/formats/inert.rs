@@ -35,7 +35,7 @@ const DEBUG_PAGES: &[&str] = &["/debug/", "/flagz", "/statusz"];
 
 /// Whether the command is `kubectl get --raw`.
 pub(crate) fn is_raw(context: &Context) -> bool {
-    context.asked.verb == "get" && context.typed.text.contains(" --raw")
+    context.asked.verb == "get" && context.typed.command.has("raw")
 }
 
 /// For a sample in the text format of Prometheus: whether it has labels.
@@ -69,7 +69,7 @@ fn output(look: Lookahead<'_>, context: &Context) -> Option<Output> {
     if typed.is_empty() {
         return None;
     }
-    let found = if context.command_seen && !context.asked.verb.is_empty() && asks_for_help(typed, &context.asked.verb) {
+    let found = if context.command_seen && !context.asked.verb.is_empty() && asks_for_help(context) {
         Output::Help
     } else if is_raw(context) && DEBUG_PAGES.iter().any(|it| typed.contains(it)) {
         Output::DebugPage
@@ -87,8 +87,8 @@ fn is_lone_status(line: &str, typed: &str) -> bool {
     line.starts_with("STATUS: pending-") && typed.contains('|') || line.starts_with("  status: pending-")
 }
 
-fn asks_for_help(typed: &str, verb: &str) -> bool {
-    matches!(verb, "help" | "options") || typed.split(' ').take_while(|it| !matches!(*it, "--" | "|" | "&&" | ";")).any(|it| it == "--help")
+fn asks_for_help(context: &Context) -> bool {
+    matches!(context.asked.verb.as_str(), "help" | "options") || context.typed.command.has("help")
 }
 
 impl Format for Inert {

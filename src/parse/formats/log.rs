@@ -9,6 +9,7 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
 use crate::parse::log::begin::{LogEvidence, detect_log};
+use crate::parse::log::containers::{ContainerLogs, PrefixedLogs, container_in_prefix};
 use crate::parse::log::reading::LogReading;
 
 pub const FORMAT: Log = Log;
@@ -24,6 +25,9 @@ impl Format for Log {
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
         let how = detect_log(look, context).unwrap_or(LogEvidence::Shape);
+        if how != LogEvidence::Block && (context.typed.command.has("prefix") || container_in_prefix(look.text(0)).is_some()) {
+            return Opened::Lines(Box::new(PrefixedLogs { how, context: context.clone(), logs: ContainerLogs::default() }));
+        }
         Opened::Lines(Box::new(LogReading::new(how, look, context)))
     }
 }

@@ -7,6 +7,7 @@
 //!     + FullyQualifiedErrorId : NativeCommandError
 //! ```
 
+use crate::ingest::command::is_tool;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;
@@ -36,7 +37,7 @@ fn is_trailer(line: &str) -> bool {
 /// The error as the program wrote it, and the number of lines up to and including the script position.
 fn error(look: Lookahead<'_>) -> Option<(String, usize)> {
     let (program, first) = look.text(0).split_once(' ')?;
-    let first = first.strip_prefix(": ").filter(|_| matches!(program.trim_end_matches(".exe"), "kubectl" | "oc" | "helm" | "k"))?;
+    let first = first.strip_prefix(": ").filter(|_| is_tool(program) || program.trim_end_matches(".exe") == "helm")?;
     let place = (1..MAX_LINES).find(|at| is_place(look.text(*at)))?;
     let lines: Vec<&str> = std::iter::once(first).chain((1..place).map(|at| look.text(at))).map(str::trim).collect();
     Some((lines.join(" "), place + 1))

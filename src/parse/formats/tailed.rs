@@ -7,17 +7,15 @@
 
 pub(super) mod prefix;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::LogEvidence;
+use crate::parse::log::containers::ContainerLogs;
 use crate::parse::log::reading::LogReading;
 use crate::parse::log::shapes::line;
-use crate::parse::log::words::describe_log;
-use crate::phrase;
 use prefix::{Container, Known, announced, is_kubetail_banner, split};
 
 pub(crate) const FORMAT: Tailed = Tailed;
@@ -53,9 +51,7 @@ impl Format for Tailed {
 pub(super) struct Logs {
     context: Context,
     known: Known,
-    by_container: BTreeMap<Container, LogReading>,
-    /// The container of the previous line.
-    last: Option<Container>,
+    by_container: ContainerLogs,
     /// Whether kubetail is still listing its pods.
     in_banner: bool,
 }
@@ -65,14 +61,13 @@ impl Logs {
         Self {
             context: context.clone(),
             known: Known::new(context.asked.is_tail()),
-            by_container: BTreeMap::new(),
-            last: None,
+            by_container: ContainerLogs::default(),
             in_banner: false,
         }
     }
 
     pub(super) fn add(&mut self, of: Container, message: &str, look: Lookahead<'_>, sink: &mut dyn Sink) {
-        let log = self.by_container.entry(of.clone()).or_insert_with(|| {
+        let begin = || {
             let command = KubectlCommand {
                 verb: "logs".to_owned(),
                 names: vec![of.pod.clone()],
@@ -81,9 +76,12 @@ impl Logs {
                 ..KubectlCommand::default()
             };
             LogReading::new(LogEvidence::Asked, look.until(0), &Context { asked: Rc::new(command), ..self.context.clone() })
-        });
-        log.read_message(message, look.span(0), sink);
-        self.last = Some(of);
+        };
+        let name = [of.namespace.as_deref().unwrap_or_default(), &of.pod, of.name.as_deref().unwrap_or_default()].join("/");
+        self.by_container.select(&name, &begin, sink);
+        if let Some(log) = self.by_container.current() {
+            log.read_message(message, look.span(0), sink);
+        }
     }
 }
 
@@ -105,26 +103,12 @@ impl Reading for Logs {
         }
         // A terminal wrapped the line above, or the tool printed a message of its own.
         let continues = (1..LOOKAHEAD).any(|at| announced(look.text(at)).is_some() || split(look.text(at), &self.known).is_some());
-        let Some(last) = self.last.take().filter(|_| continues) else { return 0 };
-        self.add(last, text, look, sink);
+        let Some(last) = self.by_container.current().filter(|_| continues) else { return 0 };
+        last.read_message(text, look.span(0), sink);
         1
     }
 
     fn close(self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        let mut parts: Vec<Part> = self.by_container.into_values().map(|log| Box::new(log).close(sink)).collect();
-        let (count, rows) = (parts.len(), parts.iter().map(|part| part.rows).fold(0, u32::saturating_add));
-        match parts.pop() {
-            None => Part::new("log", 0, describe_log(None, None, None, 0)),
-            Some(only) if count == 1 => only,
-            Some(_) => {
-                let words = phrase!(
-                    "logs of {count} containers, {rows} ‹line|lines›",
-                    "{count} 个容器的日志，{rows} 行",
-                    count = count,
-                    rows = rows
-                );
-                Part::new("log", rows, words)
-            }
-        }
+        self.by_container.close(sink)
     }
 }

@@ -74,7 +74,7 @@ fn is_interrupted(look: Lookahead<'_>, at: usize) -> bool {
 
 /// The number of lines of a `kubectl delete` that was interrupted.
 fn interrupted_deletion(look: Lookahead<'_>, context: &Context) -> Option<usize> {
-    let may_delete = matches!(context.asked.verb.as_str(), "delete" | "") && !context.typed.text.contains("--wait=false");
+    let may_delete = matches!(context.asked.verb.as_str(), "delete" | "") && context.typed.command.option("wait") != Some("false");
     let lines =
         (0..look.len()).take_while(|at| may_delete && look.text(*at).contains(" deleted") && deleted(look.text(*at)).is_some()).count();
     is_interrupted(look, lines.checked_sub(1)?).then_some(lines)
@@ -88,7 +88,7 @@ fn wait(look: Lookahead<'_>, context: &Context) -> Option<(Wait, usize)> {
     let in_line = |at: usize| {
         let text = look.text(at).trim();
         let is_tool =
-            TOOLS.contains(&context.asked.program.as_str()) || MARKS.iter().any(|it| text.contains(it)) || is_interrupted(look, at);
+            TOOLS.contains(&context.typed.command.program.as_str()) || MARKS.iter().any(|it| text.contains(it)) || is_interrupted(look, at);
         let found = of_helm(text).or_else(|| of_terraform(text)).or_else(|| is_tool.then(|| in_words(text))?)?;
         sentence_meaning(text).is_none().then_some(found)
     };
@@ -141,8 +141,7 @@ fn in_words(text: &str) -> Option<Wait> {
 
 /// The namespace in the command of any tool.
 fn typed_namespace(context: &Context) -> Option<&str> {
-    let mut words = context.typed.text.split([' ', '=']).skip_while(|word| !matches!(*word, "-n" | "--namespace"));
-    context.namespace().or_else(|| words.nth(1))
+    context.namespace().or_else(|| context.typed.command.option("namespace"))
 }
 
 impl Format for Unfinished {

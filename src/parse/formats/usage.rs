@@ -71,7 +71,7 @@ fn tool<'a>(look: Lookahead<'a>, context: &'a Context) -> Option<&'a str> {
     if of_path(&context.path).is_some_and(|it| it.sure) {
         return None;
     }
-    let (typed, program) = (context.typed.text.as_str(), context.asked.program.as_str());
+    let (typed, program) = (context.typed.text.as_str(), context.typed.command.program.as_str());
     let own_words = || typed.split(' ').take_while(|it| !matches!(*it, "--" | "|"));
     let was_typed = own_words().any(|it| it.trim_start_matches('-').split('=').next() == Some(word.trim_start_matches('-')));
     let relays = own_words().any(|it| RELAYING.contains(&it));

@@ -1,28 +1,17 @@
 //! Signs that a damaged copy hides a fault from the readers, and the messages that name the damage.
 
 use crate::base::i18n::Phrase;
+use crate::base::pod_status::failure_words;
 use crate::base::strings::has_random_end;
 use crate::base::time::parse_age;
 use crate::phrase;
-
-/// States of a container that mean a failure.
-const FAILURES: [&str; 8] = [
-    "CrashLoopBackOff",
-    "OOMKilled",
-    "ImagePullBackOff",
-    "ErrImagePull",
-    "InvalidImageName",
-    "CreateContainerConfigError",
-    "CreateContainerError",
-    "RunContainerError",
-];
 
 /// Whether a line has a failure as the value of a field or as a cell of a table. A sentence that mentions one does not count.
 pub(crate) fn shows_failure(line: &str) -> bool {
     if memchr::memchr3(b'O', b'E', b'N', line.as_bytes()).is_none() {
         return false;
     }
-    FAILURES.iter().filter(|state| line.contains(**state)).filter_map(|state| line.split_once(state)).any(|(before, after)| {
+    failure_words().filter(|state| line.contains(state)).filter_map(|state| line.split_once(state)).any(|(before, after)| {
         let is_value = before.trim_end_matches([' ', '\t', '"', ':']).ends_with("eason") && before.contains(':');
         is_value || before.ends_with("  ") && !before.trim().is_empty() && (after.is_empty() || after.starts_with("  "))
     })

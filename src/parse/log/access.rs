@@ -17,6 +17,7 @@ use std::sync::LazyLock;
 use memchr::memmem::Finder;
 
 use crate::base::strings::contains_word;
+use crate::base::time::duration::{duration_in, parse_duration};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
@@ -173,15 +174,10 @@ fn millis(amount: &str, unit: &str) -> Option<u32> {
     if amount.starts_with(char::is_alphabetic) {
         return None;
     }
-    let number = amount.trim_end_matches(char::is_alphabetic);
-    let secs = match amount.get(number.len()..).filter(|own| !own.is_empty()).unwrap_or(unit) {
-        "s" | "sec" | "secs" | "seconds" => 1.0,
-        "ms" | "msec" | "msecs" | "millis" => 1e-3,
-        "us" | "µs" | "μs" | "micros" => 1e-6,
-        "ns" | "nanos" => 1e-9,
-        _ => return None,
-    };
-    let micros = core::time::Duration::try_from_secs_f64(number.parse::<f64>().ok()? * secs).ok()?.as_micros();
+    // Go always ends with the seconds, and `3d` or `5m` alone is more often an id or a size.
+    let is_short_unit = |text: &&str| !text.ends_with(['m', 'h', 'd', 'y']);
+    let duration = parse_duration(Some(amount).filter(is_short_unit)?).or_else(|| duration_in(amount, Some(unit).filter(is_short_unit)?));
+    let micros = duration?.as_micros();
     u32::try_from((micros + 500) / 1_000).ok()
 }
 

@@ -1,5 +1,6 @@
 //! Time formats in logs. Only those with a year and a time zone give an exact time.
 
+use crate::base::time::MONTHS;
 use crate::base::time::Stamp;
 
 #[doc(hidden)]
@@ -21,7 +22,6 @@ pub fn matches_pattern(text: &str, pattern: &str) -> bool {
         })
 }
 
-const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 const ISO_DATE: &str = "9999-99-99T99:99:99";
 /// Patterns for date and time, for [`matches_pattern`].
 const DATES: [&str; 5] = ["9999-99-99*99:99:99", "9999/99/99*99:99:99", "9999.99.99 99:99:99", "99/99/99 99:99:99", "99-AAA-9999 99:99:99"];

@@ -102,12 +102,6 @@ pub fn reports_failure(text: &str) -> bool {
     (text.contains("Error") || text.contains("Exception")) && names_exception(text)
 }
 
-/// Whether a message begins as those do that programs write about an action that has failed.
-pub(super) fn begins_with_failure(message: &str) -> bool {
-    let starts_with = |words: &&str| message.get(..words.len()).is_some_and(|start| start.eq_ignore_ascii_case(words));
-    ["failed to ", "unable to ", "could not ", "cannot "].iter().any(starts_with)
-}
-
 /// Whether the class of an exception introduces a message, or follows it in parentheses.
 fn names_exception(text: &str) -> bool {
     let is_class = |word: &str| {
@@ -124,6 +118,15 @@ fn names_exception(text: &str) -> bool {
 pub(crate) fn level_of_message(outer: Level, message: &str) -> Level {
     let may_be_error = outer == Level::Unknown || outer == Level::Info && message.contains("atal error:");
     if may_be_error && reports_failure(message) { Level::Error } else { outer }
+}
+
+/// The level in brackets, as a word or as a capital letter: `[error]`, `[E]`.
+pub(super) fn level_in_brackets(inside: &str) -> Option<Level> {
+    match inside.as_bytes() {
+        // Other letters number threads or choices just as often.
+        [letter @ (b'D' | b'I' | b'W' | b'E' | b'F')] => level_of_letter(*letter),
+        _ => level_of_word(inside),
+    }
 }
 
 #[cfg(test)]

@@ -2,13 +2,14 @@
 
 mod emit;
 
+use crate::base::failure::may_be_error;
 use crate::base::span::Span;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
 use crate::parse::formats::{installer, unfinished};
-use crate::parse::log::access::OpenRequests;
+use crate::parse::log::access::{OpenRequests, Request};
 use crate::parse::log::begin::{LogEvidence, is_prose};
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
@@ -20,7 +21,7 @@ use crate::parse::log::shapes::line;
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
 use crate::parse::log::words::is_sentence;
-use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output};
+use crate::parse::log::wrapped::{CONTINUATIONS, Edge, unwrapped, with_output, wrapped_request};
 use crate::parse::record::{Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::{UnitReader, has_failed};
 
@@ -32,7 +33,7 @@ const MAX_SHORT_LOG_LINES: u32 = 12;
 /// The same limit if the pod or program is known, because then the log was requested.
 const MAX_REQUESTED_LOG_LINES: u32 = 60;
 
-/// Longer logs are not searched for a message that repeats at their end.
+/// In a longer log, a message that repeats at the end counts only if it has no level.
 const MAX_LINES_FOR_RUNS: u32 = 500;
 /// Fewer repetitions are no pattern.
 const MIN_REPEATS: u64 = 3;
@@ -134,6 +135,11 @@ impl LogReading {
         self.level = line.level;
         // The prefix has named the pod, so the host of a syslog line must not replace it.
         self.emit_line(text, &Line { host: "", ..line }, span, sink);
+    }
+
+    /// Whether the log is a short paste without any error so far. Its lines then count whatever their level.
+    fn is_short_and_quiet(&self) -> bool {
+        !self.has_emitted && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) && self.rows <= MAX_LINES_FOR_RUNS
     }
 
     /// The maximum length of a log in which every line counts as pasted on purpose.
@@ -244,7 +250,8 @@ impl Reading for LogReading {
         let shaped = line(text);
         let loud_fields = shaped.is_some_and(|it| it.body == Body::Logfmt && it.level >= Level::Warning);
         let cut = if shaped.is_some() { self.edge.joined(look) } else { None };
-        let whole = cut.or_else(|| if loud_fields { unwrapped(look) } else { with_output(look) });
+        let whole = wrapped_request(look).filter(|_| !cut.as_ref().is_some_and(|(joined, _)| Request::is_whole(joined))).or(cut);
+        let whole = whole.or_else(|| if loud_fields { unwrapped(look) } else { with_output(look) });
         let (text, lines) = whole.as_ref().map_or((text, 1), |(text, lines)| (text.as_str(), *lines));
         if let Some(line) = if whole.is_some() { line(text) } else { shaped } {
             // klog writes month, day and time after a single letter.
@@ -291,13 +298,15 @@ impl Reading for LogReading {
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         std::mem::take(&mut self.units).emit(&self.context, sink);
         let (unmarked_failure, short_limit) = (self.unmarked_failure.take(), self.short_limit());
+        let is_warning = self.is_short_and_quiet() && tells_of_failure(&self.run.message);
         let Owner { namespace, name, program, .. } = self.owner;
         let Run { message, count, first, last } = &self.run;
-        if !self.has_emitted && self.rows <= MAX_LINES_FOR_RUNS && *count >= MIN_REPEATS && tells_of_failure(message) {
+        if *count >= MIN_REPEATS && (is_warning || (name.is_some() && may_be_error(message))) {
+            let level = if is_warning { Level::Warning } else { Level::Unknown };
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
             for (span, clock) in [*first, *last] {
                 sink.log_time(clock, false);
-                sink.record(Record::Log(LogLine { of, signature: "", level: Level::Warning, at: None, message, span }));
+                sink.record(Record::Log(LogLine { of, signature: "", level, at: None, message, span }));
             }
             sink.record(Record::LogAgain(count - 2));
         } else if let Some((message, span)) = unmarked_failure.filter(|_| !self.has_emitted && self.rows <= short_limit) {

@@ -1,7 +1,7 @@
 //! The clock of a log line, and the message that a log keeps repeating at its end.
 
 use crate::base::span::Span;
-use crate::base::strings::same_but_for_digits;
+use crate::base::strings::{is_variant, same_but_for_digits};
 use crate::base::time::{Clock, Stamp};
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::line::{Body, Line};
@@ -48,6 +48,8 @@ pub enum Mark {
     Undated,
     /// The first time after such an error.
     Dated(Clock),
+    /// The next lines belong to this log, of several in one output. They are numbered from 0.
+    Log(usize),
 }
 
 /// The same for a line that has not been parsed yet.
@@ -67,7 +69,7 @@ pub(crate) struct Run {
 impl Run {
     /// Continues the run with a line, or starts a new run.
     pub(crate) fn push(&mut self, message: &str, span: Span, clock: Option<Clock>) {
-        if self.count == 0 || !same_but_for_digits(&self.message, message) {
+        if self.count == 0 || !(same_but_for_digits(&self.message, message) || is_variant(&self.message, message)) {
             (self.count, self.first) = (0, (span, clock));
         }
         message.clone_into(&mut self.message);

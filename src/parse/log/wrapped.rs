@@ -5,7 +5,9 @@ use std::sync::LazyLock;
 use memchr::memmem::Finder;
 
 use crate::ingest::window::Lookahead;
+use crate::parse::log::access::Request;
 use crate::parse::log::clock::date_time;
+use crate::parse::log::line::Body;
 use crate::parse::log::shapes::line;
 use crate::parse::outline::of_mount;
 
@@ -123,6 +125,7 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
 /// A line about a failed mount with the output of `mount`, which storage drivers log below it.
 pub fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
     static FAILED: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("ount failed: "));
+    let has_result = |text: &str| Request::read(text, Body::Plain).is_some_and(|request| request.status > 0);
     let mut whole = Some(look.text(0)).filter(|it| FAILED.find(it.as_bytes()).is_some())?.to_owned();
     let mut lines = 1;
     while lines < look.len() && of_mount(&whole, look.text(lines)) && line(look.text(lines)).is_none_or(|it| it.weight == 0) {
@@ -130,4 +133,23 @@ pub fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
         lines += 1;
     }
     (lines > 1).then_some((whole, lines))
+}
+
+/// Joins an access line that e-mail has wrapped between two words, before it showed a request with its result.
+pub(super) fn wrapped_request(look: Lookahead<'_>) -> Option<(String, usize)> {
+    const MAX_MAIL_WIDTH: usize = 80;
+    // A mail program breaks a line only where the next word does not fit.
+    let is_broken = |at: usize| {
+        let (own, next) = (look.text(at), look.text(at + 1));
+        own.len() <= MAX_MAIL_WIDTH && own.len() + next.split(' ').next().map_or(0, str::len) >= MIN_WIDTH && !next.starts_with([' ', '\t'])
+    };
+    let has_result = |text: &str| Request::read(text, Body::Plain).is_some_and(|request| request.status > 0);
+    let mut whole = Some(look.text(0)).filter(|first| is_broken(0) && !has_result(first))?.to_owned();
+    for at in (1..3).take_while(|at| is_broken(at - 1) && is_continuation(look, *at)) {
+        whole = format!("{whole} {}", look.text(at));
+        if has_result(&whole) {
+            return Some((whole, at + 1));
+        }
+    }
+    None
 }

@@ -3,9 +3,8 @@
 pub(crate) mod meaning;
 pub(crate) mod translate;
 
-use crate::base::span::Span;
 use crate::base::strings::has_random_end;
-use crate::ingest::command::{Command, split_outside_quotes};
+use crate::ingest::command::split_outside_quotes;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty};
@@ -47,8 +46,7 @@ impl Layout {
 
     fn of_command(look: Lookahead<'_>, context: &Context) -> Option<Self> {
         let resource = context.resource()?;
-        let command = Command::parse(&context.typed.text, Span::default());
-        let (_, list) = command.words.iter().find_map(|word| word.split_once("custom-columns="))?;
+        let list = context.typed.command.option("output")?.strip_prefix("custom-columns=")?;
         let columns: Option<Vec<(&str, &str)>> = split_outside_quotes(list, ',').into_iter().map(|it| it.split_once(':')).collect();
         let columns = columns.filter(|it| it.len() > 1)?;
         let meanings: Vec<Meaning> = columns.iter().map(|(title, path)| Meaning::of_path(resource, title, path)).collect();

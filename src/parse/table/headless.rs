@@ -61,7 +61,7 @@ pub fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
 fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str)> {
     let line = look.text(0);
     // `top --containers` has the container where the name of the pod is expected.
-    if let Some((names, resource)) = usage_columns(line).filter(|_| !context.typed.text.contains("--containers")) {
+    if let Some((names, resource)) = usage_columns(line).filter(|_| !context.typed.command.has("containers")) {
         return line.trim().contains("  ").then(|| (columns(names), resource));
     }
     if !may_be_row(line, context) {

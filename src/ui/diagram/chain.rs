@@ -33,32 +33,7 @@ pub struct Step {
 /// The markers, as pairs of step index and location. A step that the scene does not show has none.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
     let wanted = steps.iter().flat_map(|it| it.about.iter().take(MAX_TRIED)).flatten();
-    let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.map(|object| (object, None)).collect();
-    if found.is_empty() {
-        return Vec::new();
-    }
-    for (part, it) in scene.parts.iter().enumerate().filter(|(_, it)| it.focusable) {
-        let mut offer = |object: &ObjectRef, objects: usize, cell: Option<usize>| {
-            if let Some(best) = found.get_mut(object)
-                && best.is_none_or(|(least, _)| objects < least)
-            {
-                *best = Some((objects, Located { part, cell }));
-            }
-        };
-        for object in &it.objects {
-            // Prefer the object's own part or card, then the chip of its workload, then its square, then any part that lists it.
-            let distance = match (it.shape, &it.id) {
-                _ if it.is(object) => 0,
-                (Shape::App(_), _) => 0,
-                (Shape::Chip, PartId::Pod(_) | PartId::Product(_)) => 1,
-                _ => 2 + it.objects.len(),
-            };
-            offer(object, distance, None);
-        }
-        for (cell, (object, _)) in it.cells.iter().flat_map(|it| &it.of).enumerate() {
-            offer(object, 2, Some(cell));
-        }
-    }
+    let found = closest(scene, &wanted.collect::<Vec<_>>());
     let mut places = Vec::new();
     let place_of = |about: &Vec<ObjectRef>, places: &[(usize, Located)]| {
         let is_free = |it: &Located| !takes_one(scene, *it) || places.iter().all(|(_, taken)| taken != it);
@@ -156,6 +131,37 @@ pub fn arrows(steps: &[Step], places: &[(usize, Located)]) -> Vec<(usize, usize)
         }
     };
     places.iter().enumerate().filter_map(|(to, (step, _))| Some((shown_before(*step)?, to))).collect()
+}
+
+/// The part that best stands for each object, with its distance. It takes one pass over the scene, which can list every pod of a cluster.
+pub(crate) fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a ObjectRef, Option<(usize, Located)>> {
+    let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.iter().map(|object| (*object, None)).collect();
+    if found.is_empty() {
+        return found;
+    }
+    for (part, it) in scene.parts.iter().enumerate().filter(|(_, it)| it.focusable) {
+        let mut offer = |object: &ObjectRef, objects: usize, cell: Option<usize>| {
+            if let Some(best) = found.get_mut(object)
+                && best.is_none_or(|(least, _)| objects < least)
+            {
+                *best = Some((objects, Located { part, cell }));
+            }
+        };
+        for object in &it.objects {
+            // Prefer the object's own part or card, then the chip of its workload, then its square, then any part that lists it.
+            let distance = match (it.shape, &it.id) {
+                _ if it.is(object) => 0,
+                (Shape::App(_), _) => 0,
+                (Shape::Chip, PartId::Pod(_) | PartId::Product(_)) => 1,
+                _ => 2 + it.objects.len(),
+            };
+            offer(object, distance, None);
+        }
+        for (cell, (object, _)) in it.cells.iter().flat_map(|it| &it.of).enumerate() {
+            offer(object, 2, Some(cell));
+        }
+    }
+    found
 }
 
 #[cfg(test)]

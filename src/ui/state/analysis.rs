@@ -1,7 +1,7 @@
 //! One result from the worker, and the page's queries on it.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::kind::Kind;
@@ -14,6 +14,7 @@ use crate::layout::scene::{Part, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::chain::Step;
+use crate::ui::diagram::chain::closest;
 use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::locate::locate;
 use crate::ui::diagram::steps;
@@ -79,31 +80,21 @@ impl Analysis {
         self.parts_of(&[object]).pop()
     }
 
-    /// The parts of those objects that are drawn, from one pass over the scene, which can list every pod of a cluster.
+    /// The parts of those objects that are drawn.
     fn parts_of(&self, objects: &[&ObjectRef]) -> Vec<PartId> {
-        let mut closest: BTreeMap<&ObjectRef, Option<&Part>> = objects.iter().map(|object| (*object, None)).collect();
-        for part in self.scene.parts.iter().filter(|part| part.focusable) {
-            for object in &part.objects {
-                let distance = |part: &Part| (!part.is(object), part.objects.len());
-                if let Some(best) = closest.get_mut(object)
-                    && best.is_none_or(|best| distance(part) < distance(best))
-                {
-                    *best = Some(part);
-                }
-            }
-        }
+        let found = closest(&self.scene, objects);
         // A folded chip says nothing about the object itself.
         let id_of = |object: &ObjectRef, part: &Part| match (&part.id, &object.kind) {
             (PartId::Group { .. }, Kind::Node) => PartId::Node(object.name.clone()),
             (PartId::Group { .. }, _) => PartId::Pod(object.clone()),
             (id, _) => id.clone(),
         };
-        objects.iter().filter_map(|object| Some(id_of(object, (*closest.get(object)?)?))).collect()
+        objects.iter().filter_map(|object| Some(id_of(object, self.scene.parts.get((*found.get(object)?)?.1.part)?))).collect()
     }
 
     /// The part that a finding is about.
     pub fn part_of_finding(&self, finding: &Finding) -> Option<PartId> {
-        finding.objects().find_map(|object| self.part_of(object))
+        self.parts_of(&finding.objects().collect::<Vec<_>>()).into_iter().next()
     }
 
     /// The objects of all findings of an incident.

@@ -1,6 +1,7 @@
 //! The pods that a drain evicts. Source: k8s.io/kubectl, `pkg/drain/filters.go`.
 
 use crate::base::kind::Kind;
+use crate::base::pod_status::phase_of;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -69,17 +70,7 @@ pub fn ignores_budgets(pod: &Pod) -> bool {
 
 /// Whether a pod's phase is Pending: one of its containers has never started.
 pub fn is_pending(pod: &Pod) -> bool {
-    const STATUSES: [&str; 7] = [
-        "Pending",
-        "ContainerCreating",
-        "PodInitializing",
-        "ImagePullBackOff",
-        "ErrImagePull",
-        "InvalidImageName",
-        "CreateContainerConfigError",
-    ];
-    let has_run = pod.restarts.as_ref().is_some_and(|it| it.value.count > 0);
-    pod.status.as_ref().is_some_and(|it| it.value.starts_with("Init:") || !has_run && STATUSES.contains(&it.value.as_str()))
+    pod.status.as_ref().is_some_and(|status| phase_of(&status.value, pod.has_restarted()) == "Pending")
 }
 
 /// Whether a budget counts a pod as healthy.
@@ -89,13 +80,11 @@ pub fn is_healthy(pod: &Pod) -> bool {
 
 /// A pod of the same ReplicaSet or StatefulSet that fails on a healthy node. A pod that is merely not ready may still be starting.
 pub fn failing_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
-    const FAILING: [&str; 6] =
-        ["CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "InvalidImageName", "CreateContainerConfigError", "RunContainerError"];
     let is_sibling = |it: &Pod| match replica_set(pod) {
         Some(set) => replica_set(it) == Some(set),
         None => pod.owner.as_ref().zip(it.owner.as_ref()).is_some_and(|(own, other)| own.value == other.value),
     };
-    let is_failing = |it: &Pod| it.status.as_ref().is_some_and(|status| FAILING.contains(&status.value.trim_start_matches("Init:")));
+    let is_failing = |it: &Pod| it.state().is_failing() && !it.has_ended();
     let is_on_healthy_node = |it: &Pod| {
         it.node.as_ref().is_some_and(|name| cluster.nodes.get(name.value.as_str()).is_none_or(|node| node.is_ready() != Some(false)))
     };

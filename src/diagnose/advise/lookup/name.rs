@@ -1,6 +1,5 @@
 //! Looks up the name of an object, a key or a host.
 
-use crate::base::shell::option_value;
 use crate::base::span::Span;
 use crate::catalogue::mention::missing;
 use crate::catalogue::schema::{Role, Speaker};
@@ -156,9 +155,8 @@ impl<'a> Lookup<'a> {
 
 /// Two commands without `-n` are about the same namespace.
 fn list_of_context(cluster: &Cluster, message: &Message<'_>, wanted: &ObjectRef) -> Option<Span> {
-    let is_in_context = |origin: &Origin| {
-        !origin.verb.is_empty() && option_value(&origin.command, &["-n", "--namespace", "-A", "--all-namespaces"]).is_none()
-    };
+    let is_in_context =
+        |origin: &Origin| !origin.typed.verb.is_empty() && !origin.typed.has("namespace") && !origin.typed.has("all-namespaces");
     if wanted.namespace.is_some() && !message.origin.is_some_and(is_in_context) {
         return None;
     }
@@ -186,8 +184,8 @@ fn pod_of(message: &Message<'_>) -> Option<ObjectRef> {
     if let Some(object) = &message.statement.object {
         return Some(object.clone()).filter(|id| id.kind == Kind::Pod && matches!(message.speaker, Some(Speaker::Pod) | None));
     }
-    let command = Command::parse(&message.origin.filter(|origin| origin.verb == "exec")?.command);
-    Some(ObjectRef::pod(command.namespace(), POD))
+    let command = &message.origin.filter(|origin| origin.typed.verb == "exec")?.typed;
+    Some(ObjectRef::pod(command.option("namespace"), POD))
 }
 
 /// A Secret with the name of a missing ConfigMap, or the reverse.

@@ -50,7 +50,7 @@ fn target_of<'a>(input: &'a Input<'_>, root: &'a Candidate) -> Option<(&'a Objec
     let (namespace, target) = match &root.call {
         Some(call) => (call.from.namespace.as_deref(), call.to.first().filter(|_| call.to.len() == 1)?),
         None => {
-            let statement = &message.filter(|message| message.origin.is_some_and(|origin| origin.verb == "exec"))?.statement;
+            let statement = &message.filter(|message| message.origin.is_some_and(|origin| origin.typed.verb == "exec"))?.statement;
             (statement.namespace, input.graph.named_in(input, statement.namespace, statement.text)?)
         }
     };
@@ -105,7 +105,7 @@ fn closed_port(cluster: &Cluster, pod: &Pod, port: u16) -> Option<Settled> {
         return Some(settled.shown_by(listener.span, say!(note_listens)));
     }
     // A program may log only some of its ports, but `ss` lists them all.
-    cluster.provenance.origin(first.span).filter(|origin| origin.verb == "exec")?;
+    cluster.provenance.origin(first.span).filter(|origin| origin.typed.verb == "exec")?;
     let mut numbers: Vec<String> = all.iter().map(|listener| listener.port.to_string()).collect();
     numbers.dedup();
     let ports = name_list(numbers.iter().map(String::as_str));

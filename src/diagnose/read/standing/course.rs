@@ -11,6 +11,7 @@ use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::standing::{MIN_REPEATS, RECENT_SECS};
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;
 use crate::model::traffic::{Flow, start_of_recovery};
 
@@ -87,7 +88,8 @@ pub(super) fn of_error(cluster: &Cluster, fact: &LogFact, series: &Series) -> Co
 
 /// Whether an error was last logged during an outage in its own log that is over.
 fn ended_with_outage(cluster: &Cluster, fact: &LogFact) -> bool {
-    let backends = flows_of(cluster, fact.name.as_deref().unwrap_or_default()).filter(|flow| flow.route.is_none());
+    let pod = ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref().unwrap_or_default());
+    let backends = flows_of(cluster, &pod).filter(|flow| flow.route.is_none());
     backends.filter_map(Flow::past_outage).any(|requests| {
         requests.first().zip(start_of_recovery(&requests)).is_some_and(|(began, ended)| (began.line..ended.line).contains(&fact.last_span))
     })
@@ -107,7 +109,11 @@ pub(crate) fn unusual_progress(series: &Series) -> u32 {
 }
 
 pub(super) fn is_open_alarm(cluster: &Cluster, fact: &LogFact) -> bool {
-    let is_cleared = || cluster.logs_meaning("alarm-cleared").any(|later| later.name == fact.name && later.last_span > fact.last_span);
+    let is_cleared = || {
+        cluster
+            .logs_meaning("alarm-cleared")
+            .any(|later| (&later.namespace, &later.name) == (&fact.namespace, &fact.name) && later.last_span > fact.last_span)
+    };
     !fact.signature.is_empty() && fact.message.contains("alarm set") && !is_cleared()
 }
 

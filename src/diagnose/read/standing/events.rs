@@ -1,6 +1,7 @@
 //! Whether an event is still true, by later events of its object and by the object's state.
 
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
 use crate::model::cluster::Cluster;
@@ -197,7 +198,7 @@ fn success_reasons(event: &Event) -> Option<&'static [&'static str]> {
 /// Whether the pod's state shows that another of its containers was the one that started.
 fn still_waits(cluster: &Cluster, event: &Event) -> bool {
     let pod = event.object.as_ref().and_then(|id| cluster.pods.get(id));
-    let has_failed_to_start = |reason: &str| !matches!(reason, "Running" | "Completed" | "CrashLoopBackOff" | "Error" | "OOMKilled" | "");
+    let has_failed_to_start = |reason: &str| !PodState::of(reason).has_run() && !matches!(reason, "Completed" | "");
     matches!(event.reason.as_str(), "Failed" | "BackOff" | "ErrImageNeverPull" | "InspectFailed")
         && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
 }

@@ -108,9 +108,14 @@ fn of_healthy(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
 
 /// Whether a line is repeated often and long enough to be no accident, or errors of any wording fill the end of its log.
 pub(super) fn is_steady(fact: &LogFact, series: &Series) -> bool {
+    keeps_failing(fact, series)
+        || fills_end(fact, series)
+        || (series.is_undated && series.repeats >= MIN_REPEATS && fact.level != Level::Warning)
+}
+
+pub(super) fn fills_end(fact: &LogFact, series: &Series) -> bool {
     let is_unbroken = series.gap_lines == 0 && fact.count >= MIN_REPEATS_IN_BUNDLE;
-    let fills_end = series.progress_after == 0 && (is_unbroken || series.repeats >= MIN_BUSY_REPEATS);
-    keeps_failing(fact, series) || fills_end || series.is_undated && series.repeats >= MIN_REPEATS && fact.level != Level::Warning
+    series.progress_after == 0 && (is_unbroken || series.repeats >= MIN_BUSY_REPEATS)
 }
 
 /// Whether a line is repeated, other than in the burst of warnings with which many programs start.
@@ -192,7 +197,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     }
     // The error is resolved if a later run of the container logs no errors.
     let own = cluster.log_around(fact.last_span).filter(|it| it.program.is_some())?;
-    let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
+    let is_same = |it: &&LogText| (&it.namespace, &it.name, &it.program) == (&own.namespace, &own.name, &own.program);
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
     // Between two crashes, the new run has not got as far as its error yet.
     let is_shorter = |next: &LogText| next.span.last.saturating_sub(next.span.line) < fact.span.line.saturating_sub(own.span.line);

@@ -4,13 +4,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::failure::may_be_error;
 use crate::base::time::{Clock, Stamp};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
-use crate::diagnose::read::standing::logs::is_steady;
+use crate::diagnose::read::standing::logs::{fills_end, is_steady};
 use crate::diagnose::read::standing::requests::{Outage, recovered_at, serving};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
@@ -83,7 +84,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     let beside_failures = occasional.iter().filter(|(.., is_beside)| *is_beside).map(|(_, fact, ..)| *fact);
     let commonest = commonest_errors(recurring.iter().map(|(_, fact, _)| *fact).chain(beside_failures));
     for (message, fact, workload, is_first, is_beside) in occasional {
-        if !is_first && commonest.get(&fact.name).is_some_and(|common| is_rare_beside(fact, common)) {
+        if !is_first && commonest.get(&(&fact.namespace, &fact.name)).is_some_and(|common| is_rare_beside(fact, common)) {
             message.standing = Standing::Resolved(Resolution::Background);
         } else if (is_first || is_beside) && !explained.contains(&workload) {
             (message.harm, message.standing) = (Some(Sign::FailedCallers), Standing::Recurring);
@@ -92,12 +93,13 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     add_callees(cluster, &mut failing);
     for (message, fact, workload) in recurring {
         let mut services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
-        let is_error = message.statement.level >= Level::Error;
+        let is_error = message.statement.level >= Level::Error || is_known_failure(message);
         let is_harmless = message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info));
-        message.continues = is_error && !is_harmless && message.is_of_application(cluster);
+        let is_doubtful = cluster.provenance.series(fact.span).is_some_and(|series| fills_end(fact, series)) && may_be_error(&fact.message);
+        message.continues = (is_error || is_doubtful) && !is_harmless && message.is_of_application(cluster);
         if is_error && (unserved.contains_key(&workload) || services.any(|service| failing.contains(service))) {
             message.harm.get_or_insert(Sign::FailedCallers);
-        } else if message.continues {
+        } else if is_error && message.continues {
             message.harm = message.harm.or_else(|| sign_at_start(cluster, rollouts, fact, &workload));
         }
         if message.harm.is_some() || message.continues {
@@ -112,10 +114,10 @@ fn may_be_open(message: &Message<'_>) -> bool {
 }
 
 /// The most frequent error of each pod.
-fn commonest_errors<'a>(facts: impl Iterator<Item = &'a LogFact>) -> BTreeMap<&'a Option<String>, &'a LogFact> {
+fn commonest_errors<'a>(facts: impl Iterator<Item = &'a LogFact>) -> BTreeMap<(&'a Option<String>, &'a Option<String>), &'a LogFact> {
     let mut commonest = BTreeMap::new();
     for fact in facts.filter(|fact| fact.is_error()) {
-        let known = commonest.entry(&fact.name).or_insert(fact);
+        let known = commonest.entry((&fact.namespace, &fact.name)).or_insert(fact);
         if fact.count > known.count {
             *known = fact;
         }
@@ -197,4 +199,9 @@ fn sign_at_start(cluster: &Cluster, rollouts: &Rollouts<'_>, fact: &LogFact, wor
     }
     let rollout = rollouts.of(workload).filter(|rollout| rollout.age_secs <= NEW_REVISION_SECS)?;
     rollout.just_precedes(fact.first?).then_some(Sign::BeganWithRollout)
+}
+
+/// Many programs print no level, so a cause that the catalogue knows as harmful counts at any level.
+fn is_known_failure(message: &Message<'_>) -> bool {
+    is_cause(message) && message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::Warning | Harm::Critical))
 }

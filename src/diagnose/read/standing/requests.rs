@@ -60,7 +60,7 @@ impl Outage<'_> {
     pub(crate) fn working_replicas<'c>(&self, cluster: &'c Cluster) -> BTreeMap<&'c ObjectRef, Vec<Answered>> {
         let mut working = BTreeMap::new();
         for pod in cluster.pods_starting(self.workload.namespace.as_deref(), &self.workload.name).map(|pod| &pod.id) {
-            let same = flows_of(cluster, &pod.name).filter(|flow| flow.route.as_deref() == self.route && flow.backend == self.backend);
+            let same = flows_of(cluster, pod).filter(|flow| flow.route.as_deref() == self.route && flow.backend == self.backend);
             if let Some(last) = same.last().map(|flow| flow.last(TREND)).filter(|last| has_recovered(last.iter()))
                 && !self.by_pod.contains_key(pod)
                 && whole_of(cluster, pod) == self.workload
@@ -213,6 +213,7 @@ pub(crate) fn destination<'a>(
 }
 
 /// The routes and backends in the logs of a pod.
-pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &str) -> impl Iterator<Item = &'a Flow> + use<'a> {
-    equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.as_str().cmp(pod)).iter().flat_map(|traffic| traffic.flows.values())
+pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterator<Item = &'a Flow> {
+    let namesakes = equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.cmp(&pod.name));
+    namesakes.iter().filter(|traffic| traffic.pod.may_share_namespace(pod)).flat_map(|traffic| traffic.flows.values())
 }

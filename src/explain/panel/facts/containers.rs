@@ -1,6 +1,7 @@
 //! The containers of a pod or of a workload's template.
 
 use crate::base::i18n::{Phrase, Text, thousands};
+use crate::base::pod_status::PodState;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::facts::{below, pair, seen};
 use crate::model::pod::Container;
@@ -60,7 +61,7 @@ fn state(it: &Container) -> Option<Value> {
     Some(match (state, reason, it.ready.as_ref().map(|it| it.value)) {
         ("Running", _, Some(true)) | (_, "Completed", _) => value.with_tone(Tone::Good),
         ("Running", _, Some(false)) => value.with_note(text!("not ready", "未就绪")).with_tone(Tone::Warning),
-        ("Running", ..) | (_, "" | "ContainerCreating" | "PodInitializing", _) => value,
+        _ if state == "Running" || reason.is_empty() || PodState::of(reason).is_starting() => value,
         _ => value.with_tone(Tone::Bad),
     })
 }

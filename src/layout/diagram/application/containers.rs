@@ -2,6 +2,7 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::order::SharedSort;
+use crate::base::pod_status::PodState;
 use crate::base::span::Seen;
 use crate::base::time::age;
 use crate::diagnose::families::probes::budget_of;
@@ -144,7 +145,7 @@ fn panel(subject: &Subject<'_>, container: &Container) -> Panel {
     let health = match (state, reason, ready) {
         ("Running", _, Some(true)) | (_, "Completed", _) => Health::Ok,
         ("Running", _, Some(false)) => Health::Look,
-        ("Running", ..) | (_, "" | "ContainerCreating" | "PodInitializing", _) => Health::Unknown,
+        _ if state == "Running" || reason.is_empty() || PodState::of(reason).is_starting() => Health::Unknown,
         _ => Health::Broken,
     };
     let is_step = container.init && !container.sidecar;

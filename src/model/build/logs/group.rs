@@ -1,8 +1,8 @@
 //! The lines of one log with the same meaning. Errors without a known meaning are counted by their template.
 
-use crate::base::strings::{contains_word, is_variant};
+use crate::base::failure::{Strength, has_phrase};
+use crate::base::strings::is_variant;
 use crate::base::time::Clock;
-use crate::catalogue::complaint::tells_of_failure;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;
@@ -28,6 +28,8 @@ pub(super) struct Moment {
 /// A fact that is being collected.
 pub(super) struct Group {
     pub part: u32,
+    /// The number of its log among those of the part.
+    pub log: usize,
     pub fact: LogFact,
     /// The pod that the kubelet's lines name: the same message about another pod is another fact.
     pod: Option<ObjectRef>,
@@ -60,14 +62,14 @@ impl Group {
             last_span: line.span,
         };
         let series = Series { first: line.span, ..Series::default() };
-        Self { part, fact, pod, series, since: clock, last_line: 0, progress: 0, gaps: Default::default(), by_template: Vec::new() }
+        Self { part, log: 0, fact, pod, series, since: clock, last_line: 0, progress: 0, gaps: Default::default(), by_template: Vec::new() }
     }
 
     pub fn takes(&self, line: &LogLine<'_>, part: u32, pod: Option<&ObjectRef>) -> bool {
         let fact = &self.fact;
         self.part == part
-            // Keep a program's last error apart, so that it does not disappear among earlier ones.
-            && (!line.signature.is_empty() || (fact.level == Level::Fatal) == (line.level == Level::Fatal))
+            // Keep a program's last error and its lines without a level apart, so that they do not disappear among other errors.
+            && (!line.signature.is_empty() || [Level::Fatal, Level::Unknown].iter().all(|level| (fact.level == *level) == (line.level == *level)))
             && fact.signature == line.signature
             && fact.namespace.as_deref() == line.of.namespace
             && fact.name.as_deref() == line.of.name
@@ -86,6 +88,7 @@ impl Group {
         {
             let known = self.by_template.iter().rposition(|group| is_variant(&group.fact.message, line.message));
             let mut own = known.map_or_else(|| Self::new(line, self.part, None, moment.clock), |at| self.by_template.remove(at));
+            own.log = self.log;
             own.count(line, moment);
             if self.by_template.len() == MAX_TEMPLATES {
                 self.by_template.remove(0);
@@ -145,7 +148,8 @@ impl Group {
         // Details printed below an error, such as its code or the statistics of a crash report, say less than the error.
         let is_cut = line.message.len() < fact.message.len() && fact.message.starts_with(line.message);
         let in_burst = line.level == fact.level && line.span.line == self.last_line + 1 && clock == self.series.last;
-        let is_detail = is_cut || !repeated && in_burst && names_a_failure(&fact.message) && !names_a_failure(line.message);
+        let is_detail =
+            is_cut || !repeated && in_burst && has_phrase(&fact.message, Strength::Vague) && !has_phrase(line.message, Strength::Vague);
         if line.level >= fact.level && !is_detail {
             fact.level = line.level;
             line.message.clone_into(&mut fact.message);
@@ -165,10 +169,6 @@ impl Group {
         self.series.last = clock.or(self.series.last);
         self.last_line = line.span.last.max(line.span.line);
     }
-}
-
-fn names_a_failure(message: &str) -> bool {
-    tells_of_failure(message) || ["exception", "error", "panic"].iter().any(|word| contains_word(message, word))
 }
 
 fn second_largest<T: Ord + Copy>(mut values: [T; RECENT_GAPS]) -> T {

@@ -2,6 +2,7 @@
 //! text, or because only one pod fits. Otherwise a placeholder is used, as in the usage of kubectl (`kubectl logs POD`).
 
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -161,10 +162,10 @@ pub(super) enum Stage {
 }
 
 fn stage(status: &str) -> Stage {
-    match status {
-        "Pending" => Stage::Node,
-        "ContainerCreating" | "PodInitializing" => Stage::Setup,
-        it if it.contains("Image") => Stage::Image,
+    match PodState::of(status) {
+        PodState::Pending => Stage::Node,
+        PodState::Creating if !status.starts_with("Init:") => Stage::Setup,
+        PodState::CannotPull => Stage::Image,
         _ => Stage::Running,
     }
 }

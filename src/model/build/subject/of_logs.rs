@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
-use crate::base::shell::option_value;
+use crate::base::pod_status::PodState;
 use crate::base::span::Span;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;
@@ -14,7 +14,6 @@ use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::POD;
 use crate::model::pod::Pod;
-use crate::model::query::pods::pod_reason;
 use crate::model::query::services::selector;
 use crate::model::query::workload::group_name;
 use crate::model::spec::Selector;
@@ -56,7 +55,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
 fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
     let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
     let workload = part.logged_pod().and_then(|target| target.split_once('/')).map(|(_, name)| name);
-    let labels = option_value(&context.typed.text, &["-l", "--selector"]).and_then(|typed| printed_selector("selector", typed, part.first));
+    let labels = context.typed.command.option("selector").and_then(|typed| printed_selector("selector", typed, part.first));
     if workload.is_none() && labels.is_none() {
         return None;
     }
@@ -94,7 +93,7 @@ fn can_have_logged(cluster: &Cluster, pod: &Pod, log: &LogFact) -> bool {
     let origin = cluster.provenance.origin(log.span).filter(|origin| !origin.command.is_empty() && !origin.command.contains("log"));
     let is_answer = origin.is_some_and(|origin| origin.command_line + 1 == log.span.line && !origin.command.contains(&pod.id.name));
     // The kubelet's reason for that state is pasted without a time.
-    let is_never_created = pod_reason(pod).starts_with("CreateContainer") && log.last.is_some();
+    let is_never_created = pod.state() == PodState::CannotConfigure && log.last.is_some();
     !is_answer && !is_never_created
 }
 

@@ -39,13 +39,14 @@ pub fn what_is_listed(program: &str, header: &str) -> Option<&'static str> {
 
 /// Whether the release that is printed ahead was only simulated. Its status is then always pending.
 pub(crate) fn is_dry_run(look: Lookahead<'_>, context: &Context) -> bool {
-    let typed = &context.typed.text;
-    if typed.split(' ').any(|word| matches!(word, "--dry-run" | "--dry-run=client" | "--dry-run=server" | "--dry-run=true")) {
+    let typed = &context.typed.command;
+    if typed.is_dry_run() {
         return true;
     }
     let has = |begin: &str| (0..look.len()).any(|at| look.text(at).starts_with(begin));
     // `helm get all` also prints the manifests, but names the chart. `helm status --debug` prints the values before them.
-    let prints_manifests = (has("HOOKS:") || has("MANIFEST:")) && !has("CHART:") && !typed.contains(" get ") && !typed.contains(" status ");
+    let prints_manifests =
+        (has("HOOKS:") || has("MANIFEST:")) && !has("CHART:") && !typed.has_operand("get") && !typed.has_operand("status");
     has("DESCRIPTION: Dry run complete") || has("STATUS: pending-") && prints_manifests
 }
 

@@ -2,8 +2,8 @@
 
 use core::net::IpAddr;
 
+use crate::base::command_line::without_pod_kind;
 use crate::base::span::{Seen, Span};
-use crate::ingest::command::{Command, is_wrapper, takes_value};
 use crate::parse::format::{Context, Sink};
 use crate::parse::record::{LogOf, Record};
 
@@ -25,9 +25,9 @@ impl Inspection {
         if !is_exec && !matches!(context.asked.program.as_str(), "ls" | "ll") {
             return None;
         }
-        let command = Command::parse(&context.typed.text, Span::default());
-        let mut words = command.words.iter().map(String::as_str).skip_while(|word| is_wrapper(word));
-        let pod = if is_exec { Some(pod_of_exec(&mut words)?.trim_start_matches("pod/").to_owned()) } else { None };
+        let command = &context.typed.command;
+        let pod = if is_exec { Some(without_pod_kind(command.operands.first()?).to_owned()) } else { None };
+        let words = std::iter::once(&command.program).chain(&command.operands).chain(&command.passed_on).map(String::as_str);
         let mut words = words.skip_while(|word| !matches!(*word, "ls" | "ll" | "ss" | "netstat"));
         let directory = match (words.next()?, words.filter(|word| !word.starts_with('-')).collect::<Vec<_>>().as_slice()) {
             ("ss" | "netstat", []) => None,
@@ -60,20 +60,6 @@ impl Inspection {
 
     fn owner<'a>(&'a self, context: &'a Context) -> LogOf<'a> {
         LogOf { namespace: context.namespace(), name: self.pod.as_deref(), program: None }
-    }
-}
-
-/// Consumes the words up to the first operand of `exec`.
-fn pod_of_exec<'a>(words: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
-    while words.next()? != "exec" {}
-    loop {
-        let word = words.next()?;
-        if !word.starts_with('-') {
-            return Some(word);
-        }
-        if takes_value(word, "exec") {
-            words.next();
-        }
     }
 }
 

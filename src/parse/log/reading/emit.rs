@@ -1,5 +1,6 @@
 //! Turns one line of a log into records: a request, an error, or a sign of normal work.
 
+use crate::base::failure::begins_with_failure;
 use crate::base::span::Span;
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
@@ -10,13 +11,13 @@ use crate::parse::formats::health::ENDS;
 use crate::parse::log::access::{Request, bare_status, has_failed_url};
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::event::warning;
-use crate::parse::log::level::{begins_with_failure, level_of_message};
+use crate::parse::log::level::level_of_message;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::listener::listener;
 use crate::parse::log::meaning::{describes_option, left_out, repeated, signature};
 use crate::parse::log::mentions::{Topic, topics};
 use crate::parse::log::peer::peer;
-use crate::parse::log::reading::{Last, LogReading, MAX_LINES_FOR_RUNS};
+use crate::parse::log::reading::{Last, LogReading};
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::timing::{Mark, clock_of, clock_of_text, common_log_time};
 use crate::parse::log::wrapped::CONTINUATIONS;
@@ -53,6 +54,9 @@ impl LogReading {
         let request = Request::read(text, line.body);
         if let Some(served) = request.and_then(|request| self.requests.complete(request, span.line)) {
             self.has_served = true;
+            if served.status < 400 {
+                self.run.count = 0;
+            }
             sink.request(self.owner.owner_of(line), served, clock_of(text, line), span);
         }
         // Without access lines, a server error in words is the only sign that requests fail.
@@ -147,18 +151,22 @@ impl LogReading {
         let is_of_trace = is_indented(text, line) || self.is_in_traceback || CONTINUATIONS.iter().any(|begin| line.rest.starts_with(begin));
         if !is_request && !is_of_trace && line.rest.contains(char::is_alphabetic) {
             sink.log_mark(Mark::Progress(left_out(line.rest).unwrap_or(1)));
-            if matches!(self.how, LogEvidence::Asked | LogEvidence::Block) && line.body != Body::Klog {
-                let time = clock_of(text, line).unwrap_or(Clock::Uptime(span.line.into()));
-                sink.ordinary_line(self.owner.owner_of(line), message_of_line(line, &mut self.buffer), time, span);
+            let is_of_pod = matches!(self.how, LogEvidence::Asked | LogEvidence::Block) && line.body != Body::Klog;
+            let may_end_log = self.is_short_and_quiet() || (line.level == Level::Unknown && line.host.is_empty());
+            if !may_end_log {
+                self.run.count = 0;
+            }
+            if is_of_pod || may_end_log {
+                let (time, message) = (clock_of(text, line), message_of_line(line, &mut self.buffer));
+                if is_of_pod {
+                    sink.ordinary_line(self.owner.owner_of(line), message, time.unwrap_or(Clock::Uptime(span.line.into())), span);
+                }
+                if may_end_log {
+                    self.run.push(message, span, time);
+                }
             }
         }
-        if self.has_emitted || !matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
-            return;
-        }
-        if self.rows <= MAX_LINES_FOR_RUNS {
-            self.run.push(message_of_line(line, &mut self.buffer), span, clock_of(text, line));
-        }
-        if self.rows <= self.short_limit() && tells_of_failure(line.rest) {
+        if self.is_short_and_quiet() && self.rows <= self.short_limit() && tells_of_failure(line.rest) {
             self.unmarked_failure = Some((message_of_line(line, &mut self.buffer).to_owned(), span));
         }
     }

@@ -1,7 +1,7 @@
 //! Lines that begin with a bracket: `[INFO] plugin/reload: …`, `[2026-11-23T20:00:00,000][WARN ][…] …`, the kernel's `[ 123.456] …`.
 
 use crate::parse::log::clock::{date_time, matches_pattern, weekday};
-use crate::parse::log::level::level_of_word;
+use crate::parse::log::level::{level_in_brackets, level_of_word};
 use crate::parse::log::line::Line;
 use crate::parse::log::shapes::{dated, leveled, note, read_inner};
 use crate::parse::record::Level;
@@ -17,7 +17,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
         return true;
     }
     // `[WARN  tini (7)]`.
-    let level = level_of_word(inside).or_else(|| inside.split_once("  ").and_then(|(first, _)| level_of_word(first)));
+    let level = level_in_brackets(inside).or_else(|| inside.split_once("  ").and_then(|(first, _)| level_of_word(first)));
     if let Some(level) = level {
         let message = rest.trim_start_matches([' ', ':', '-']);
         if message.starts_with("plugin/") {

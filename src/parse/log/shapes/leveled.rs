@@ -1,7 +1,7 @@
 //! Lines that begin with their level: `ERROR message`, `WARNING:root:message`. Also finds the level after a time.
 
 use crate::parse::log::clock::matches_pattern;
-use crate::parse::log::level::{capitals, level_of_letter, level_of_word};
+use crate::parse::log::level::{capitals, level_in_brackets, level_of_letter, level_of_word};
 use crate::parse::log::line::Line;
 use crate::parse::log::shapes::{klog, note};
 use crate::parse::record::Level;
@@ -53,7 +53,7 @@ pub fn leading_level(text: &str) -> Option<(Level, &str)> {
         rest = rest.strip_prefix("- ").unwrap_or(rest).trim_start();
         // `[main]`, `[  error ]`, `<error>`, `[module:error]`.
         if let Some((group, after)) = group(rest) {
-            if let Some(level) = level_of_word(group.split_once(':').map_or(group, |(_, level)| level).trim()) {
+            if let Some(level) = level_in_brackets(group.split_once(':').map_or(group, |(_, level)| level).trim()) {
                 return Some((level, message(after)));
             }
             rest = after;

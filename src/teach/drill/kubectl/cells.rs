@@ -5,6 +5,7 @@ use std::cell::OnceCell;
 
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
+use crate::base::time::duration::human_duration;
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
@@ -228,26 +229,4 @@ fn modes(it: &Other) -> Option<String> {
 
 fn none() -> String {
     "<none>".to_owned()
-}
-
-/// Formats seconds as kubectl prints an age, with less precision as it grows. Source: `duration.HumanDuration` of k8s.io/apimachinery.
-pub(super) fn human_duration(secs: i64) -> String {
-    const MINUTE: i64 = 60;
-    const HOUR: i64 = 3_600;
-    const DAY: i64 = 86_400;
-    const YEAR: i64 = 365 * DAY;
-    // The main unit and, in some ranges, a second, smaller one.
-    let (unit, letter, rest, small) = match secs {
-        ..120 => return format!("{}s", secs.max(0)),
-        120..600 => (MINUTE, 'm', 1, 's'),
-        600..10_800 => (MINUTE, 'm', 0, ' '),
-        10_800..28_800 => (HOUR, 'h', MINUTE, 'm'),
-        28_800..172_800 => (HOUR, 'h', 0, ' '),
-        172_800..691_200 => (DAY, 'd', HOUR, 'h'),
-        691_200..63_072_000 => (DAY, 'd', 0, ' '),
-        63_072_000..252_288_000 => (YEAR, 'y', DAY, 'd'),
-        _ => (YEAR, 'y', 0, ' '),
-    };
-    let more = if rest > 0 { secs % unit / rest } else { 0 };
-    if more > 0 { format!("{}{letter}{more}{small}", secs / unit) } else { format!("{}{letter}", secs / unit) }
 }

@@ -5,10 +5,10 @@ mod writer;
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::base::time::duration::human_duration;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 use crate::teach::drill::answer::Line;
-use crate::teach::drill::kubectl::cells::human_duration;
 use crate::teach::drill::kubectl::description::writer::{Writer, capitalised};
 use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::pasted::Sighting;

@@ -2,10 +2,10 @@
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::base::time::duration::human_duration;
 use crate::base::time::parse_age;
 use crate::model::event::Event;
 use crate::teach::drill::answer::{Answer, Line, Lines};
-use crate::teach::drill::kubectl::cells::human_duration;
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::drill::kubectl::{Kubectl, Namespaces, sort};

@@ -1,6 +1,7 @@
 //! `kubectl logs`: pasted logs, and kubectl's errors for containers that have no log.
 
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::base::time::Stamp;
 use crate::model::pod::{Container, Pod};
 use crate::model::query::workload::workload_name;
@@ -220,7 +221,7 @@ fn no_log(pod: &Pod, container: Option<&str>, previous: bool) -> Option<String> 
     let why = match waiting_reason(pod, Some(container))? {
         "ErrImagePull" => "image can't be pulled",
         "ImagePullBackOff" => "trying and failing to pull image",
-        it @ ("ContainerCreating" | "PodInitializing" | "CreateContainerConfigError" | "InvalidImageName" | "ErrImageNeverPull") => it,
+        reason if reason != "Pending" && PodState::of(reason).is_waiting() => reason,
         _ => return None,
     };
     refused(format!("container \"{container}\" in pod \"{name}\" is waiting to start: {why}"))

@@ -2,8 +2,8 @@
 
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
+use crate::base::time::duration::human_duration;
 use crate::model::spec::Node;
-use crate::teach::drill::kubectl::cells::human_duration;
 use crate::teach::drill::kubectl::tree::{joined, selector};
 
 /// The kind, the column, the path of its values, and the cell if there are none.

@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::base::pod_status::phase_of;
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::get::Found;
 use crate::teach::drill::kubectl::offers::Missing;
@@ -98,25 +99,8 @@ pub(super) fn of_row<'a>(it: &'a Sighting, column: &str) -> Option<&'a str> {
     cells.get(at).map(String::as_str)
 }
 
-/// Derives the phase from STATUS. A pod whose containers are running or will restart is Running. Source: the kubelet's `getPhase`.
-fn phase<'a>(status: &'a str, restarts: &str) -> &'a str {
-    match status {
-        "Completed" | "Succeeded" => "Succeeded",
-        "Evicted" | "Failed" | "NodeLost" => "Failed",
-        "Error" | "OOMKilled" | "ContainerCannotRun" if restarts.starts_with('0') => "Failed",
-        "Pending"
-        | "ContainerCreating"
-        | "PodInitializing"
-        | "ErrImagePull"
-        | "ImagePullBackOff"
-        | "CreateContainerConfigError"
-        | "InvalidImageName"
-        | "ErrImageNeverPull"
-        | "SchedulingGated" => "Pending",
-        "Unknown" => "Unknown",
-        _ if status.starts_with("Init:") => "Pending",
-        _ => "Running",
-    }
+fn phase(status: &str, restarts: &str) -> &'static str {
+    phase_of(status, !restarts.is_empty() && !restarts.starts_with('0'))
 }
 
 /// Splits a label selector at the commas that are outside parentheses.
