@@ -1,11 +1,11 @@
 //! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
 //!
 //! ```text
-//! read ─▶ collect ─▶ merge ─▶ link ─▶ rank ─▶ judge ─▶ advise ─▶ render
+//! read ─▶ collect ─▶ merge ─▶ link ─▶ gate ─▶ rank ─▶ judge ─▶ advise ─▶ render
 //! ```
 //! Each stage is a module, and each question is answered in one of them: who wrote a message, what it means and whether it is still true
-//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`);
-//! whether all is well otherwise (`judge`); what to do (`advise`). Sentences come last (`render`).
+//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what harms nothing (`gate`);
+//! what comes first (`rank`); whether all is well otherwise (`judge`); what to do (`advise`). Sentences come last (`render`).
 //! A stage imports only earlier stages and the shared modules beside them.
 //!
 //! A rule is a constant with a check function that returns candidates. Its texts are in the YAML file beside it.
@@ -43,6 +43,7 @@ pub mod facts;
 pub(crate) mod families;
 pub mod finding;
 pub mod follow_up;
+mod gate;
 pub mod glance;
 pub mod hanging;
 mod hazard;
@@ -89,7 +90,16 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let candidates = collect::collect(&input, &mut trace);
     let candidates = merge::merge(&input, candidates, &mut trace);
     let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
-    let causes = link::link(&input, &candidates);
+    let mut causes = link::link(&input, &candidates);
+    let cascades = causes.cascades(&candidates);
+    if gate::demote_harmless(&input, &mut candidates, &cascades) {
+        causes = link::link(&input, &candidates);
+    }
+    for at in &causes.probable {
+        if let Some(effect) = candidates.get_mut(*at) {
+            effect.confidence = finding::Confidence::Possible;
+        }
+    }
     // A manifest that was not applied explains nothing that runs, and comes after it.
     let live = candidates.len();
     let (if_applied, unwanted) = set_aside(collect::intentions::candidates(&input, &candidates), dismissals);
@@ -98,7 +108,7 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let replicas = Replicas::new(cluster);
     let cascades = causes.cascades(&candidates);
     rank::raise_outages(cluster, &input.outages, &mut candidates, &cascades);
-    let incidents = rank::rank(cluster, &replicas, &candidates, cascades, live);
+    let incidents = rank::rank(&input, &replicas, &candidates, cascades, live);
     let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
     let judgement = judge::judge(&ranked);
     advise::advise(&input, &mut candidates, &causes, &judgement);

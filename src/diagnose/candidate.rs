@@ -52,6 +52,8 @@ pub(crate) struct Candidate {
     pub meant: Option<ObjectRef>,
     /// Whether another part of the text has settled why it happens.
     pub is_settled: bool,
+    /// Whether it is a note about a setting whose users the input cannot show.
+    pub may_be_needed: bool,
 }
 
 /// Commands that fix a fault, in order, and the object that they change.

@@ -1,6 +1,7 @@
 //! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
 
 mod answers;
+mod bare_counts;
 mod checks;
 mod declared;
 mod dependants;
@@ -41,6 +42,8 @@ pub(super) struct Causes {
     pub of: BTreeMap<usize, Edge>,
     /// Edges from other incidents that would also explain an effect, sorted by effect.
     rivals: Vec<Edge>,
+    /// The effects whose cause is only probable.
+    pub probable: Vec<usize>,
     /// Nodes with the same fault.
     pub node_groups: Vec<NodeGroup>,
 }
@@ -70,6 +73,14 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     edges.dedup_by_key(|edge| (edge.effect, edge.cause));
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
+    for effect in &faults.all {
+        if !causes.of.contains_key(&effect.at)
+            && let Some(edge) = bare_counts::edge(&faults, effect)
+        {
+            causes.choose(edge);
+            causes.probable.extend(causes.of.get(&effect.at).map(|edge| edge.effect));
+        }
+    }
     let roots: Vec<usize> = (0..candidates.len()).filter(|at| !causes.of.contains_key(at)).collect();
     causes.node_groups = node_groups::groups(cluster, candidates, &roots);
     let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(peers::same_trouble(input, &faults.all)).collect();

@@ -1,15 +1,14 @@
 //! The fifth stage: orders incidents by what users lose. Nothing else decides what comes first.
 
-mod usage;
+pub(super) mod usage;
 
 use std::cmp::Reverse;
 
-use crate::base::order::Set;
+use crate::base::order::{Set, equal_range};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::read::standing::calls::calls_of;
 use crate::diagnose::read::standing::requests::Outage;
 use crate::model::cluster::MessageClass;
 use crate::model::component::Role;
@@ -45,7 +44,12 @@ pub(crate) enum Loss {
 
 /// The weight of an incident. The fields are compared in this order, and the greatest comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "each is one step of the comparison")]
 pub(crate) struct Rank {
+    /// What runs comes before a manifest that was not applied.
+    pub is_live: bool,
+    /// A logged error whose pod is unknown comes before crashing pods that show no reason.
+    pub may_explain_crashes: bool,
     pub severity: Severity,
     pub loss: Loss,
     pub is_fresh: bool,
@@ -72,12 +76,15 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
         let fails_users = members.clone().any(|member| {
             member.has_tag(Tag::FailsRequests)
+                && (cascades.len() == 1 || !candidates.get(cascade.root).is_some_and(|root| is_count_of_unknown_backend(outages, root)))
                 && mostly_failing.contains(&member.subject)
                 && (member.subject.kind != Kind::Pod || usage.loss(&member.subject) >= Loss::Entry)
         });
         let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
         let is_outage = fails_users || services.iter().any(|it| graph.is_down(cluster, it) && is_used(it));
-        if let Some(root) = candidates.get_mut(cascade.root).filter(|it| is_outage && it.is_alarm() && it.confidence > Confidence::Possible)
+        if let Some(root) = candidates
+            .get_mut(cascade.root)
+            .filter(|it| is_outage && it.is_alarm() && (fails_users || it.confidence > Confidence::Possible))
         {
             root.severity = Severity::Critical;
         }
@@ -87,7 +94,7 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
 /// The cascades with their ranks, the first incident first. Ties keep the order of the findings.
 /// The candidates from `live` on are about manifests that were not applied.
 pub(super) fn rank(
-    cluster: &Cluster,
+    cluster: &Input<'_>,
     replicas: &Replicas<'_>,
     candidates: &[Candidate],
     cascades: Vec<Cascade>,
@@ -96,37 +103,19 @@ pub(super) fn rank(
     let mut usage = Usage::new(cluster);
     let ranked = cascades.into_iter().filter_map(|cascade| {
         let rank = rank_of(cluster, replicas, &mut usage, candidates, &cascade)?;
-        Some((cascade, rank))
+        let is_live = cascade.root < live;
+        Some((cascade, Rank { is_live, ..rank }))
     });
     let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
-    ranked.order_by_key(|(cascade, rank)| (cascade.root >= live, Reverse(*rank)));
-    // A logged error whose pod is unknown says more than the bare status of the crashing pods that may have logged it.
-    let root = |(cascade, _): &(Cascade, Rank)| candidates.get(cascade.root);
-    let bare = ranked.iter().filter_map(root).take_while(|root| is_bare_crash(cluster, root)).count();
-    if let Some(leading) = ranked.get_mut(..=bare)
-        && leading.last().and_then(root).is_some_and(|error| is_ownerless_log(cluster, error))
-    {
-        leading.rotate_right(1);
+    let is_root =
+        |cascade: &Cascade, test: fn(&Cluster, &Candidate) -> bool| candidates.get(cascade.root).is_some_and(|root| test(cluster, root));
+    let has_bare_crash = ranked.iter().any(|(cascade, _)| is_root(cascade, is_bare_crash));
+    let with_reason = ranked.iter_mut().filter(|(cascade, _)| !is_root(cascade, is_bare_crash));
+    if let Some((cascade, rank)) = with_reason.min_by_key(|(_, rank)| Reverse(*rank)) {
+        rank.may_explain_crashes = has_bare_crash && is_root(cascade, is_ownerless_log);
     }
-    if let [first, (second, _), ..] = ranked.as_slice()
-        && root(first)
-            .is_some_and(|outage| second.members().filter_map(|at| candidates.get(at)).any(|member| may_wait_for(cluster, outage, member)))
-    {
-        ranked.swap(0, 1);
-    }
+    ranked.order_by_key(|(_, rank)| Reverse(*rank));
     ranked
-}
-
-/// Whether requests fail without any error, and a failing worker uses the same backend, such as a queue. Its fault says more than their count.
-fn may_wait_for(cluster: &Cluster, outage: &Candidate, fault: &Candidate) -> bool {
-    let Some(call) = outage.call.as_ref().filter(|_| outage.has_tag(Tag::FailsRequests) && outage.messages.is_empty()) else {
-        return false;
-    };
-    let worker = cluster
-        .graph
-        .workload_of(cluster, &fault.subject)
-        .filter(|spec| spec.id.kind == Kind::Deployment && cluster.graph.services_of(&spec.id).next().is_none());
-    worker.is_some_and(|spec| calls_of(cluster, &spec.id).any(|link| link.targets.iter().any(|target| call.to.contains(target))))
 }
 
 fn is_bare_crash(cluster: &Cluster, root: &Candidate) -> bool {
@@ -149,7 +138,13 @@ fn is_ownerless_log(cluster: &Cluster, root: &Candidate) -> bool {
     (root.subject.kind == Kind::Cluster || root.subject.is_stand_in() || is_variable) && !root.messages.is_empty() && is_chosen
 }
 
-fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
+fn rank_of(
+    cluster: &Input<'_>,
+    replicas: &Replicas<'_>,
+    usage: &mut Usage<'_>,
+    candidates: &[Candidate],
+    cascade: &Cascade,
+) -> Option<Rank> {
     let root = candidates.get(cascade.root)?;
     let members: Vec<&Candidate> = cascade.members().filter_map(|at| candidates.get(at)).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
@@ -174,7 +169,9 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, ca
         .max()
         .unwrap_or(Loss::Unknown);
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
-    let of_workloads = if is_outage {
+    let of_workloads = if is_count_of_unknown_backend(&cluster.outages, root) {
+        Loss::Capacity
+    } else if is_outage {
         let is_called = members.iter().any(|member| member.call.is_some()) && root.call.is_none();
         objects().map(|id| usage.loss(id)).chain(is_called.then_some(Loss::Dependency)).max().unwrap_or(Loss::Workload)
     } else if is_degraded {
@@ -186,9 +183,14 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, usage: &mut Usage<'_>, ca
     // A custom resource among the effects is waiting for these pods.
     let is_stale = !down.is_empty()
         && objects().all(|id| !matches!(id.kind, Kind::Other(_)))
-        && down.iter().filter_map(|id| cluster.pods.get(id)).all(usage::has_failed_for_long);
+        && down
+            .iter()
+            .filter_map(|id| cluster.pods.get(id))
+            .all(|pod| usage::has_failed_for_long(pod) || usage::is_forgotten(cluster, pod));
     let is_unused = is_stale || is_outage && objects().all(|id| usage.is_idle(id));
     Some(Rank {
+        is_live: true,
+        may_explain_crashes: false,
         severity: members.iter().map(|it| it.severity).max()?,
         loss: if is_unused && loss <= Loss::Workload { Loss::Unused } else { loss },
         is_fresh: !root.messages.is_empty() || !objects().all(|id| usage::is_old(cluster, id)),
@@ -261,4 +263,10 @@ fn platform_loss(cluster: &Cluster, object: &ObjectRef, is_spare_node: bool, sev
 
 fn is_missing_etcd(cluster: &Cluster, object: &ObjectRef) -> bool {
     cluster.topology.control_plane.iter().any(|it| matches!(&it.etcd, Presence::Absent { expected, .. } if expected == object))
+}
+
+/// Whether a proxy only counts the failures of a backend that the text does not show. Any broken workload may be that backend.
+fn is_count_of_unknown_backend(outages: &[Outage<'_>], root: &Candidate) -> bool {
+    let own = equal_range(outages, |outage| outage.subject.cmp(&root.subject));
+    root.has_tag(Tag::FailsRequests) && root.messages.is_empty() && own.iter().any(Outage::has_unknown_backend)
 }

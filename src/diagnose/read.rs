@@ -21,8 +21,9 @@ use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::facts::Facts;
 use crate::diagnose::read::scheduler::Waiting;
+use crate::diagnose::read::standing::noise::Noise;
 use crate::diagnose::read::standing::ready::Sign;
-use crate::diagnose::read::standing::requests::{Outage, outages};
+use crate::diagnose::read::standing::requests::{Outage, outages_without};
 use crate::diagnose::read::standing::{Standing, Timeline};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -66,6 +67,7 @@ pub(crate) struct Input<'a> {
     pub messages: Vec<Message<'a>>,
     /// Sorted by their subjects.
     pub outages: Vec<Outage<'a>>,
+    pub noise: Noise<'a>,
     pub rollouts: Rollouts<'a>,
     pub waiting: Waiting<'a>,
     /// Waiting pods that only the scheduler's events show.
@@ -100,13 +102,16 @@ impl<'a> Input<'a> {
         all.retain(|message| message.statement.carrier == Carrier::Event || !is_piece(message.statement.span));
         all.order_by_key(|it| (it.statement.span.source, it.statement.span.start));
         standing::resolve_earlier_attempts(cluster, &mut all);
-        let (outages, rollouts) = (outages(cluster), Rollouts::new(cluster));
+        let rollouts = Rollouts::new(cluster);
+        let noise = Noise::find(cluster);
+        let outages = outages_without(cluster, &noise);
         standing::ready::weigh(cluster, &outages, &rollouts, &mut all);
         standing::complaints::reopen(cluster, &mut all);
         Self {
             cluster,
             messages: all,
             outages,
+            noise,
             rollouts,
             waiting: Waiting::of_cluster(cluster),
             unlisted_waiting: OnceCell::new(),

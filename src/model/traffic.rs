@@ -40,6 +40,10 @@ pub(crate) struct Flow {
     pub route: Option<String>,
     /// The oldest first.
     pub requests: VecDeque<Answered>,
+    /// Counts over the whole log: all requests, the slow ones, and the slow ones at its end.
+    pub total: usize,
+    slow: usize,
+    slow_run: usize,
     last_success: Option<(Span, Option<u32>)>,
     /// The last run of quick successes.
     pub quick: Vec<Answered>,
@@ -136,7 +140,14 @@ impl Traffic {
 }
 
 impl Flow {
+    pub(crate) const fn has_succeeded(&self) -> bool {
+        self.last_success.is_some()
+    }
+
     fn push(&mut self, request: Answered) {
+        self.total += 1;
+        self.slow += usize::from(request.is_slow());
+        self.slow_run = if request.is_slow() { self.slow_run + 1 } else { 0 };
         let is_quick = |earlier: &&Answered| earlier.millis.is_some() && !earlier.is_slow() && !earlier.has_failed();
         if request.is_slow() && self.requests.iter().rev().take(TREND).filter(is_quick).count() == TREND {
             self.quick = self.last(TREND);
@@ -191,9 +202,8 @@ impl Flow {
 
     /// The last requests, if they are all slow. A route that is slow every now and then, as with long polling, has none.
     pub(crate) fn slow_end(&self) -> Vec<Answered> {
-        let run = self.requests.iter().rev().take_while(|request| request.is_slow()).count();
-        let earlier = self.requests.iter().rev().skip(run).filter(|request| request.is_slow()).count();
-        self.last(if run >= TREND && earlier * FAILURE_WEIGHT <= self.requests.len() - run { TREND } else { 0 })
+        let (run, earlier) = (self.slow_run, self.slow - self.slow_run);
+        self.last(if run >= TREND && earlier * FAILURE_WEIGHT <= self.total - run { TREND } else { 0 })
     }
 
     /// The usual duration before and after it became many times slower.

@@ -55,6 +55,8 @@ pub enum Record<'a> {
     Revision(&'a Described, i64),
     /// `ls` has printed these names for a directory, in a pod if one is named.
     Directory(LogOf<'a>, &'a str, &'a [Seen<String>]),
+    /// The container runtime shows this pod as running, in this row.
+    RunningPod(LogOf<'a>, Span),
 }
 
 /// A list as a whole.

@@ -1,6 +1,7 @@
 //! What the inputs contain that could not be read, and that therefore limits the diagnosis.
 
 use crate::base::span::{SourceId, Span};
+use crate::base::strings::contains_word;
 use crate::model::provenance::Unrendered;
 use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::report::{BlockReport, SourceReport};
@@ -13,7 +14,9 @@ pub(super) fn unread_lines(sources: &[SourceReport]) -> usize {
     let count = |block: &BlockReport| {
         block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
     };
-    sources.iter().flat_map(|source| &source.blocks).map(count).sum()
+    let is_bundle = sources.len() > 1;
+    let sources = sources.iter().filter(|source| !(is_bundle && is_side_file(&source.name)));
+    sources.flat_map(|source| &source.blocks).map(count).sum()
 }
 
 /// The charts and overlays, by the files that mark them.
@@ -32,4 +35,11 @@ pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
     let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
     formats.clone().any(|format| format == UNRENDERED)
         && formats.all(|format| matches!(format, UNRENDERED | super::text::KUSTOMIZATION | "unknown"))
+}
+
+/// Whether a file of a bundle holds the results of tests or the schemas of custom resources. Neither shows the state of the cluster.
+fn is_side_file(path: &str) -> bool {
+    let Some((folders, file)) = path.rsplit_once('/') else { return false };
+    let is_test_log = folders.split('/').any(|folder| folder == "results") && matches!(file.rsplit('.').next(), Some("log" | "xml"));
+    is_test_log || file.starts_with("e2e.") || contains_word(&path.replace('-', ""), "customresourcedefinitions")
 }

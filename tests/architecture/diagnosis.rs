@@ -30,7 +30,7 @@ fn a_rule_imports_no_rule() {
 }
 
 /// The rules, and the stages before `render`.
-const ENGINE: [&str; 10] = ["rules", "families", "read", "collect", "merge", "link", "rank", "judge", "advise", "candidate"];
+const ENGINE: [&str; 11] = ["rules", "families", "read", "collect", "merge", "link", "gate", "rank", "judge", "advise", "candidate"];
 
 fn engine() -> Vec<Source> {
     let is_engine =

@@ -18,6 +18,7 @@ mod strangers;
 mod substitution;
 mod twins;
 mod unknown_programs;
+mod witnesses;
 
 use porthole::base::kind::Kind;
 use porthole::diagnose::diagnosis::Diagnosis;

@@ -37,7 +37,7 @@
     - 'Provided username {user} and/or password are incorrect'
     - 'nats: Authorization Violation'
     - 'Connection with ''{user}'' user is unsuccessful'
-  superseded_by: [db-user-missing, db-password-unusable]
+  superseded_by: [db-user-missing, db-password-unusable, db-right-missing]
   en:
     title: '{store|database or message broker} authentication failed for {user|the client}'
     why: Usually the user name, password or token is wrong. Most database images set the password only when they initialize an empty volume, so a later change to the Secret has no effect. MySQL and SQL Server report a disallowed host or database in the same words.
@@ -287,6 +287,7 @@
     - 'ACCESS_REFUSED - access to {what...} refused'
     - 'Not enough privileges. To execute this query'
     - 'Not authorized to access group: {table}'
+    - 'Access denied for user ''{user}''@''{host}'' to database ''{table}'''
     - 'permission denied to create {table}'
     - 'permission denied for database {table}'
   en:
@@ -299,6 +300,7 @@
     fix: 只授予所需的权限或 ACL，例如该表的 SELECT 和 INSERT。遇到“must be owner”时，以表的所有者身份连接。在 PostgreSQL 15 及以上版本中，在 public schema 中建表需要显式授予 CREATE。
   samples:
     - 'ERROR:  permission denied for schema public'
+    - 'ERROR 1044 (42000): Access denied for user ''clerk''@''%'' to database ''tides'''
 
 - id: db-login-method
   source: https://packages.debian.org/bookworm/mariadb-server-core

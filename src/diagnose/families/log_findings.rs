@@ -86,7 +86,11 @@ pub fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFa
 /// The most frequent open error of a ready pod that no entry knows.
 pub(crate) fn unknown_error<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
     let is_unknown = |fact: &LogFact| input.starting_at(fact.last_span).any(|message| message.is_open() && message.chain.is_none());
-    input.logs_named(&pod.name).filter(|fact| is_from_pod(fact, pod) && fact.is_error() && is_unknown(fact)).max_by_key(|fact| fact.count)
+    let errors: Vec<&LogFact> =
+        input.logs_named(&pod.name).filter(|fact| is_from_pod(fact, pod) && fact.is_error() && is_unknown(fact)).collect();
+    let most = errors.iter().map(|fact| fact.count).max()?;
+    // Equally frequent errors come together, and a stack trace ends with its reason.
+    errors.into_iter().filter(|fact| fact.count == most).max_by_key(|fact| fact.last_span)
 }
 
 /// Quotes an error, and the first of those directly above it. Adds their lines to the proof.

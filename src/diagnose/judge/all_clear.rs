@@ -6,8 +6,9 @@ use crate::base::span::Span;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::diagnosis::Limit;
-use crate::diagnose::families::leftover_services::{LeftoverServices, is_for_scraping, shows_routes};
+use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
+use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::errors::continuing;
 use crate::diagnose::prelude::*;
@@ -79,19 +80,23 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
         .or_else(|| last_requests_failed(ranked))
         .or_else(|| vanished(ranked))
         .or_else(|| just_restarted(ranked.input))
-        .or_else(|| leftover_service(ranked))
+        .or_else(|| rare_route(ranked.input))
+        .or_else(|| ranked.candidates.iter().position(|note| note.may_be_needed).map(Doubt::Note))
+        .or_else(|| dump_without_application(ranked.input))
 }
 
-/// The note about a Service without pods that seems unused, if the input lacks the routes that could use it.
-fn leftover_service(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
-    let (cluster, leftovers) = (ranked.input.cluster, LeftoverServices::new(ranked.input));
-    let may_be_routed_to = |id: &ObjectRef| {
-        // A support bundle may have left out the pods.
-        let has_no_pods = !cluster.scope.dumps.is_empty() || cluster.graph.is_down(cluster, id);
-        leftovers.contains(id) && has_no_pods && !shows_routes(cluster, id) && !cluster.graph.spec(id).is_some_and(is_for_scraping)
-    };
-    let is_about_pods = |note: &Candidate| note.subject.kind == Kind::Service && note.site() == [Site::Service, Site::Pod];
-    ranked.candidates.iter().position(|note| is_about_pods(note) && may_be_routed_to(&note.subject)).map(Doubt::Note)
+fn rare_route(input: &Input<'_>) -> Option<Doubt> {
+    let (backend, flow) = input.noise.worst?;
+    let (route, status) = (flow.route.as_deref()?, flow.requests.back()?.status);
+    Some(Doubt::Own(say!(rare_route, n = flow.total, route, name = whole_of(input, backend).name, status)))
+}
+
+/// Without options, `cluster-info dump` covers only `kube-system` and the current namespace.
+fn dump_without_application(cluster: &Cluster) -> Option<Doubt> {
+    if cluster.scope.dumps.is_empty() || cluster.pods.keys().any(|id| id.namespace.as_deref() != Some("kube-system")) {
+        return None;
+    }
+    Some(Doubt::Own(if cluster.pods.is_empty() { say!(dump_without_pods) } else { say!(dump_without_application) }))
 }
 
 pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
@@ -120,13 +125,18 @@ fn vanished(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
 
 /// A ready pod that has crashed repeatedly within the last hour, and has not clearly outlived its last run.
 fn just_restarted(cluster: &Cluster) -> Option<Doubt> {
-    cluster.noteworthy_pods().filter(|pod| !pod.has_finished()).find_map(|pod| {
+    cluster.noteworthy_pods().filter(|pod| !pod.has_finished() && !is_of_collector(cluster, &pod.id)).find_map(|pod| {
         let count = i64::try_from(pod.restarts.as_ref()?.value.count).ok().filter(|count| *count > 1)?;
+        let doubt = || Doubt::Object(pod.id.clone(), say!(just_restarted, object = described(&pod.id), count));
+        // A kill that is the newest time in the text may have happened a moment ago.
+        if ended_ago(cluster, pod).is_none() && pod.containers.iter().any(out_of_memory) {
+            return Some(doubt());
+        }
         let ago = ended_ago(cluster, pod).filter(|ago| !is_old(*ago))?;
         // A table shows only how long the runs lasted on average.
         let average = || Some((pod.age_secs.as_ref()?.value - ago) / count);
         let last_run = pod.containers.iter().filter_map(Container::last_run_secs).min().or_else(average).filter(|secs| !is_old(*secs))?;
-        (ago < 2 * last_run).then(|| Doubt::Object(pod.id.clone(), say!(just_restarted, object = described(&pod.id), count)))
+        (ago < 2 * last_run).then(doubt)
     })
 }
 
@@ -229,6 +239,7 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
         let is_healthy = message.statement.object.as_ref().is_some_and(|id| cluster.health(id) == Health::Healthy);
         let is_harmless = message.chain.as_ref().is_some_and(|it| it.harm() == Harm::None);
         match message.standing {
+            _ if message.statement.object.as_ref().is_some_and(|id| is_of_collector(cluster, id)) => false,
             Standing::Resolved(resolution) => resolution == Resolution::Isolated && !is_healthy,
             _ => !(is_harmless && (is_healthy || message.is_collected() || collections.contains(&message.statement.span.source))),
         }
@@ -250,7 +261,8 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
 fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let cluster = ranked.input.cluster;
     let dismissed: BTreeSet<_> = ranked.dismissed.iter().flat_map(|(it, _)| it.wholes(cluster)).collect();
-    let is_harmed = |id: &&ObjectRef| cluster.health(id) == Health::Harmed && !is_leftover_pod(cluster, id);
+    let is_harmed =
+        |id: &&ObjectRef| cluster.health(id) == Health::Harmed && !is_leftover_pod(cluster, id) && !is_of_collector(cluster, id);
     // A row of `kubectl get nodes` has a version, and so must have a state.
     let nodes = cluster.nodes.values().filter(|it| it.is_ready().map_or(it.version.is_some() && it.age_secs.is_some(), |ready| !ready));
     let is_workload = |kind: &Kind| {

@@ -17,6 +17,9 @@ en:
   last_requests_failed: The last requests to {object} failed with HTTP {status}
   no_ready_replica: '{object} has no ready replica'
   status_outdated: 'The status of {object} is outdated: it describes generation {observed}, and the spec is at generation {current}'
+  rare_route: '{name} serves most requests, but all {n} to {route} failed with HTTP {status}'
+  dump_without_pods: 'This dump has no pods'
+  dump_without_application: 'This dump has no application, only the pods of kube-system'
 zh:
   no_ready_replica: '{object} 没有就绪的副本'
   status_outdated: '{object} 的状态已过时：它描述的是第 {observed} 代，而 spec 已是第 {current} 代'
@@ -36,3 +39,6 @@ zh:
   resource_state: 无法确认 {object} 是否正常：{field} 为 {value}
   resource_unknown: '{object} 的状态没有显示它是否正常'
   no_fault_but: 没有发现故障，但无法确认 {n} 个自定义资源是否正常
+  rare_route: '{name} 的多数请求正常，但发往 {route} 的 {n} 个请求全部失败（HTTP {status}）'
+  dump_without_pods: '这份转储中没有 Pod'
+  dump_without_application: '这份转储中没有应用，只有 kube-system 的 Pod'

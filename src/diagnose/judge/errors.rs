@@ -8,6 +8,7 @@ use crate::base::strings::{template_of, truncate};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Speaker;
+use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::all_clear::stalled_work;
 use crate::diagnose::read::Message;
@@ -55,7 +56,13 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
 pub(super) fn continuing<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'a Message<'a>> + use<'a> {
     let dismissed: BTreeSet<usize> = ranked.dismissed.iter().flat_map(|(candidate, _)| &candidate.messages).copied().collect();
     let messages = if ranked.has_incidents || stalled_work(ranked).is_some() { &[] } else { ranked.input.messages.as_slice() };
-    messages.iter().enumerate().filter(move |(at, message)| message.continues && !dismissed.contains(at)).map(|(_, message)| message)
+    let cluster = ranked.input.cluster;
+    let matters = move |message: &Message<'_>| !message.statement.object.as_ref().is_some_and(|id| is_of_collector(cluster, id));
+    messages
+        .iter()
+        .enumerate()
+        .filter(move |(at, message)| message.continues && !dismissed.contains(at) && matters(message))
+        .map(|(_, message)| message)
 }
 
 /// The resolved errors, the most frequent first, each kind once.

@@ -7,6 +7,7 @@ mod calls;
 mod cluster_wide;
 mod node_services;
 mod on_node;
+mod product;
 mod storage;
 
 use std::cell::RefCell;
@@ -36,6 +37,7 @@ const NEEDS: &[Need] = &[
     on_node::sandbox,
     on_node::pod_network,
     on_node::service_proxy,
+    product::called_part,
     storage::claim,
     storage::provisioner,
     storage::node_plugin,

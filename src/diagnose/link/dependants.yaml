@@ -28,6 +28,7 @@ en:
   runtime_of_node: this is that node's container runtime
   cannot_start_without: it cannot start without this service
   serves_api: the API server depends on this service
+  calls_part: 'it normally calls this part of the product, so that is a possible cause'
 zh:
   calls_target: 它调用的 {kind} {name} 存在该故障
   calls_dependant: 它调用的服务依赖 {kind} {name}，而后者存在该故障
@@ -58,3 +59,4 @@ zh:
   runtime_of_node: 这是该节点的容器运行时
   cannot_start_without: 没有该服务，它无法启动
   serves_api: API Server 依赖该服务
+  calls_part: '它通常会调用该产品的这个组件，因此这是一个可能的原因'

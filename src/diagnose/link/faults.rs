@@ -10,7 +10,7 @@ use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::identity::{Backends, Basis, role_of, runs_pods, whole_of};
 use crate::model::query::pods::on_lost_node;
-use crate::model::query::workload::replica_set;
+use crate::model::query::workload::{group_name, replica_set};
 
 /// An effect needs one cause and a few alternatives, so only the strongest faults of one object, kind or role are compared with it.
 pub(super) const MAX_CAUSES: usize = 64;
@@ -206,6 +206,12 @@ impl<'a> Faults<'a> {
         let lost_nodes = self.input.nodes.values().filter(|node| node.is_ready() == Some(false));
         let lost_pods = lost_nodes.flat_map(|node| self.input.pods_on(&node.id.name)).filter(|pod| test(&pod.id));
         own.chain(lost_pods.flat_map(|pod| self.stopping_node_of(pod))).collect()
+    }
+
+    /// Whether this pod or one of its replicas serves.
+    pub(super) fn has_serving_replica(&self, pod: &Pod) -> bool {
+        let name = group_name(pod);
+        self.input.pods_related(pod.id.namespace.as_deref(), name).any(|replica| group_name(replica) == name && self.is_serving(replica))
     }
 
     /// A pod on a silent node keeps the readiness that was last reported.

@@ -128,6 +128,12 @@ fn is_deeper(input: &Input<'_>, cause: &Fault<'_>, effect: &Fault<'_>) -> bool {
     if is_probe(input, effect) && effect.reading.is_some() && (is_own_error || is_setting(cause)) {
         return true;
     }
+    // A container that keeps crashing cannot answer its probes, unless they are what kills it.
+    let is_crash = cause.lead(input).is_some_and(|line| line.statement.reason == Some("BackOff"));
+    let is_killed = || effect.pods(input).flat_map(|pod| &pod.events).any(|event| event.reason == "Killing");
+    if is_crash && is_probe(input, effect) && effect.reading.is_some() && !is_killed() {
+        return true;
+    }
     if keeps_unready(cause, effect) && cause.rule.is_some() && !effect.is_symptom() && !is_setting(effect) {
         return cause.depth >= Depth::Failure || effect.depth <= Depth::Failure;
     }

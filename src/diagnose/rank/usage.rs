@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::time::DAY_SECS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::Loss;
+use crate::model::component::Role;
 use crate::model::graph::Relation;
-use crate::model::identity::{backends, is_dns_service, whole_of};
+use crate::model::identity::{backends, is_dns_service, parent_of, role_of, whole_of};
 use crate::model::query::pods::pod_reason;
 
 /// An object that has been like this for a week is not what the user is asking about.
@@ -63,7 +65,11 @@ fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
     let is_exposed =
         |id: &ObjectRef| cluster.others.get(id).is_some_and(|own| matches!(own.text_at("spec.type"), "LoadBalancer" | "NodePort"));
     let users = graph.dependents([service]);
-    let is_reached = users.iter().any(|user| user.link.relation == Relation::Routes || graph.services_of(&user.link.from).any(is_exposed));
+    let is_reached = users.iter().any(|user| {
+        user.link.relation == Relation::Routes
+            || matches!(role_of(cluster, &user.link.from), Some((Role::Ingress, _)))
+            || graph.services_of(&user.link.from).any(is_exposed)
+    });
     if is_dns_service(cluster, service) {
         Loss::Platform
     } else if is_reached || is_exposed(service) {
@@ -76,7 +82,7 @@ fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
 }
 
 /// Whether a pod has been failing for over a week. An old pod that has run may have failed a minute ago.
-pub(super) fn has_failed_for_long(pod: &Pod) -> bool {
+pub(crate) fn has_failed_for_long(pod: &Pod) -> bool {
     let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count);
     let has_never_run = restarts == 0 && pod.state().is_waiting();
     let has_looped =
@@ -87,4 +93,12 @@ pub(super) fn has_failed_for_long(pod: &Pod) -> bool {
 /// Whether an object other than a pod is over a week old.
 pub(super) fn is_old(cluster: &Cluster, id: &ObjectRef) -> bool {
     cluster.others.get(id).and_then(|object| cluster.age_of(object)).is_some_and(|age| age > LEFTOVER_SECS)
+}
+
+/// Whether a pod is over a day old, and has neither an owner nor a Service, like one that somebody started for a test.
+pub(crate) fn is_forgotten(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.age_secs.as_ref().is_some_and(|age| age.value > DAY_SECS)
+        && pod.component.is_none()
+        && parent_of(cluster, pod).is_none()
+        && cluster.graph.services_behind(cluster, &pod.id).is_empty()
 }

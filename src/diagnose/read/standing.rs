@@ -8,6 +8,7 @@ mod drains;
 mod events;
 pub(crate) mod evictions;
 mod logs;
+pub(crate) mod noise;
 pub(crate) mod ready;
 pub(crate) mod requests;
 mod rollouts;

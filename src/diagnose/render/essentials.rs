@@ -187,7 +187,9 @@ fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
         [Phase::Pull] => say!(not_pulled),
         [Phase::Sandbox | Phase::Configure] => say!(not_started),
         [Phase::Run] if pod_reason(pod) == "CrashLoopBackOff" => say!(crashing),
-        [Phase::Run] if pod_reason(pod) == "Running" && root.depth == Depth::State && has_restarted => say!(restarting),
+        [Phase::Run] if pod_reason(pod) == "Running" && root.depth == Depth::State && root.call.is_none() && has_restarted => {
+            say!(restarting)
+        }
         [Phase::Ready] => say!(not_ready),
         _ => say!(alike),
     };

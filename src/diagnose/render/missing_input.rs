@@ -128,6 +128,16 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
             phrase!("the full command line and flags", "逐项查看它的命令参数"),
         );
     }
+    if !cluster.scope.dumps.is_empty() && cluster.namespaces().len() <= 2 && !cluster.scope.covers_all(&Kind::Pod) {
+        add(
+            phrase!(
+                "Other namespaces: without `-A`, a dump has only kube-system and the current one.",
+                "其他命名空间：不加 `-A` 时，转储只包含 kube-system 和当前命名空间。"
+            ),
+            command!("kubectl cluster-info dump -A --output-directory dump"),
+            phrase!("a folder with all namespaces", "包含所有命名空间的目录"),
+        );
+    }
     if !cluster.scope.dumps.is_empty() {
         add(
             phrase!(

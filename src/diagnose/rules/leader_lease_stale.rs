@@ -5,6 +5,7 @@ use crate::base::time::Stamp;
 use crate::diagnose::duration::duration;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_lease_stale as texts;
+use crate::model::identity::runs_pods;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -30,7 +31,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         // The newest may come from a node whose clock is ahead, so the second newest counts.
         let Some((newest, newest_at)) = others.iter().rev().nth(1).copied() else { continue };
         let behind = newest.0.saturating_sub(renewed.0);
-        if behind > STALE_SECS {
+        if behind > STALE_SECS && !has_worked_since(input, &lease.id.name, Stamp(renewed.0 + STALE_SECS)) {
             res.push(finding(lease, behind, span, newest_at));
         }
     }
@@ -57,4 +58,15 @@ fn finding(lease: &Other, behind: i64, span: Span, newest: Span) -> Candidate {
         .run(command!("kubectl get pods -n kube-system -l component={name} -o wide", name).suggest(say!(shows_replicas_running)))
         .run(command!("kubectl logs -n kube-system -l component={name} --tail=20", name).suggest(say!(shows_replicas_waiting)))
         .proof(Proof::new(span, say!(note_last_renewed)).and(newest, say!(note_another_lease)))
+}
+
+/// Whether a pod shows later work of this component, which then has a leader after all.
+fn has_worked_since(cluster: &Cluster, component: &str, time: Stamp) -> bool {
+    let is_created_by_controller = |pod: &&Pod| pod.owner.as_ref().is_some_and(|owner| runs_pods(&owner.value.kind));
+    let mut later = cluster
+        .pods
+        .values()
+        .filter(is_created_by_controller)
+        .filter(|pod| pod.created.as_ref().is_some_and(|created| created.value > time));
+    later.any(|pod| component != "kube-scheduler" || pod.node.is_some())
 }

@@ -6,8 +6,9 @@ use crate::diagnose::families::log_findings::{quote_error, unknown_error};
 use crate::diagnose::families::survey::survey;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::requests::Outage;
+use crate::diagnose::read::standing::requests::{Outage, pods_behind};
 use crate::diagnose::texts::rules_requests_failing as texts;
+use crate::model::health::Health;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -19,7 +20,8 @@ pub(super) const RULE: Rule = Rule {
     check: |input| input.outages.iter().map(|outage| finding(input, outage)).collect(),
     story: |input, root| {
         let own = equal_range(&input.outages, |outage| outage.subject.cmp(&root.subject));
-        Story { hit: own.iter().map(impact).collect(), ..Story::default() }
+        let hedged = |impact| if root.confidence == Confidence::Possible { say!(impact_probable, impact) } else { impact };
+        Story { hit: own.iter().map(impact).map(hedged).collect(), ..Story::default() }
     },
     ..Rule::DEFAULT
 };
@@ -38,7 +40,14 @@ fn finding(input: &Input<'_>, outage: &Outage<'_>) -> Candidate {
         why = say!(why_backend, workload = outage.workload.name, backend = outage.backend).then(&why);
     }
     let mut fix = if last.is_client_error() { say!(fix_refused, name) } else { say!(fix, name) };
-    if let Some(error) = unknown_error(input, subject) {
+    if outage.has_unknown_backend() {
+        fix = say!(fix_backend, backend = outage.backend);
+    }
+    // A pod that logs the failures itself has a finding of its own, and so has one that is not ready.
+    let has_no_outage = |pod: &&ObjectRef| {
+        *pod == subject || (input.health(pod) == Health::Healthy && !input.outages.iter().any(|other| other.by_pod.contains_key(pod)))
+    };
+    if let Some(error) = pods_behind(input, subject).into_iter().filter(has_no_outage).find_map(|pod| unknown_error(input, pod)) {
         why = quote_error(input, error, &mut proof).then(&why);
         if error.last_span != last.line {
             fix = say!(fix_error);

@@ -20,6 +20,8 @@ en:
   note_success: the last success
   impact: '{failed} of the last {total} requests to {name} failed.'
   impact_since: '{failed} of {total} requests to {name} failed since {time}.'
+  fix_backend: 'Check the Service and the pods behind `{backend}`, which this text does not show.'
+  impact_probable: '{impact} This fault is the probable cause, but the text shows no call between them.'
 zh:
   summary: 发往某个路径、后端或副本的请求持续失败。
   title: 发往 {name} 的请求失败（HTTP {status}）
@@ -42,3 +44,5 @@ zh:
   note_success: 最后一次成功的请求
   impact: 发往 {name} 的最近 {total} 个请求中有 {failed} 个失败。
   impact_since: 自 {time} 起，发往 {name} 的 {total} 个请求中有 {failed} 个失败。
+  fix_backend: '检查 `{backend}` 背后的 Service 和 Pod，这份文本没有显示它们。'
+  impact_probable: '{impact}该故障很可能是原因，但文本没有显示两者之间的调用。'

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::Map;
 use crate::base::span::Span;
-use crate::diagnose::families::leftover_services::LeftoverServices;
 use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;
@@ -27,8 +26,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         let Some(span) = input.no_endpoints(service) else { return of_port(service) };
         finding(input, service, span, namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(input, service)))
     });
-    let leftovers = LeftoverServices::new(input);
-    shown.map(|found| leftovers.weigh(found)).chain(from_ingress_logs(input)).chain(without_service(input)).collect()
+    shown.chain(from_ingress_logs(input)).chain(without_service(input)).collect()
 }
 
 /// The facts that all Services of a namespace share.

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::families::leftover_services::{LeftoverServices, is_for_scraping};
 use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
@@ -26,9 +25,7 @@ type Stopped<'a> = BTreeMap<Option<&'a str>, Templates<'a>>;
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut stopped = Stopped::new();
-    let leftovers = LeftoverServices::new(input);
-    let findings = input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service, &mut stopped));
-    findings.map(|found| leftovers.weigh(found)).collect()
+    input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service, &mut stopped)).collect()
 }
 
 fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a>) -> Option<Candidate> {
@@ -51,7 +48,7 @@ fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a
         return Some(found.why(say!(why_no_leader)).fix(say!(fix_no_leader)).run(labels).proof(Proof::new(role.span, Wording::Empty)));
     }
     let title = say!(title, name, wanted = it.wanted, but = it.but);
-    let is_for_scraping = is_for_scraping(service) && it.target.is_none();
+    let is_for_scraping = service.is_for_scraping() && it.target.is_none();
     let (why, fix) = if is_for_scraping { (say!(why_scraping), say!(fix_scraping)) } else { (say!(why), say!(fix)) };
     Some(
         Candidate::with_severity(if is_leftover || is_for_scraping { Severity::Info } else { Severity::Warning }, title)

@@ -3,7 +3,7 @@
 use crate::base::span::Seen;
 use crate::diagnose::families::broken_names::serves_clients;
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::families::wiring::{described, has_hidden_settings, is_unchosen, is_working, mentions_port};
+use crate::diagnose::families::wiring::{described, has_hidden_settings, is_working, mentions_port};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_targetport_mismatch as texts;
 use crate::model::graph::closest;
@@ -113,7 +113,7 @@ fn lacks_name(cluster: &Cluster, service: &Spec, workload: &Spec, name: &str) ->
 
 /// The confidence that a workload does not listen on that port. A declaration is informational, but a pod that declares ports seldom omits
 /// the one in use.
-fn lacks_number(cluster: &Cluster, service: &Spec, workload: &Spec, number: &str) -> Option<Confidence> {
+fn lacks_number(_: &Cluster, service: &Spec, workload: &Spec, number: &str) -> Option<Confidence> {
     let (ports, containers) = (own_ports(workload), workload.running_containers());
     let may_listen = ports.is_empty()
         || workload.is_partial
@@ -126,7 +126,7 @@ fn lacks_number(cluster: &Cluster, service: &Spec, workload: &Spec, number: &str
     // Ports do get omitted, though: a pod that declares another of the Service's ports is probably the intended one.
     let serves_another =
         service.service_ports().iter().filter_map(|it| it.target?.text()).any(|target| ports.iter().any(|it| it.is(target)));
-    if may_listen || serves_another || service.is_headless() || is_unchosen(cluster, service) {
+    if may_listen || serves_another || service.is_headless() {
         return None;
     }
     let is_plain = containers.iter().all(|it| it.get("ports").is_some() && !has_hidden_settings(workload, it));

@@ -7,6 +7,7 @@ use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::read::standing::course::unusual_progress;
+use crate::diagnose::read::standing::noise::Noise;
 use crate::diagnose::read::standing::requests::{failing_end, outages};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
@@ -103,6 +104,7 @@ impl Kept {
 /// The lines that show an outage, a slowdown or stalled work.
 pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
     let mut requests = failing_end(cluster).map(|(_, last)| last).unwrap_or_default();
+    requests.extend(Noise::find(cluster).proof);
     for outage in outages(cluster) {
         requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }

@@ -17,6 +17,7 @@ use crate::model::build::observed::{Observation, Observed, sorted};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::partition::partition;
+use crate::model::build::reported_pods;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
 use crate::model::build::uids::events_of_predecessors;
@@ -41,11 +42,13 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut traffic = std::mem::take(&mut logs.traffic);
     let mut stalls = std::mem::take(&mut logs.stalls);
     let mut directories = std::mem::take(&mut logs.directories);
+    let containers = std::mem::take(&mut logs.containers);
     let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
         it
     }));
+    parts.find_dumps(&seen);
     forget(&mut seen, &mut parts, &duplicates);
     scope::discount_failed_lists(&mut seen, &parts);
     subject::from_names(&mut seen, &parts);
@@ -85,7 +88,8 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         let log_texts = texts.extract_if(.., |(part, _)| is_own(part)).map(|(_, text)| text).collect();
         let mut cluster = Cluster { name, log_texts, provenance, ..Cluster::default() };
         let current = current::merge(seen, &chronology, &mut specs, &mut cluster);
-        gather(&mut cluster, current, &parts, at);
+        let running: Vec<_> = containers.iter().filter(|(part, _)| is_own(part)).map(|(_, pod)| pod).collect();
+        gather(&mut cluster, current, &running, &parts, at);
         platform::platform(&mut cluster);
         let calls: Vec<_> = calls.iter().filter(|(part, _)| is_own(part)).map(|(_, call)| call).collect();
         cluster.graph = Graph::new(&cluster, specs.take(&cluster), specs.notes.clone(), &calls);
@@ -148,7 +152,7 @@ fn intended(live: &Cluster, specs: &mut Specs) -> Option<(Cluster, BTreeSet<Obje
 }
 
 /// Fills a cluster with its merged observations.
-fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: usize) {
+fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<ObjectRef>], parts: &Parts, at: usize) {
     for what in current {
         match what {
             Observation::Pod(it) => cluster.pods.push(it),
@@ -190,6 +194,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, parts: &Parts, at: u
     cluster.now = newest.iter().max_by_key(|it| it.value).cloned();
     newest.order_by_key(|time| time.span);
     cluster.provenance.times = newest;
+    reported_pods::add(cluster, running);
     subject::from_states(cluster, parts);
     complete(cluster);
 }
@@ -204,7 +209,7 @@ fn access(parts: &Parts, at: usize) -> Vec<(String, String)> {
 
 /// Where dumps begin: the first part of each source that belongs to one.
 fn dumps(parts: &Parts, at: usize) -> Vec<Span> {
-    let mut found: Vec<Span> = parts.all.iter().filter(|part| part.cluster == at && part.is_of_dump()).map(|part| part.first).collect();
+    let mut found: Vec<Span> = parts.all.iter().filter(|part| part.cluster == at && part.is_of_dump).map(|part| part.first).collect();
     found.order();
     found.dedup_by_key(|span| span.source);
     found

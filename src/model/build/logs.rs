@@ -51,6 +51,8 @@ pub(super) struct Logs {
     pub texts: Vec<(u32, LogText)>,
     /// The addresses that logs call or listen on, each with its part.
     pub calls: Vec<(u32, LoggedAddress)>,
+    /// The pods that a container runtime shows as running, each with its part.
+    pub containers: Vec<(u32, Seen<ObjectRef>)>,
     /// What `ls` has printed, each with its part.
     pub directories: Vec<(u32, Directory)>,
     /// The requests in each log, with its part.
@@ -128,6 +130,11 @@ impl Logs {
             let pod = of.name.map(|pod| ObjectRef::pod(of.namespace, pod));
             self.directories.push((last_index(parts), Directory { pod, path: path.to_owned(), files: files.to_vec() }));
         }
+    }
+
+    pub fn add_running_pod(&mut self, of: LogOf<'_>, row: Span, parts: usize) {
+        let pod = of.name.filter(|_| self.containers.len() < MAX_FACTS).map(|name| ObjectRef::pod(of.namespace, name));
+        self.containers.extend(pod.map(|pod| (last_index(parts), Seen::new(pod, row))));
     }
 
     /// Adds a request that it has answered.
@@ -219,6 +226,7 @@ impl Logs {
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
         let traffic = next.traffic.into_iter().take(MAX_FACTS.saturating_sub(self.traffic.len()));
         self.traffic.extend(traffic.map(|(part, traffic)| (part.saturating_add(first_part), traffic)));
+        self.containers.extend(next.containers.into_iter().map(|(part, pod)| (part.saturating_add(first_part), pod)));
         self.stalls.extend(next.stalls.into_iter().map(|(part, stall)| (part.saturating_add(first_part), stall)));
         let directories = next.directories.into_iter().take(MAX_DIRECTORIES.saturating_sub(self.directories.len()));
         self.directories.extend(directories.map(|(part, directory)| (part.saturating_add(first_part), directory)));

@@ -20,21 +20,20 @@ const ARCHIVES: [&str; 5] = [".zip", ".tar", ".tgz", ".gz", ".xz"];
 pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
     let many_files = parts.all.iter().map(|part| part.first.source).collect::<BTreeSet<_>>().len() > MAX_CHOSEN_FILES;
     let mut own: Vec<&Part> = parts.all.iter().filter(|part| part.cluster == cluster).collect();
-    // A dump that was saved without its command has a list of nodes, and logs between markers.
     let sources_with =
         |test: fn(&Part) -> bool| -> BTreeSet<_> { own.iter().filter(|part| test(part)).map(|part| part.first.source).collect() };
-    let dumps = &sources_with(|part| !part.context.command_seen && part.lists_nodes)
-        & &sources_with(|part| !part.context.command_seen && part.has_labelled_log);
     // One section alone was chosen by the user. A whole report also describes the nodes.
     let reports = &sources_with(|part| part.is_section) & &sources_with(|part| !part.nodes.is_empty());
     own.order_by_key(|part| part.first);
-    own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump()));
+    own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump));
     let bundles = bundles(parts);
     let in_bundle = |part: &Part| root(&part.context.path).is_some_and(|root| bundles.contains(root));
-    let looks_collected = |part: &Part| dumps.contains(&part.first.source) || is_nested(&part.context.path);
     // A command in a bundle's file was run by the collector or logged by a program, so the user did not choose its output.
     let is_collected = |part: &Part| {
-        many_files || reports.contains(&part.first.source) || in_bundle(part) || part.context.typed.text.is_empty() && looks_collected(part)
+        many_files
+            || reports.contains(&part.first.source)
+            || in_bundle(part)
+            || (part.context.typed.text.is_empty() && is_nested(&part.context.path))
     };
     own.into_iter().map(|part| origin(part, is_collected(part))).collect()
 }
@@ -76,7 +75,7 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
         host: context.typed.target_host().map(str::to_owned),
         lacks_context: context.command_seen && context.asked.context.is_none(),
         previous_run: context.typed.command.has("previous") || file.contains("previous") || file.contains("-prev."),
-        collected: part.is_of_dump() || is_collected || is_of_collector,
+        collected: part.is_of_dump || is_collected || is_of_collector,
     }
 }
 

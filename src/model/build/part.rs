@@ -1,8 +1,12 @@
 //! What is known about a part of a text: its position, the command, and when it was printed.
 
+use std::collections::BTreeSet;
+
+use crate::base::kind::Kind;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
+use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::uids::Uids;
 use crate::model::details::LastText;
 use crate::model::newer::Versions;
@@ -14,6 +18,7 @@ use crate::parse::objects::of_path::is_of_dump;
 use crate::parse::record::Object;
 
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about one part")]
 pub(super) struct Part<C = Context> {
     /// Its first line.
     pub first: Span,
@@ -27,6 +32,8 @@ pub(super) struct Part<C = Context> {
     pub lists_nodes: bool,
     /// Whether it has a log that names its namespace and container, as the start markers of a dump do.
     pub has_labelled_log: bool,
+    /// Whether `cluster-info dump` printed it. [`Parts::find_dumps`] sets this.
+    pub is_of_dump: bool,
     /// Whether it is a section of a generated report.
     pub is_section: bool,
     /// The cluster that it belongs to.
@@ -46,8 +53,21 @@ const MAX_NODE_NAMES: usize = 5_000;
 impl<C> Part<C> {
     /// The same part with its context in another form.
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
-        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, is_section, cluster, about, uids, versions, last_spec } =
-            self;
+        let Self {
+            first,
+            context,
+            newest,
+            nodes,
+            lists_nodes,
+            has_labelled_log,
+            is_of_dump,
+            is_section,
+            cluster,
+            about,
+            uids,
+            versions,
+            last_spec,
+        } = self;
         Part {
             first,
             context: convert(context),
@@ -55,6 +75,7 @@ impl<C> Part<C> {
             nodes,
             lists_nodes,
             has_labelled_log,
+            is_of_dump,
             is_section,
             cluster,
             about,
@@ -74,6 +95,7 @@ impl Part {
             nodes: Vec::new(),
             lists_nodes: false,
             has_labelled_log: false,
+            is_of_dump: false,
             is_section: false,
             cluster: 0,
             about: None,
@@ -81,11 +103,6 @@ impl Part {
             versions: Vec::new(),
             last_spec: LastText::default(),
         }
-    }
-
-    /// Whether it belongs to a dump of the cluster.
-    pub fn is_of_dump(&self) -> bool {
-        self.context.asked.dump || is_of_dump(&self.context.path)
     }
 
     /// What its command asks for, whichever client ran it.
@@ -147,6 +164,28 @@ pub(super) struct Parts {
 }
 
 impl Parts {
+    /// A dump is known by its command or the names of its files. Saved as one file, it has a list of nodes, and logs between markers or
+    /// a list of `ReplicationControllers`, which hardly anybody requests.
+    pub fn find_dumps(&mut self, seen: &[Observed]) {
+        let sources_with = |test: fn(&Part) -> bool| -> BTreeSet<_> {
+            self.all.iter().filter(|part| !part.context.command_seen && test(part)).map(|part| part.first.source).collect()
+        };
+        let (with_nodes, mut with_rest) = (sources_with(|part| part.lists_nodes), sources_with(|part| part.has_labelled_log));
+        for observed in seen {
+            if let Observation::Listing(list) = &observed.what
+                && list.kind == Kind::ReplicationController
+                && list.objects == 0
+                && !list.command_seen
+            {
+                with_rest.insert(list.span.source);
+            }
+        }
+        for Part { context, first, is_of_dump: is_dumped, .. } in &mut self.all {
+            let is_saved = context.typed.text.is_empty() && with_nodes.contains(&first.source) && with_rest.contains(&first.source);
+            *is_dumped = is_saved || context.asked.dump || is_of_dump(&context.path);
+        }
+    }
+
     /// The part with that number.
     pub fn get(&self, part: u32) -> Option<&Part> {
         self.all.get(part as usize)

@@ -101,6 +101,7 @@ impl Sink for Builder {
                 }
             }
             Record::Directory(of, path, files) => self.logs.add_directory(of, path, files, self.parts.len()),
+            Record::RunningPod(of, row) => self.logs.add_running_pod(of, row, self.parts.len()),
             Record::Row(row) => self.row(row),
             Record::Usage(row) => self.usage(row),
             Record::Described(it) => self.described(it),

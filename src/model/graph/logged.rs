@@ -8,6 +8,7 @@ use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
+use crate::model::graph::backend_named;
 use crate::model::graph::link::{LOG, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node};
@@ -67,6 +68,7 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph, logged: &[&LoggedAddress],
     let mut seen: BTreeSet<(ObjectRef, ObjectRef)> = declared.map(|it| (it.from.clone(), it.wanted.clone())).collect();
     let calls = logged.iter().filter_map(|it| if let LoggedAddress::Call(call) = it { Some(call) } else { None });
     let mut links: Vec<Link> = calls.filter_map(|call| link(cluster, graph, call)).collect();
+    links.extend(proxied(cluster, graph, known));
     links.retain(|it| seen.insert((it.from.clone(), it.wanted.clone())));
     links
 }
@@ -99,4 +101,22 @@ fn link(cluster: &Cluster, graph: &Graph, call: &LoggedCall) -> Option<Link> {
         targets: target.into_iter().collect(),
         ..Link::new(from, relation, &plain(call.host.clone()), wanted)
     })
+}
+
+/// The links from proxies to the backends in their access logs, unless a route already leads there.
+fn proxied(cluster: &Cluster, graph: &Graph, known: &[Link]) -> Vec<Link> {
+    let routed: BTreeSet<&ObjectRef> = known.iter().filter(|link| link.relation == Relation::Routes).map(|link| &link.wanted).collect();
+    let mut links = Vec::new();
+    for log in &cluster.provenance.traffic {
+        let Some(proxy) = cluster.pod_named(log.pod.namespace.as_deref(), &log.pod.name).map(|pod| &pod.id) else { continue };
+        let from = graph.workload_of(cluster, proxy).map_or(proxy, |workload| &workload.id);
+        for flow in log.backends() {
+            let target = backend_named(cluster, &flow.backend).filter(|target| *target != proxy && !routed.contains(target));
+            let Some((target, request)) = target.zip(flow.requests.back()) else { continue };
+            let field = Node::new(LOG, request.line, Content::Plain(target.name.clone()));
+            let link = Link::new(from, Relation::Connects, &field, target.clone());
+            links.push(Link { state: State::Resolved, targets: [target.clone()].into(), ..link });
+        }
+    }
+    links
 }

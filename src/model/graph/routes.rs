@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::kind::Kind;
+use crate::model::cluster::Cluster;
 use crate::model::graph::{Graph, Link, Relation};
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::workload::group_name;
 
 /// Longer words are no names.
 const MAX_NAME_LEN: usize = 400;
@@ -37,4 +41,28 @@ impl<'a> RouteNames<'a> {
         let beginnings = |word| std::iter::successors(Some(word), |word: &&str| Some(word.rsplit_once(['-', '.', '/'])?.0));
         words.filter(|word| word.len() <= MAX_NAME_LEN).flat_map(beginnings).find_map(|name| self.0.get(name)).map_or(&[], Vec::as_slice)
     }
+}
+
+/// The Service that a proxy means by the name of a backend, or else a pod of that workload. A dump has no Ingress that would show it.
+///
+/// The name is `shop-cart-80`, `shop/cart` or `cart.shop.svc`. Traefik may put its entry point first, and ends with the host.
+pub(crate) fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&'a ObjectRef> {
+    const MAX_PARTS: usize = 12;
+    let name = backend.split('@').next()?.rsplit('|').next().filter(|name| name.len() <= MAX_NAME_LEN)?;
+    let mut gaps: Vec<usize> = name.match_indices(['-', '/', '.', '_']).map(|(at, _)| at).take(MAX_PARTS).collect();
+    gaps.push(name.len());
+    // Namespace and name, the longest name first.
+    let mut readings = Vec::new();
+    for start in [0, gaps.first()? + 1] {
+        for end in gaps.iter().rev() {
+            for middle in gaps.iter().filter(|middle| (start..*end).contains(middle)) {
+                let (first, second) = (name.get(start..*middle)?, name.get(middle + 1..*end)?);
+                readings.push(if name.get(*middle..=*middle) == Some(".") { (second, first) } else { (first, second) });
+            }
+        }
+    }
+    let service = |&(namespace, name): &(&str, &str)| Some(&cluster.others.get(&ObjectRef::namespaced(Kind::Service, namespace, name))?.id);
+    let pod =
+        |&(namespace, name): &(&str, &str)| Some(&cluster.pods_starting(Some(namespace), name).find(|pod| group_name(pod) == name)?.id);
+    readings.iter().find_map(service).or_else(|| readings.iter().find_map(pod))
 }

@@ -16,6 +16,11 @@ pub(crate) struct ServicePort<'a> {
 }
 
 impl Spec {
+    /// Monitoring charts add such Services for control-plane pods, which many distributions do not have.
+    pub(crate) fn is_for_scraping(&self) -> bool {
+        self.is_headless() && self.namespace() == Some("kube-system")
+    }
+
     /// The ports of a Service.
     pub(crate) fn service_ports(&self) -> Vec<ServicePort<'_>> {
         let ports = self.root.select("spec.ports.*").into_iter().filter_map(|item| {

@@ -181,6 +181,9 @@ impl Output {
                     return self.emit_fault(fault, text, span, sink);
                 }
                 self.containers.note(text, span);
+                if let Some(pod) = self.containers.running_pod(text) {
+                    sink.record(Record::RunningPod(pod, span));
+                }
                 self.containers.exits(text).map(|name| (name, "controlplane-container-exits"))
             }
             program @ ("kubeadm" | "etcdctl") if !text.contains("[WARNING") => {

@@ -125,7 +125,6 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
 /// A line about a failed mount with the output of `mount`, which storage drivers log below it.
 pub fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
     static FAILED: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("ount failed: "));
-    let has_result = |text: &str| Request::read(text, Body::Plain).is_some_and(|request| request.status > 0);
     let mut whole = Some(look.text(0)).filter(|it| FAILED.find(it.as_bytes()).is_some())?.to_owned();
     let mut lines = 1;
     while lines < look.len() && of_mount(&whole, look.text(lines)) && line(look.text(lines)).is_none_or(|it| it.weight == 0) {

@@ -28,7 +28,13 @@ pub const ACCEPTED: Text = text!("You can also paste", "也可以粘贴");
 pub const INPUT_KINDS: [(Text, Text); 3] = [
     (text!("One error", "一条报错"), text!("an event, a log line or a kubectl error", "事件、一行日志或 kubectl 的报错")),
     (text!("Manifests", "清单文件"), text!("YAML or JSON, even before you apply it", "YAML 或 JSON，部署之前也可以")),
-    (text!("A dump", "集群转储"), text!("`kubectl cluster-info dump`, or an archive", "`kubectl cluster-info dump` 的输出或压缩包")),
+    (
+        text!("A dump", "集群转储"),
+        text!(
+            "`kubectl cluster-info dump -A --output-directory dump`, or an archive",
+            "`kubectl cluster-info dump -A --output-directory dump` 的输出或压缩包"
+        ),
+    ),
 ];
 pub const COLLECT: Text = text!("Collect everything with one command", "一条命令收集全部信息");
 pub const COLLECT_HOW: Text = text!(

@@ -41,15 +41,11 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
     let object = object_of_log(cluster, fact);
     let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
     let state = object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id));
-    // A report that lists only nodes shows a failing pod nowhere but in the kubelet's log.
-    let is_only_sign = || cluster.pods.is_empty() && pod_in(&fact.message).is_some();
     match state {
         State::Gone => Standing::Resolved(Resolution::Gone),
         State::Healthy => of_healthy(cluster, fact, &series),
         State::Harmed if object.as_ref().is_some_and(|id| was_replaced(cluster, id)) => Standing::Resolved(Resolution::Superseded),
-        State::Unknown if shows_state && cluster.provenance.is_collected(fact.last_span) && !is_only_sign() => {
-            Standing::Resolved(Resolution::Unchosen)
-        }
+        State::Unknown if shows_state && cluster.provenance.is_collected(fact.last_span) => Standing::Resolved(Resolution::Unchosen),
         _ if course_unless_healthy(cluster, fact, &series, object.as_ref(), state) == Course::Over => Standing::Resolved(Resolution::Old),
         State::Harmed => Standing::Current,
         State::Restarting => Standing::Recurring,

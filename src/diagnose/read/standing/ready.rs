@@ -12,7 +12,7 @@ use crate::catalogue::schema::{Role, Site, Speaker};
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
 use crate::diagnose::read::standing::logs::{fills_end, is_steady};
-use crate::diagnose::read::standing::requests::{Outage, recovered_at, serving};
+use crate::diagnose::read::standing::requests::{Outage, flows_of, pods_behind, recovered_at, serving};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
@@ -50,6 +50,10 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     let unserved: BTreeMap<ObjectRef, &Outage<'_>> = outages.iter().map(|outage| (whole_of(cluster, outage.subject), outage)).collect();
     let mut failing: BTreeSet<&ObjectRef> =
         outages.iter().flat_map(|outage| cluster.graph.services_behind(cluster, outage.subject)).collect();
+    let mut proxied = BTreeMap::new();
+    for outage in outages.iter().filter(|outage| outage.is_logged_by_proxy()) {
+        proxied.extend(pods_behind(cluster, outage.subject).into_iter().map(|pod| (pod, outage)));
+    }
     let (mut recurring, mut occasional) = (Vec::new(), Vec::new());
     let recovered = recovered_services(cluster, outages);
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
@@ -77,6 +81,10 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             let is_first = is_cause_at(message, fact, outage.onset());
             let is_beside = accompanies(outage, object, fact);
             occasional.push((message, fact, workload, is_first, is_beside));
+        } else if (course != Course::Over || fact.last.is_some())
+            && proxied.get(object).is_some_and(|outage| is_answer_to(cluster, outage, object, fact))
+        {
+            occasional.push((message, fact, workload, false, true));
         }
     }
     let explained: BTreeSet<&ObjectRef> =
@@ -204,4 +212,23 @@ fn sign_at_start(cluster: &Cluster, rollouts: &Rollouts<'_>, fact: &LogFact, wor
 /// Many programs print no level, so a cause that the catalogue knows as harmful counts at any level.
 fn is_known_failure(message: &Message<'_>) -> bool {
     is_cause(message) && message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::Warning | Harm::Critical))
+}
+
+/// Whether an error of a backend goes with the failures that its proxy logs. One is enough, because a tail holds few stack traces.
+fn is_answer_to(cluster: &Cluster, outage: &Outage<'_>, pod: &ObjectRef, error: &LogFact) -> bool {
+    let is_earlier = error
+        .first
+        .zip(outage.onset())
+        .into_iter()
+        .chain(error.last.zip(outage.since()))
+        .any(|(logged, began)| logged.0.saturating_add_unsigned(ONSET_SECS) < began.0);
+    // If the backend logs its requests too, the nearest failure shows which route the error belongs to.
+    let mut failures = Vec::new();
+    for flow in flows_of(cluster, pod).filter(|flow| flow.route.is_some()) {
+        let failed = flow.requests.iter().filter(|request| request.has_failed());
+        failures.extend(failed.map(|request| (request.line.line.abs_diff(error.last_span.line), flow.route.as_deref())));
+    }
+    let is_of_route = failures.into_iter().min().is_none_or(|(_, route)| route == outage.route);
+    // With other statuses, the proxy usually got no answer.
+    error.is_error() && outage.last_failure.status == 500 && !is_earlier && is_of_route
 }

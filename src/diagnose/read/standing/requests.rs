@@ -3,17 +3,19 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::kind::Kind;
 use crate::base::order::{SharedSort, equal_range};
 use crate::base::strings::hash_of;
 use crate::base::time::{Clock, Stamp};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::{add_callees, calls_of};
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, course};
+use crate::diagnose::read::standing::noise::Noise;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::graph::{Link, RouteNames};
+use crate::model::graph::{Link, RouteNames, backend_named};
 use crate::model::health::Health;
-use crate::model::identity::{role_of, whole_of};
+use crate::model::identity::{backends, role_of, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered, start_of_recovery};
 
@@ -40,6 +42,16 @@ impl Outage<'_> {
 
     pub(crate) fn failed(&self) -> usize {
         failures(self.by_pod.values().flatten())
+    }
+
+    /// Whether another pod than its subject logs the requests.
+    pub(crate) fn is_logged_by_proxy(&self) -> bool {
+        !self.by_pod.contains_key(self.subject)
+    }
+
+    /// Whether a proxy logs the requests for a backend that the text does not show.
+    pub(crate) fn has_unknown_backend(&self) -> bool {
+        self.backend.starts_with(char::is_alphabetic) && !self.is_logged_by_proxy()
     }
 
     pub(crate) fn have_most_failed(&self) -> bool {
@@ -72,13 +84,17 @@ impl Outage<'_> {
     }
 }
 
-fn exact_time(request: &Answered) -> Option<Stamp> {
+pub(super) fn exact_time(request: &Answered) -> Option<Stamp> {
     if let Clock::Exact(time) = request.time? { Some(time) } else { None }
 }
 
 /// The outages in the logs of pods whose state shows no fault, sorted by their subjects.
 pub(crate) fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
-    let mut all = current(cluster, Flow::since_failures);
+    outages_without(cluster, &Noise::find(cluster))
+}
+
+pub(crate) fn outages_without<'a>(cluster: &'a Cluster, noise: &Noise<'_>) -> Vec<Outage<'a>> {
+    let mut all = current(cluster, &|flow| noise.remove_from(flow).since_failures());
     all.retain(|_, outage| !is_one_refused_client(cluster, outage));
     if all.is_empty() {
         return Vec::new();
@@ -86,7 +102,7 @@ pub(crate) fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
     // A few failures count behind an outage.
     let mut needed: BTreeSet<&ObjectRef> = all.values().flat_map(|outage| outage.needs.iter().copied()).collect();
     add_callees(cluster, &mut needed);
-    for (workload, outage) in current(cluster, Flow::last_failures) {
+    for (workload, outage) in current(cluster, &|flow| noise.remove_from(flow).last_failures()) {
         if cluster.graph.services_behind(cluster, outage.subject).into_iter().any(|service| needed.contains(service)) {
             all.entry(workload).or_insert(outage);
         }
@@ -127,10 +143,10 @@ pub(crate) fn failing_end(cluster: &Cluster) -> Option<(&ObjectRef, Vec<Answered
     })
 }
 
-type Select = fn(&Flow) -> Vec<Answered>;
+type Select<'a> = &'a dyn Fn(&Flow) -> Vec<Answered>;
 
 /// The current failures that `select` finds, by the workload, Service or route that they go to.
-fn current(cluster: &Cluster, select: Select) -> BTreeMap<ObjectRef, Outage<'_>> {
+fn current<'a>(cluster: &'a Cluster, select: Select<'_>) -> BTreeMap<ObjectRef, Outage<'a>> {
     let routes = LazyCell::new(|| RouteNames::new(&cluster.graph));
     let mut all: BTreeMap<ObjectRef, Outage<'_>> = BTreeMap::new();
     for (pod, traffic) in serving(cluster) {
@@ -159,7 +175,7 @@ fn current(cluster: &Cluster, select: Select) -> BTreeMap<ObjectRef, Outage<'_>>
 }
 
 /// The requests of a backend's failing routes, with the route if it is only one. If many failures are elsewhere, those of the whole backend.
-fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, select: Select) -> (Option<&'a str>, Vec<Answered>) {
+fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, select: Select<'_>) -> (Option<&'a str>, Vec<Answered>) {
     let recovery = LazyCell::new(|| recovered_at(traffic, backend));
     let continuing = |flow: &'a Flow| {
         let requests = select(flow);
@@ -202,11 +218,15 @@ pub(crate) fn destination<'a>(
         let subject = if named.iter().all(|link| link.wanted == first.wanted) { &first.wanted } else { &first.from };
         return (subject, named.iter().flat_map(|link| [&link.from, &link.wanted]).collect());
     }
-    if let Some(upstream) = graph.named_in(cluster, pod.namespace.as_deref(), backend).filter(|id| *id != pod) {
+    if let Some(upstream) =
+        graph.named_in(cluster, pod.namespace.as_deref(), backend).or_else(|| backend_named(cluster, backend)).filter(|id| *id != pod)
+    {
         return (upstream, vec![upstream]);
     }
     let mut links: Vec<_> = graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id)).collect();
     if matches!(role_of(cluster, pod), Some((Role::Ingress, _))) {
+        // Its other backends have nothing to do with one that the text does not show.
+        links.retain(|_| backend.is_empty());
         links.extend(graph.routes());
     }
     (pod, links.into_iter().flat_map(|link| link.targets.iter()).collect())
@@ -216,4 +236,9 @@ pub(crate) fn destination<'a>(
 pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterator<Item = &'a Flow> {
     let namesakes = equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.cmp(&pod.name));
     namesakes.iter().filter(|traffic| traffic.pod.may_share_namespace(pod)).flat_map(|traffic| traffic.flows.values())
+}
+
+/// The pods that answer the requests to a Service, or else the object itself.
+pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, subject: &'a ObjectRef) -> Vec<&'a ObjectRef> {
+    if subject.kind == Kind::Service { backends(cluster, subject).pods.into_iter().map(|pod| &pod.id).collect() } else { vec![subject] }
 }

@@ -8,7 +8,11 @@
 //! a1b2c3d4e5f6  f6f496300a2a  "etcd --"  23 seconds ago  Exited (2) 22 seconds ago         k8s_etcd_etcd-cp-1_kube-system_0f1e_198
 //! ```
 
+use std::collections::BTreeSet;
+
 use crate::base::span::Span;
+use crate::parse::cell::is_name;
+use crate::parse::record::LogOf;
 use crate::parse::stated::Stated;
 
 /// The static pods of the control plane.
@@ -87,6 +91,8 @@ pub struct Containers {
     newest: Vec<(&'static str, String, Span)>,
     /// The components for which an exited container was reported.
     reported: Vec<&'static str>,
+    /// The pods whose newest container has been read.
+    pods: BTreeSet<String>,
 }
 
 impl Containers {
@@ -103,6 +109,16 @@ impl Containers {
         };
         self.reported.extend(exits);
         exits
+    }
+
+    /// The pod in a row of `crictl ps`, if this is its newest container, and that runs without having just been restarted.
+    pub(super) fn running_pod<'a>(&mut self, text: &'a str) -> Option<LogOf<'a>> {
+        let row = Row::parse(text)?;
+        // STATE, NAME, ATTEMPT, POD ID, POD, and in newer releases NAMESPACE.
+        let mut cells = text.split_once(" ago ")?.1.split_whitespace();
+        let (state, pod) = (cells.next()?, cells.nth(3).filter(|name| is_name(name))?);
+        let runs = self.pods.insert(pod.to_owned()) && state == "Running" && (row.attempt == 0 || row.age_secs > JUST_STARTED_SECS);
+        runs.then(|| LogOf { name: Some(pod), namespace: cells.next().filter(|name| is_name(name)), program: None })
     }
 
     /// Remembers the newest container of each component.

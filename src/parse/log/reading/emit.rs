@@ -114,6 +114,8 @@ impl LogReading {
     fn level_of(&mut self, text: &str, line: &Line<'_>) -> Level {
         let level = level_of_message(line.level, line.rest);
         if is_indented(text, line) {
+            // The tail of a log may begin inside a traceback.
+            self.is_in_traceback |= line.rest.starts_with("File \"");
             return level;
         }
         let ends_traceback = std::mem::replace(&mut self.is_in_traceback, line.rest.starts_with("Traceback (most recent"));

@@ -1,0 +1,108 @@
+//! Rare routes that have never worked, such as those that scanners try. They are no outage, and neither explain nor date one.
+
+use std::borrow::Cow;
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+
+use crate::base::span::Span;
+use crate::catalogue::entries::entry;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::schema::Role;
+use crate::diagnose::read::standing::MIN_REPEATS;
+use crate::diagnose::read::standing::requests::{destination, exact_time, flows_of, is_present, pods_behind, serving};
+use crate::model::cluster::Cluster;
+use crate::model::graph::{Relation, RouteNames};
+use crate::model::identity::whole_of;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
+use crate::model::rollout::Rollouts;
+use crate::model::traffic::{Answered, Flow, TREND};
+
+/// A route is rare if it has less than one in this many of its backend's requests.
+const RARE: usize = 20;
+
+#[derive(Default)]
+pub(crate) struct Noise<'a> {
+    lines: BTreeSet<Span>,
+    /// The backend and the route that fails most often, if it keeps failing. It could be the checkout, so the verdict names it.
+    pub worst: Option<(&'a ObjectRef, &'a Flow)>,
+    /// Enough requests to show that this route fails and is rare.
+    pub proof: Vec<Answered>,
+}
+
+impl<'a> Noise<'a> {
+    pub(crate) fn find(cluster: &'a Cluster) -> Self {
+        let rollouts = LazyCell::new(|| Rollouts::new(cluster));
+        let names = LazyCell::new(|| RouteNames::new(&cluster.graph));
+        let mut noise = Self::default();
+        for (pod, log) in serving(cluster) {
+            // If the whole backend fails, no route has had the chance to work.
+            for backend in log.backends().filter(|backend| backend.has_succeeded()) {
+                let rare: Vec<&Flow> =
+                    log.routes(backend).filter(|route| !route.has_succeeded() && route.total * RARE < backend.total).collect();
+                if rare.is_empty() {
+                    continue;
+                }
+                // Many rare routes together can be most of an outage. Then only those that recur count as noise.
+                let are_few = rare.iter().map(|route| route.total).sum::<usize>() * RARE < backend.total;
+                let (subject, _) = destination(cluster, pod, &backend.backend, &names);
+                let pods = pods_behind(cluster, subject);
+                for route in rare.into_iter().filter(|route| are_few || route.total >= TREND) {
+                    if is_declared(cluster, subject, route) || pods.iter().any(|pod| has_reason(cluster, &rollouts, pod, route)) {
+                        continue;
+                    }
+                    // The backend's own log may be too short to show that the route is rare.
+                    let same =
+                        pods.iter().flat_map(|pod| flows_of(cluster, pod)).filter(|own| own.route == route.route && !own.has_succeeded());
+                    noise.lines.extend(same.chain([route]).flat_map(|flow| &flow.requests).map(|request| request.line));
+                    let continues = route.ends_in_outage()
+                        && route.requests.back().is_some_and(|last| is_present(cluster, log, last, route.works_later));
+                    if continues && noise.worst.is_none_or(|(_, worst)| worst.total < route.total) {
+                        noise.worst = Some((subject, route));
+                        let successes = log.routes(backend).flat_map(|other| &other.requests).filter(|request| !request.has_failed());
+                        noise.proof = successes.take(RARE * TREND).copied().chain(route.last(TREND)).collect();
+                    }
+                }
+            }
+        }
+        noise
+    }
+
+    pub(super) fn remove_from<'f>(&self, flow: &'f Flow) -> Cow<'f, Flow> {
+        let mut flow = Cow::Borrowed(flow);
+        if !self.lines.is_empty() && flow.requests.iter().any(|request| self.lines.contains(&request.line)) {
+            flow.to_mut().requests.retain(|request| !self.lines.contains(&request.line));
+        }
+        flow
+    }
+}
+
+/// Whether an Ingress or another route names the path, which shows that it is meant to work.
+fn is_declared(cluster: &Cluster, backend: &ObjectRef, route: &Flow) -> bool {
+    let graph = &cluster.graph;
+    let links = graph.services_behind(cluster, backend).into_iter().flat_map(|service| graph.links_to(service));
+    for spec in links.filter(|link| link.relation == Relation::Routes).filter_map(|link| graph.spec(&link.from)) {
+        let paths = [spec.root.select("spec.rules.*.http.paths.*.path"), spec.root.select("spec.rules.*.matches.*.path.value")].concat();
+        if paths
+            .iter()
+            .filter_map(|path| path.text())
+            .any(|path| path.len() > 1 && route.route.as_ref().is_some_and(|own| own.starts_with(path)))
+        {
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether the failures began with a rollout of this pod, or it keeps logging a known cause.
+fn has_reason(cluster: &Cluster, rollouts: &Rollouts<'_>, pod: &ObjectRef, route: &Flow) -> bool {
+    let began = route.requests.front().and_then(exact_time);
+    let is_cause = |fact: &LogFact| {
+        let is_own = fact.namespace.is_none() || fact.namespace == pod.namespace;
+        let known =
+            entry(&fact.signature).filter(|entry| entry.role() == Role::Cause && matches!(entry.harm, Harm::Warning | Harm::Critical));
+        is_own && known.is_some() && fact.count >= MIN_REPEATS
+    };
+    rollouts.of(&whole_of(cluster, pod)).zip(began).is_some_and(|(rollout, began)| rollout.just_precedes(began))
+        || cluster.logs_named(&pod.name).any(is_cause)
+}
