@@ -79,7 +79,7 @@ impl<'a> Trial<'a> {
 }
 
 fn is_match(pattern: &str, text: &str) -> bool {
-    Regex::new(pattern).and_then(|regex| regex.is_match(text)).unwrap_or_else(|error| panic!("{pattern}: {error}"))
+    Regex::new(pattern).expect(pattern).is_match(text).expect(pattern)
 }
 
 fn list(value: &Value) -> &[Value] {
