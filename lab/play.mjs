@@ -53,7 +53,9 @@ export async function play(cluster, scenario, options) {
   const diagnose = async (/** @type {'fault' | 'repaired'} */ moment) =>
     keep(moment, await cluster.collectAll(scenario.alone ? [['-A']] : namespaces.map((name) => ['-n', name])));
   const gradeDump = async () => {
-    const report = keep('dump', await cluster.dump(scenario.alone ? ['-A'] : ['--namespaces', [...namespaces, ...(scenario.expect.length > 0 ? ['traefik'] : [])].join()]));
+    // The ingress controller is shared, so beside a healthy application its log has the failures of other scenarios.
+    const dumped = scenario.expect.length > 0 ? [...namespaces, 'traefik'] : namespaces;
+    const report = keep('dump', await cluster.dump(scenario.alone ? ['-A'] : ['--namespaces', dumped.join()]));
     return { wrong: complaint(scenario, report), isAllClear: report.verdict === 'healthy' };
   };
   const compareWithPaste = async (/** @type {import('./scenarios.mjs').Report} */ report) => {

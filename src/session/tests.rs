@@ -81,7 +81,9 @@ fn parallel_equals_sequential_also_at_a_limit() {
     for (divisor, stops) in [(1, false), (250, false), (1_000, true), (20_000, true)] {
         let limits = Amounts::default().divided_by(divisor);
         let sequential = result(mixed(usize::MAX), 1, limits);
-        assert_eq!(first_notice(&sequential.1).starts_with("Reading stopped at "), stops, "1/{divisor} of the limits");
+        let has_notice = |words: &str| stop_notices(&sequential.1).any(|notice| notice.en.contains(words));
+        assert!(stops || has_notice("Reading stopped at cut.tar"));
+        assert_eq!(has_notice("For a smaller input"), stops, "1/{divisor} of the limits");
         for threads in [2, 4] {
             assert!(result(mixed(usize::MAX), threads, limits) == sequential, "{threads} threads, 1/{divisor} of the limits");
         }
