@@ -44,7 +44,7 @@ impl Outage<'_> {
         failures(self.by_pod.values().flatten())
     }
 
-    /// Whether another pod than its subject logs the requests.
+    /// Whether a pod other than its subject logs the requests.
     pub(crate) fn is_logged_by_proxy(&self) -> bool {
         !self.by_pod.contains_key(self.subject)
     }
