@@ -50,6 +50,14 @@ export class Cluster {
   }
 
   /**
+   * Runs a command, and returns what a terminal would show.
+   * @param {string} command
+   */
+  async type(command) {
+    return `$ ${command}\n${await this.control('run', 'bash', '-c', `exec 2>&1; ${command} || true`)}`;
+  }
+
+  /**
    * Diagnoses a `cluster-info dump`, or what it printed before it failed.
    * @param {string[]} options
    * @returns {Promise<Diagnosis>}

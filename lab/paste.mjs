@@ -23,7 +23,7 @@ export async function paste(cluster, namespace, isAlone) {
   let command = `kubectl get pods -n ${namespace}`;
   let text = '';
   while (command && rounds.length <= MAX_ROUNDS) {
-    text += `$ ${command}\n${await cluster.control('run', 'bash', '-c', `exec 2>&1; ${command} || true`)}`;
+    text += await cluster.type(command);
     const report = await cluster.diagnose(text);
     rounds.push({ command, text, report });
     command = suggestions(report)

@@ -1,6 +1,7 @@
 // Plays one scenario: break the application, diagnose it, run the printed fix, and check that Porthole is quiet.
 import { createHash } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
+import { runCheck, stateAfter } from './check.mjs';
 import { checkCollectors } from './collectors.mjs';
 import { answer, paste } from './paste.mjs';
 import { record, recording, save } from './recording.mjs';
@@ -13,6 +14,8 @@ const HEAL_SECONDS = 240;
 const QUIET_SECONDS = 180;
 /** The clients call every ten seconds, and an error counts as over once it has failed to appear three times. */
 const FIRST_CHECK_SECONDS = 50;
+/** A container must run for two minutes before its crashes count as over. */
+const CHECK_SECONDS = 130;
 
 /** @import { Diagnosis } from './cluster.mjs' */
 
@@ -28,12 +31,14 @@ const FIRST_CHECK_SECONDS = 50;
  * @property {boolean} [healed] whether the printed fix was enough
  * @property {string} [noise] what was still reported when the time was up
  * @property {number} [quietAfter] seconds from the first working request to the start of the first quiet collection
+ * @property {string} [checked] the state of the incident after the repair and its printed check
+ * @property {{ state?: string, works: boolean }} [restart] the same after a restart without a repair
  */
 
 /**
  * @param {import('./cluster.mjs').Cluster} cluster
  * @param {import('./scenarios.mjs').Scenario} scenario
- * @param {{ record: boolean, paste: boolean, 'faults-only': boolean, save?: string }} options
+ * @param {{ record: boolean, paste: boolean, 'faults-only': boolean, restart: boolean, save?: string }} options
  * @returns {Promise<Result>}
  */
 export async function play(cluster, scenario, options) {
@@ -48,14 +53,14 @@ export async function play(cluster, scenario, options) {
   const keep = (/** @type {import('./recording.mjs').Moment} */ moment, /** @type {Diagnosis} */ diagnosis) => {
     if (options.record) record(recording(scenario.name, moment), diagnosis.text);
     if (options.save) save(`${options.save}/${scenario.name}`, moment, diagnosis);
-    return diagnosis.report;
+    return diagnosis;
   };
   const diagnose = async (/** @type {'fault' | 'repaired'} */ moment) =>
     keep(moment, await cluster.collectAll(scenario.alone ? [['-A']] : namespaces.map((name) => ['-n', name])));
   const gradeDump = async () => {
     // The ingress controller is shared, so beside a healthy application its log has the failures of other scenarios.
     const dumped = scenario.expect.length > 0 ? [...namespaces, 'traefik'] : namespaces;
-    const report = keep('dump', await cluster.dump(scenario.alone ? ['-A'] : ['--namespaces', dumped.join()]));
+    const { report } = keep('dump', await cluster.dump(scenario.alone ? ['-A'] : ['--namespaces', dumped.join()]));
     return { wrong: complaint(scenario, report), isAllClear: report.verdict === 'healthy' };
   };
   const compareWithPaste = async (/** @type {import('./scenarios.mjs').Report} */ report) => {
@@ -63,6 +68,11 @@ export async function play(cluster, scenario, options) {
     const rounds = await paste(cluster, namespace, scenario.alone);
     if (options.save) for (const [at, round] of rounds.entries()) save(`${options.save}/${scenario.name}`, `paste-${at}`, round);
     return { pasted: answer(rounds[rounds.length - 1].report), plugin: answer(report) };
+  };
+  const check = async (/** @type {Diagnosis} */ fault, between = '') => {
+    const checked = await runCheck(cluster, fault, between);
+    if (options.save) save(`${options.save}/${scenario.name}`, 'checked', checked);
+    return stateAfter(fault, checked);
   };
   const repair = async () => {
     await step('repair');
@@ -79,7 +89,7 @@ export async function play(cluster, scenario, options) {
     if (scenario.expect.length === 0) {
       await mustWork(START_SECONDS, 'without a fault');
       if (options['faults-only']) return { commands: [] };
-      const report = await diagnose('fault');
+      const { report } = await diagnose('fault');
       return { wrong: complaint(scenario, report), dump: await gradeDump(), answers: await compareWithPaste(report), commands: [] };
     }
     if (scenario.ready && !(await within(START_SECONDS, POLL_SECONDS, () => succeeds(step('rolled_out'))))) throw new Error('not all pods are ready');
@@ -90,8 +100,16 @@ export async function play(cluster, scenario, options) {
       await repair();
       return { isOutage, commands: [] };
     }
-    const report = await diagnose('fault');
+    const fault = await diagnose('fault');
+    const { report } = fault;
     const dump = await gradeDump();
+    if (options.restart) {
+      const restarted = await cluster.type(`kubectl rollout restart deployments -n ${namespace}`);
+      await setTimeout(CHECK_SECONDS * 1000);
+      const restart = { state: await check(fault, restarted), works: await works() };
+      if (scenario.alone) await repair();
+      return { wrong: complaint(scenario, report), dump, restart, commands: [] };
+    }
     const answers = await compareWithPaste(report);
     if (scenario.collectors) await checkCollectors(cluster, scenario, namespace);
 
@@ -115,9 +133,11 @@ export async function play(cluster, scenario, options) {
     await setTimeout(FIRST_CHECK_SECONDS * 1000);
     await within(QUIET_SECONDS - FIRST_CHECK_SECONDS, 55, async () => {
       result.quietAfter = Math.round((Date.now() - repairedAt) / 1000);
-      result.noise = alarm(await diagnose('repaired'));
+      result.noise = alarm((await diagnose('repaired')).report);
       return !result.noise;
     });
+    await setTimeout(Math.max(0, repairedAt + CHECK_SECONDS * 1000 - Date.now()));
+    result.checked = await check(fault);
     return result;
   } catch (error) {
     // The next scenario needs a healthy cluster.

@@ -6,11 +6,14 @@
 export const describeEffect = ({ isOutage }) => (isOutage ? 'requests fail' : 'requests succeed');
 
 /** @param {Result} result */
+export const isFalseRepair = ({ restart }) => restart?.state === 'resolved' && !restart.works;
+
+/** @param {Result} result */
 const isPasteEqual = ({ answers }) => answers !== undefined && answers.pasted === answers.plugin;
 
 /** @param {Result} result */
 export function describe(result) {
-  const { wrong, dump, isAllClear, isWorkloadFirst, answers, commands, healed, noise, quietAfter } = result;
+  const { wrong, dump, isAllClear, isWorkloadFirst, answers, commands, healed, noise, quietAfter, checked, restart } = result;
   const parts = [
     wrong ? `WRONG, ${wrong}` : 'right',
     isAllClear && 'ALL-CLEAR during an outage',
@@ -19,6 +22,8 @@ export function describe(result) {
     answers && (isPasteEqual(result) ? 'pasting gives the same answer' : `pasting gives ${answers.pasted} instead of ${answers.plugin}`),
     healed !== undefined && (healed ? 'healed by its fix' : `NOT HEALED by ${commands.join('; ')}`),
     noise ? `NOT QUIET, ${noise}` : quietAfter && `quiet after ${quietAfter} s`,
+    checked && `${checked} after its check`,
+    restart && `${restart.works ? 'works' : 'fails'} after a restart, and is ${restart.state}`,
   ];
   return parts.filter(Boolean).join('; ');
 }
@@ -29,11 +34,13 @@ export function summarize(results) {
   const pasted = results.filter((it) => it.answers);
   const count = (/** @type {(result: Result) => unknown} */ test) => faults.filter(test).length;
   return [
-    `${faults.length} faults: ${count((it) => !it.wrong)} right first, ${count((it) => !it.noise)} quiet within three minutes of the repair`,
+    `${faults.length} faults: ${count((it) => !it.wrong)} right first, ${count((it) => it.quietAfter && !it.noise)} quiet within three minutes of the repair`,
     `${count((it) => it.isWorkloadFirst !== undefined)} faults name a failing workload: ${count((it) => it.isWorkloadFirst)} have it first`,
     `${count((it) => it.isOutage)} outages: ${count((it) => it.isAllClear)} with an all-clear`,
     `${faults.length} dumps: ${count(({ dump }) => !dump?.wrong)} right first, ${count(({ dump, isOutage }) => isOutage && dump?.isAllClear)} with an all-clear during an outage`,
     `${count((it) => it.commands.length)} printed fixes: ${count((it) => it.healed)} healed`,
+    `${count((it) => it.checked)} checks after the repair: ${count((it) => it.checked === 'resolved')} resolved`,
+    `${count(({ restart }) => restart && !restart.works)} faults that outlast a restart: ${count(isFalseRepair)} called resolved`,
     `${results.length - faults.length} healthy clusters: ${results.filter((it) => !it.isFault && !it.wrong).length} quiet`,
     `${pasted.length} scenarios pasted: ${pasted.filter(isPasteEqual).length} with the plugin's answer`,
   ].join('\n');

@@ -1,10 +1,10 @@
 // Starts the clusters, plays the scenarios, and removes the clusters. kubectl-porthole must be on PATH.
-// usage: node lab/run.mjs [--record] [--paste] [--save FOLDER] [--faults-only] [--keep] [--clusters N] [--parallel N] [SCENARIO | SET]...
+// usage: node lab/run.mjs [--record] [--paste] [--save FOLDER] [--faults-only] [--restart] [--keep] [--clusters N] [--parallel N] [SCENARIO | SET]...
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Cluster } from './cluster.mjs';
 import { play } from './play.mjs';
-import { describe, describeEffect, summarize } from './results.mjs';
+import { describe, describeEffect, isFalseRepair, summarize } from './results.mjs';
 import { scenarios } from './scenarios.mjs';
 
 /** Applications that start at the same moment would fail their probes for lack of CPU. */
@@ -17,6 +17,7 @@ const { values: options, positionals } = parseArgs({
     paste: { type: 'boolean', default: false },
     save: { type: 'string' },
     'faults-only': { type: 'boolean', default: false },
+    restart: { type: 'boolean', default: false },
     keep: { type: 'boolean', default: false },
     clusters: { type: 'string', default: '2' },
     parallel: { type: 'string', default: '10' },
@@ -39,7 +40,7 @@ async function work(cluster, queue) {
       const result = await play(cluster, scenario, options);
       results.push({ ...result, isFault: scenario.expect.length > 0 });
       console.log(`${scenario.name}: ${options['faults-only'] ? describeEffect(result) : describe(result)}`);
-      if (result.healed === false || ((result.wrong || result.noise) && !scenario.missed)) process.exitCode = 1;
+      if (result.healed === false || isFalseRepair(result) || ((result.wrong || result.noise) && !scenario.missed)) process.exitCode = 1;
     } catch (error) {
       console.log(`${scenario.name}: could not be played: ${error}`);
       process.exitCode = 1;

@@ -25,7 +25,8 @@ import { readdirSync, readFileSync } from 'node:fs';
  * @property {string} verdict
  * @property {string} headline
  * @property {Finding[]} findings
- * @property {{ root: string, severity: string }[]} incidents
+ * @property {{ root: string, severity: string, check: string[] }[]} incidents
+ * @property {{ state: string, rule: string }[]} earlier
  * @property {{ next: string[] }[]} unexplained
  * @property {{ command?: string }[]} not_judged
  */

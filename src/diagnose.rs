@@ -6,16 +6,21 @@
 //! Each stage is a module, and each question is answered in one of them: who wrote a message, what it means and whether it is still true
 //! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what harms nothing (`gate`);
 //! what comes first (`rank`); whether all is well otherwise (`judge`); what to do (`advise`). Sentences come last (`render`).
-//! A stage imports only earlier stages and the shared modules beside them.
+//! A stage imports only earlier stages and the shared modules beside them. `recovery` tests the incidents of earlier states.
 //!
 //! A rule is a constant with a check function that returns candidates. Its texts are in the YAML file beside it.
 //! Rules do not scan all pods: the cluster indexes them by node, role and namespace, and lists the noteworthy ones. A rule never imports
 //! another rule; shared code belongs in `families/` or in the model.
 
+use std::rc::Rc;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::read::Input;
+use crate::diagnose::recovery::EarlierIncident;
+use crate::diagnose::recovery::decision::Reviewed;
+use crate::diagnose::recovery::review::review;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
 use crate::model::query::replicas::Replicas;
@@ -61,6 +66,7 @@ mod rank;
 pub mod reach;
 pub(crate) mod read;
 pub mod read_back;
+pub(crate) mod recovery;
 pub(crate) mod render;
 pub mod rule;
 pub mod rules;
@@ -85,14 +91,34 @@ pub use crate::compat::f09e732::modules::diagnose::*;
 
 /// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
+    let mut earlier = Vec::new();
+    for state in &cluster.provenance.earlier {
+        let (diagnosis, reviewed) = diagnose_state(&state.cluster, dismissals, &earlier);
+        let diagnosis = Rc::new(diagnosis);
+        earlier = reviewed.into_iter().map(|incident| incident.earlier).collect();
+        earlier.extend(diagnosis.incidents.iter().map(|incident| EarlierIncident {
+            state,
+            diagnosis: Rc::clone(&diagnosis),
+            incident: incident.clone(),
+        }));
+    }
+    let (mut diagnosis, reviewed) = diagnose_state(cluster, dismissals, &earlier);
+    recovery::story::add_earlier(cluster, &mut diagnosis, &reviewed, dismissals);
+    diagnosis
+}
+
+/// Runs the stages for one state. Also returns the earlier incidents that its own findings do not report.
+fn diagnose_state<'a>(cluster: &Cluster, dismissals: &[Dismissal], earlier: &[EarlierIncident<'a>]) -> (Diagnosis, Vec<Reviewed<'a>>) {
     let mut trace = Trace::default();
-    let input = Input::read(cluster);
+    let mut input = Input::read(cluster);
     let candidates = collect::collect(&input, &mut trace);
     let candidates = merge::merge(&input, candidates, &mut trace);
     let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
     let mut causes = link::link(&input, &candidates);
     let cascades = causes.cascades(&candidates);
-    if gate::demote_harmless(&input, &mut candidates, &cascades) {
+    let has_demoted = gate::demote_harmless(&input, &mut candidates, &cascades);
+    let review = review(&mut input, &mut candidates, earlier);
+    if has_demoted || !earlier.is_empty() {
         causes = link::link(&input, &candidates);
     }
     for at in &causes.probable {
@@ -109,13 +135,22 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let cascades = causes.cascades(&candidates);
     rank::raise_outages(cluster, &input.outages, &mut candidates, &cascades);
     let incidents = rank::rank(&input, &replicas, &candidates, cascades, live);
-    let ranked = judge::Ranked { input: &input, candidates: &candidates, dismissed: &dismissed, has_incidents: !incidents.is_empty() };
+    let ranked = judge::Ranked {
+        input: &input,
+        candidates: &candidates,
+        dismissed: &dismissed,
+        has_incidents: !incidents.is_empty(),
+        outdated: &review.outdated,
+    };
     let judgement = judge::judge(&ranked);
     advise::advise(&input, &mut candidates, &causes, &judgement);
     for (candidate, _) in &mut dismissed {
         advise::complete(&input, candidate);
     }
-    render::render(&render::Reasoned { input: &input, replicas, candidates, dismissed, causes, incidents, judgement, trace })
+    let mut diagnosis =
+        render::render(&render::Reasoned { input: &input, replicas, candidates, dismissed, causes, incidents, judgement, trace });
+    recovery::check::add_checks(cluster, &mut diagnosis);
+    (diagnosis, review.incidents)
 }
 
 pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {

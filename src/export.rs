@@ -23,6 +23,7 @@ pub mod line;
 pub mod markdown;
 pub mod mermaid;
 pub mod outline;
+pub(crate) mod past_incident;
 pub(crate) mod proof;
 pub(crate) mod short;
 #[cfg(feature = "internal")]

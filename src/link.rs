@@ -124,7 +124,7 @@ pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOpt
 /// Deterministic pseudonyms for the names in all clusters of a report.
 pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
     let mut names = Names::default();
-    for (cluster, _) in report.clusters() {
+    for cluster in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.states()) {
         let more = Names::of(cluster);
         names.nodes.extend(more.nodes);
         names.hosts.extend(more.hosts);
@@ -220,11 +220,11 @@ fn session_of(payload: &Payload) -> Session {
     session
 }
 
-/// Whether an excerpt reports the same faults as its input, and no all-clear that the input lacks. Informational findings may differ.
+/// Whether an excerpt reports the same faults as its input, and no all-clear that the input lacks. Other notes than those about earlier incidents may differ.
 fn same(excerpt: &Diagnosis, input: &Diagnosis) -> bool {
     let is_clear = |it: &Diagnosis| Verdict::from_diagnosis(it) == Verdict::Healthy;
     let faults = |it: &Diagnosis| {
-        let serious = it.findings.iter().filter(|finding| finding.severity > Severity::Info);
+        let serious = it.findings.iter().filter(|finding| finding.severity > Severity::Info || finding.past_incident().is_some());
         serious.map(|finding| (finding.rule.clone(), finding.subject.clone(), finding.severity, finding.title.clone())).collect::<Vec<_>>()
     };
     faults(excerpt) == faults(input) && excerpt.incidents.len() == input.incidents.len() && (is_clear(input) || !is_clear(excerpt))

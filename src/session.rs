@@ -182,7 +182,7 @@ impl Session {
         self.drop_filled_gaps(&clusters, &mut sources);
         self.recurring = self.recurring_secrets(secret_values, &clusters);
         self.mask_recurring(&mut clusters, &mut sources);
-        for cluster in &clusters {
+        for cluster in clusters.iter().flat_map(Cluster::states) {
             self.number_masks(cluster);
         }
         let diagnose = self.diagnoser(&sources);
@@ -195,6 +195,9 @@ impl Session {
         let mut judged = Vec::new();
         for mut cluster in clusters {
             cluster.provenance.unread_lines = unread_lines;
+            if !cluster.provenance.earlier.is_empty() {
+                cluster.provenance.doubtful_outputs = self.doubtful_outputs(&sources);
+            }
             cluster.provenance.pods_of_sender = pods_of_sender;
             if !cluster.provenance.is_kustomization {
                 cluster.provenance.unrendered.clone_from(&unrendered);

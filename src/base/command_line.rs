@@ -93,6 +93,19 @@ impl CommandLine {
         self.operands.iter().any(|operand| operand == wanted)
     }
 
+    /// A text that is equal for all spellings of this command, whatever its output format.
+    pub(crate) fn canonical(&self) -> String {
+        let mut options: Vec<String> =
+            self.options.iter().filter(|(name, _)| name != "output").map(|(name, value)| format!("--{name}={value}")).collect();
+        options.sort_unstable();
+        let mut words = vec![self.program.clone(), self.verb.clone()];
+        for word in self.operands.iter().flat_map(|operand| without_pod_kind(operand).split('/')) {
+            let kind = Kind::parse(word);
+            words.push(if self.is_kubectl() && !matches!(kind, Kind::Other(_)) { kind.plural() } else { word }.to_owned());
+        }
+        [words, options, self.passed_on.clone(), self.pipes.clone()].concat().join(" ")
+    }
+
     pub(crate) fn is_dry_run(&self) -> bool {
         self.has("dry-run") && self.option("dry-run") != Some("none")
     }

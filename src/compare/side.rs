@@ -6,7 +6,6 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::span::{SourceId, Span};
-use crate::base::strings::without_minute;
 use crate::compare::kin::Judged;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
@@ -15,7 +14,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods as queries;
-use crate::model::query::workload::strip_generated_suffix;
 use crate::model::scope::{Listing, Reach};
 use crate::report::{BlockReport, SourceReport};
 
@@ -144,13 +142,7 @@ impl<'a> Side<'a> {
 
     /// The key of objects that a controller creates one after the other.
     pub fn family_key(&self, id: &'a ObjectRef) -> Key<'a> {
-        let name = match id.kind {
-            Kind::Pod => without_minute(id.workload().1).unwrap_or(id.workload().1).to_owned(),
-            Kind::ReplicaSet => strip_generated_suffix(&id.name, false),
-            Kind::Job => without_minute(&id.name).unwrap_or(&id.name).to_owned(),
-            _ => id.name.clone(),
-        };
-        (&id.kind, self.namespace(id), name)
+        (&id.kind, self.namespace(id), id.family().1.to_owned())
     }
 
     /// The complete list that would show an object of that kind and namespace.

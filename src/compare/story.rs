@@ -11,6 +11,8 @@ use crate::compare::troubles::Troubles;
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::Incident;
+use crate::diagnose::recovery::failure::{Failure, failures_of};
+use crate::diagnose::recovery::proof::{Later, Outcome};
 
 /// How many objects the headline of a resolved incident names.
 const MAX_HEADLINE_OBJECTS: usize = 3;
@@ -21,11 +23,18 @@ struct Both<'a> {
     newer: &'a Side<'a>,
     was: Troubles<'a>,
     is: Troubles<'a>,
+    later: Later<'a>,
 }
 
 /// The chapters, the most severe first, then the worse.
 pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
-    let both = Both { older, newer, was: Troubles::new(older), is: Troubles::new(newer) };
+    let both = Both {
+        older,
+        newer,
+        was: Troubles::new(older),
+        is: Troubles::new(newer),
+        later: Later::new(older.cluster, newer.cluster, |_| true),
+    };
     let mut chapters = Vec::new();
     let mut covered: BTreeSet<usize> = BTreeSet::new();
     for incident in &older.diagnosis.incidents {
@@ -111,8 +120,9 @@ impl<'a> Both<'a> {
             };
             return Some((Point { fate, what: now.title.clone(), objects, before, after: now.evidence.iter().next().cloned() }, false));
         }
-        if !self.is.could_show(finding, self.older) {
-            let command = before.as_ref().and_then(|it| self.older.block(it.span)?.command.as_deref());
+        if !self.is_over(finding) {
+            let check = finding.check().last().map(|step| step.command.as_str());
+            let command = check.or_else(|| self.older.block(before.as_ref()?.span)?.command.as_deref());
             let what = words::not_shown(finding, command);
             return Some((Point { fate: Turn::NotShown, what, objects, before, after: None }, false));
         }
@@ -123,6 +133,16 @@ impl<'a> Both<'a> {
         let recovery = words::why_resolved(finding, was, is);
         let named = recovery.is_some();
         Some((Point { fate: Turn::Over, what: recovery.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
+    }
+
+    /// Whether the newer text, which lacks a finding, shows that it is over. For a setting, it must have the same kind of output.
+    fn is_over(&self, finding: &'a Finding) -> bool {
+        let mut failures = failures_of(self.older.cluster, finding, usize::MAX);
+        failures.retain(|failure| !matches!(failure, Failure::Object(_)));
+        if failures.is_empty() {
+            return self.is.could_show(finding, self.older);
+        }
+        failures.iter().all(|failure| matches!(failure.test(&self.later), Outcome::Works(..) | Outcome::Gone(_)))
     }
 
     fn new_point(&self, finding: &'a Finding) -> Point {

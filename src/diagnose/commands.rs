@@ -91,6 +91,15 @@ impl Pasted<'_> {
     }
 }
 
+/// Leaves only the program and verb of the commands in a sentence that no longer fit the cluster.
+pub(crate) fn withdraw_commands(sentence: &mut Phrase, is_outdated: &dyn Fn(&Command) -> bool) {
+    for text in [&mut sentence.en, &mut sentence.zh] {
+        replace(text, &|line| {
+            (Some(Command::parse(line)).filter(is_outdated).map_or_else(|| line.to_owned(), |command| command.outline()), "")
+        });
+    }
+}
+
 /// Quotes these values in the commands between backticks in a sentence.
 pub fn quote_in(sentence: &mut Phrase, values: &[String]) {
     if !values.is_empty() {

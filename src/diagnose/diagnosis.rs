@@ -102,6 +102,13 @@ impl Diagnosis {
         (0..self.findings.len()).filter(|at| !in_incidents.contains(at)).partition(|at| self.posture.contains(at))
     }
 
+    /// [`Self::of_no_incident`] without the notes about earlier incidents, which are shown as stories.
+    pub(crate) fn notes(&self) -> (Vec<usize>, Vec<usize>) {
+        let (posture, mut notes) = self.of_no_incident();
+        notes.retain(|at| self.findings.get(*at).is_some_and(|note| note.past_incident().is_none()));
+        (posture, notes)
+    }
+
     /// The first finding in no incident that is not about hardening.
     pub fn first_note(&self) -> Option<&Finding> {
         self.of_no_incident().1.first().and_then(|at| self.findings.get(*at))

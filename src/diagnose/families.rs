@@ -14,6 +14,7 @@ pub(crate) mod init_wait;
 pub(crate) mod jobs;
 pub(crate) mod last_run;
 pub(crate) mod lease_churn;
+pub(crate) mod leftovers;
 pub(crate) mod log_findings;
 pub(crate) mod metrics;
 pub(crate) mod name_list;

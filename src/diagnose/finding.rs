@@ -4,10 +4,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
+use crate::catalogue::entries::entry;
+use crate::catalogue::schema::Tag;
 #[doc(hidden)]
 pub use crate::compat::draft::Draft;
 use crate::diagnose::edit::Edit;
 use crate::diagnose::marks::{Essentials, Marks};
+use crate::diagnose::recovery::PastIncident;
+use crate::diagnose::rule_with_id;
 use crate::model::object_ref::{NODE, ObjectRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -199,6 +203,23 @@ impl Finding {
 
     pub(crate) fn essentials(&self) -> Option<&Essentials> {
         self.evidence.marks.as_ref()?.essentials.as_ref()
+    }
+
+    pub(crate) fn essentials_mut(&mut self) -> Option<&mut Essentials> {
+        self.evidence.marks.as_mut()?.essentials.as_mut()
+    }
+
+    /// For the root of an incident, the commands that would show its repair.
+    pub(crate) fn check(&self) -> &[Step] {
+        self.essentials().map_or(&[], |essentials| &essentials.check)
+    }
+
+    pub(crate) fn past_incident(&self) -> Option<&PastIncident> {
+        self.evidence.marks.as_ref()?.past.as_ref()
+    }
+
+    pub(crate) fn has_tag(&self, tag: Tag) -> bool {
+        rule_with_id(&self.rule).is_some_and(|rule| rule.tags.contains(&tag)) || entry(&self.rule).is_some_and(|entry| entry.has_tag(tag))
     }
 
     #[cfg(feature = "web")]

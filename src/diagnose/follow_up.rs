@@ -2,7 +2,7 @@
 
 mod index;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,6 @@ use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
 use crate::phrase;
 
@@ -32,7 +31,7 @@ pub enum Outcome {
     Explained,
     /// The newer output contradicts it.
     Refuted,
-    /// The finding was certain, and the newer output shows that it is resolved.
+    /// The newer output shows that what failed works again.
     Over,
     /// A fault that only the newer output shows.
     Found,
@@ -75,8 +74,36 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
     let new = |span: &Span| span.source.0 >= first_new;
     let alarms = before.findings.iter().enumerate().filter(|(_, it)| it.severity >= Severity::Warning);
     let (earlier, later) = (Index::new(before), Index::new(after));
-    let answers: Vec<Answer> = alarms.filter_map(|(at, _)| answer(at, &earlier, cluster, &later, &new)).collect();
+    // The proof for each finding of the incidents that are no longer open, if the new texts have it.
+    let mut past = BTreeMap::new();
+    for (note, incident) in after.past_incidents() {
+        let proof = note.evidence.iter().take(incident.cause_line).find(|line| new(&line.span));
+        past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, subject.family()), proof.filter(|_| *is_over))));
+    }
+    let open: BTreeSet<_> = after.findings.iter().map(|finding| (&finding.rule, finding.subject.family())).collect();
+    let mut answers = Vec::new();
+    for (at, was) in alarms {
+        let key = (&was.rule, was.subject.family());
+        answers.extend(match past.get(&key).filter(|_| !open.contains(&key)) {
+            Some(proof) => proof.and_then(|line| recovered(&was.title, was, line)),
+            None => answer(at, &earlier, cluster, &later, &new),
+        });
+    }
+    for (note, incident) in before.past_incidents().filter(|(note, _)| !note.next.is_empty()) {
+        let proof = past.get(&(&incident.rule, note.subject.family())).copied().flatten();
+        answers.extend(proof.and_then(|line| recovered(&incident.headline, note, line)));
+    }
     if answers.is_empty() { found(&earlier, after, &new).into_iter().collect() } else { answers }
+}
+
+fn recovered(title: &Phrase, was: &Finding, proof: &Evidence) -> Option<Answer> {
+    Some(Answer {
+        outcome: Outcome::Over,
+        was: title.clone(),
+        now: None,
+        before: was.evidence.iter().next()?.clone(),
+        after: proof.clone(),
+    })
 }
 
 /// Turns the user's yes or no about a suggested command into an answer. A no proposes the alternative cause at index `number`.
@@ -163,13 +190,11 @@ fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_
     let alarms = |id: &ObjectRef| after.about(id).filter(|(_, it)| it.severity >= Severity::Warning);
     let about = |id: &ObjectRef| alarms(id).take_while(|_| id.kind != Kind::Cluster).find(|(_, it)| !before.contains(it));
     let about_cluster = || alarms(&was.subject).find(|(_, it)| it.subject == was.subject && !before.contains(it));
-    // Another rule now reports the same objects. If they are healthy again, it is only a remark about the past.
+    // Another rule now reports the same objects.
     if let Some((at, now)) = was.objects().take(MAX_COMPARED_OBJECTS).find_map(about).or_else(about_cluster) {
         let root = after.cause_of(at).unwrap_or(now);
         if let Some(decides) = fresh(root).or_else(|| fresh(now)) {
-            let is_healthy = health.iter().all(|it| *it == Health::Healthy);
-            let is_over = was.confidence == Confidence::Certain && is_healthy && root.severity < Severity::Critical;
-            return make_answer(if is_over { Outcome::Over } else { Outcome::Explained }, Some(root.title.clone()), decides);
+            return make_answer(Outcome::Explained, Some(root.title.clone()), decides);
         }
     }
     if after.diagnosis.dismissed.iter().any(|it| same(&it.finding)) {
@@ -189,40 +214,12 @@ fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_
     if health.contains(&Health::Harmed) || alarms(&was.subject).any(|(_, it)| is_still_critical(it)) {
         return None;
     }
-    if let Some(line) = replaced(cluster, was, new) {
-        return make_answer(Outcome::Over, None, line);
-    }
-    let shown = was.objects().find_map(|object| sightings(cluster, object).iter().find(|span| new(span)))?;
-    // If an object has changed since, the finding was true at the time.
-    let changed = || cluster.changes.iter().any(|it| new(&it.to.span) && was.objects().any(|id| *id == it.object));
-    let outcome = if was.confidence == Confidence::Certain || changed() { Outcome::Over } else { Outcome::Refuted };
-    make_answer(outcome, None, Evidence { span: *shown, note: phrase!("state in the newer output", "它在新输出中的状态") })
-}
-
-/// The line that shows the replacements of the finding's pods, if the newer list has none of the old pods and all new ones are ready.
-fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Option<Evidence> {
-    let pods: Vec<&ObjectRef> = was.objects().filter(|it| it.kind == Kind::Pod).collect();
-    if pods.is_empty() || pods.iter().any(|it| cluster.pods.get(*it).is_some()) {
-        return None;
-    }
-    let of: BTreeSet<_> = pods.into_iter().map(ObjectRef::workload).collect();
-    let alike = of.iter().flat_map(|(namespace, workload)| cluster.pods_starting(*namespace, workload));
-    let next: Vec<&Pod> = alike.filter(|it| of.contains(&it.id.workload())).collect();
-    if next.iter().any(|it| it.is_ready() != Some(true)) {
-        return None;
-    }
-    let span = next.iter().flat_map(|it| &it.sightings).find(|span| new(span))?;
-    Some(Evidence { span: *span, note: phrase!("the old pods are gone from the newer list", "新列表中已经没有这些旧 Pod") })
+    let shown = was.objects().find_map(|object| cluster.sightings(object).iter().find(|span| new(span)))?;
+    make_answer(Outcome::Refuted, None, Evidence { span: *shown, note: phrase!("state in the newer output", "它在新输出中的状态") })
 }
 
 /// The health of an object. A pod on a lost node keeps its last reported status, which proves nothing.
 fn health_now(cluster: &Cluster, object: &ObjectRef) -> Health {
     let is_unreachable = cluster.pods.get(object).is_some_and(|pod| on_lost_node(cluster, pod));
     if is_unreachable { Health::Harmed } else { cluster.health(object) }
-}
-
-fn sightings<'a>(cluster: &'a Cluster, object: &ObjectRef) -> &'a [Span] {
-    let of_pod = cluster.pods.get(object).map(|it| &it.sightings);
-    let of_node = || cluster.nodes.get(&object.name).filter(|it| it.id == *object).map(|it| &it.sightings);
-    of_pod.or_else(of_node).or_else(|| cluster.others.get(object).map(|it| &it.sightings)).map_or(&[], |it| it.as_slice())
 }

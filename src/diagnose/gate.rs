@@ -47,8 +47,7 @@ pub(super) fn demote_harmless(input: &Input<'_>, candidates: &mut [Candidate], c
 pub(super) fn is_of_collector(cluster: &Cluster, id: &ObjectRef) -> bool {
     let has_name =
         COLLECTORS.iter().any(|name| id.name.starts_with(name) || id.namespace.as_ref().is_some_and(|own| own.starts_with(name)));
-    let line = || cluster.pods.get(id).map(|pod| &pod.sightings).or(cluster.others.get(id).map(|object| &object.sightings))?.first();
-    has_name && line().is_some_and(|line| cluster.provenance.is_collected(*line))
+    has_name && cluster.sightings(id).first().is_some_and(|line| cluster.provenance.is_collected(*line))
 }
 
 fn demote(input: &Input<'_>, alarm: &mut Candidate) {
@@ -60,14 +59,14 @@ fn demote(input: &Input<'_>, alarm: &mut Candidate) {
     alarm.why = alarm.why.clone().then(&say!(harms_nothing));
     alarm.fix = say!(check_first).then(&alarm.fix);
     alarm.fix_commands = None;
-    // `cluster-info dump` has no Ingresses, and no dump shows who requests one.
+    // `cluster-info dump` has no Ingresses, and no dump shows who requests one or an exposed Service.
     let lacks_routes = input.scope.covering(&Kind::Ingress, alarm.subject.namespace.as_deref()).is_none();
     if alarm.subject.kind == Kind::Service && lacks_routes && !input.graph.spec(&alarm.subject).is_some_and(Spec::is_for_scraping) {
         alarm.may_be_needed = true;
         alarm.why = alarm.why.clone().then(&say!(no_routes));
         alarm.next.insert(0, command!("kubectl get ingresses{of}", of = namespace_flag(&alarm.subject)).suggest(say!(shows_routes)));
     }
-    alarm.may_be_needed |= alarm.subject.kind == Kind::Ingress;
+    alarm.may_be_needed |= alarm.subject.kind == Kind::Ingress || input.graph.spec(&alarm.subject).is_some_and(Spec::is_exposed);
 }
 
 /// Whether a rule has only compared what collected objects declare, and nothing among them fails.

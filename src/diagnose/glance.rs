@@ -6,7 +6,6 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
 use crate::base::time::{Stamp, age};
-use crate::catalogue::entries::entry;
 use crate::catalogue::schema::Tag;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
@@ -14,8 +13,8 @@ pub use crate::compat::statements::is_cause;
 use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
+use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::{hanging, rule_with_id};
 use crate::model::cluster::Cluster;
 use crate::model::identity::is_same_host;
 use crate::model::moment::{self, Grade, MomentKind};
@@ -31,12 +30,10 @@ const MAX_OBJECTS_OF_FINDING: usize = 16;
 /// Who loses what: the computed impact, or else the workloads that fail because of the incident. Empty if the text does not show it.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
-    let is_tagged =
-        |tag: Tag| rule_with_id(&root.rule).is_some_and(|it| it.tags.contains(&tag)) || entry(&root.rule).is_some_and(|it| it.has_tag(tag));
-    if root.subject.kind == Kind::Cluster && is_tagged(Tag::BlocksKubectl) {
+    if root.subject.kind == Kind::Cluster && root.has_tag(Tag::BlocksKubectl) {
         return vec![phrase!("Every `kubectl` command with this configuration fails.", "使用这份配置的 `kubectl` 命令都会失败。")];
     }
-    if root.subject.kind == Kind::Cluster && is_tagged(Tag::BlocksApi) {
+    if root.subject.kind == Kind::Cluster && root.has_tag(Tag::BlocksApi) {
         return vec![phrase!(
             "Nobody can read or change objects through this API server.",
             "所有人都无法通过这个 API Server 读取或修改对象。"
@@ -117,7 +114,7 @@ pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &
 }
 
 /// The age of the first sign in seconds, and its time if the text has one.
-fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<(i64, Option<Stamp>)> {
+pub(super) fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<(i64, Option<Stamp>)> {
     let findings = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
     let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
     let dated = objects.flat_map(|it| moment::moments_of(cluster, it)).filter(|it| {

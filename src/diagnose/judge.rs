@@ -3,6 +3,9 @@
 pub(super) mod all_clear;
 pub(super) mod errors;
 
+use std::collections::BTreeSet;
+
+use crate::base::span::Span;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::dismissal::Dismissal;
@@ -18,6 +21,15 @@ pub(super) struct Ranked<'a, 'c> {
     pub candidates: &'c [Candidate],
     pub dismissed: &'c [(Candidate, Dismissal)],
     pub has_incidents: bool,
+    pub outdated: &'c Outdated,
+}
+
+/// What was last printed before a repair that concerns it, and so casts no doubt.
+#[derive(Default)]
+pub(super) struct Outdated {
+    pub objects: BTreeSet<ObjectRef>,
+    /// The last request of each such log.
+    pub requests: BTreeSet<Span>,
 }
 
 pub(super) struct Judgement<'a> {

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::finding::Step;
+use crate::diagnose::recovery::PastIncident;
 use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +23,8 @@ pub(crate) struct Marks {
     pub is_relay: bool,
     /// Only the root of an incident has them.
     pub essentials: Option<Essentials>,
+    /// Only the note about an incident that is no longer open has one.
+    pub past: Option<PastIncident>,
 }
 
 /// The parts of a finding that belong in the short answer.
@@ -33,8 +36,10 @@ pub(crate) struct Essentials {
     pub proofs: Vec<(usize, Gist)>,
     /// Whether it only shows that something fails.
     pub is_bare_symptom: bool,
-    /// The command whose output shows whether a fix has worked.
-    pub repair_check: Option<Step>,
+    /// The commands whose output shows whether a fix has worked.
+    pub check: Vec<Step>,
+    /// Whether its pods were restarted, so that the check is the next step.
+    pub awaits_check: bool,
     pub trouble: Option<Trouble>,
     /// The reason in a few words.
     pub brief: Option<Phrase>,

@@ -1,15 +1,16 @@
 //! The fifth stage: orders incidents by what users lose. Nothing else decides what comes first.
 
-pub(super) mod usage;
+mod usage;
 
 use std::cmp::Reverse;
 
-use crate::base::order::{Set, equal_range};
+use crate::base::order::Set;
+use crate::diagnose::families::leftovers;
 use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::read::standing::requests::Outage;
+use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::model::cluster::MessageClass;
 use crate::model::component::Role;
 use crate::model::graph::Relation;
@@ -186,14 +187,14 @@ fn rank_of(
         && down
             .iter()
             .filter_map(|id| cluster.pods.get(id))
-            .all(|pod| usage::has_failed_for_long(pod) || usage::is_forgotten(cluster, pod));
+            .all(|pod| leftovers::has_failed_for_long(pod) || leftovers::is_forgotten(cluster, pod));
     let is_unused = is_stale || is_outage && objects().all(|id| usage.is_idle(id));
     Some(Rank {
         is_live: true,
         may_explain_crashes: false,
         severity: members.iter().map(|it| it.severity).max()?,
         loss: if is_unused && loss <= Loss::Workload { Loss::Unused } else { loss },
-        is_fresh: !root.messages.is_empty() || !objects().all(|id| usage::is_old(cluster, id)),
+        is_fresh: !root.messages.is_empty() || !objects().all(|id| leftovers::is_old(cluster, id)),
         effects: cascade.effects.len(),
         is_specific: !root.is_vague() && root.confidence > Confidence::Possible,
         depth: root.depth,
@@ -267,6 +268,7 @@ fn is_missing_etcd(cluster: &Cluster, object: &ObjectRef) -> bool {
 
 /// Whether a proxy only counts the failures of a backend that the text does not show. Any broken workload may be that backend.
 fn is_count_of_unknown_backend(outages: &[Outage<'_>], root: &Candidate) -> bool {
-    let own = equal_range(outages, |outage| outage.subject.cmp(&root.subject));
-    root.has_tag(Tag::FailsRequests) && root.messages.is_empty() && own.iter().any(Outage::has_unknown_backend)
+    root.has_tag(Tag::FailsRequests)
+        && root.messages.is_empty()
+        && outage_of(outages, &root.subject).is_some_and(Outage::has_unknown_backend)
 }

@@ -8,6 +8,7 @@ mod background;
 pub(crate) mod headlines;
 #[cfg(feature = "internal")]
 pub(crate) mod object;
+mod past;
 mod short_incident;
 pub mod summary;
 
@@ -115,8 +116,11 @@ impl Composer<'_> {
         for incident in &diagnosis.incidents {
             self.incident(incident, diagnosis);
         }
-        let (posture, notes) = diagnosis.of_no_incident();
+        let (posture, notes) = diagnosis.notes();
         self.verdict(diagnosis);
+        for (note, _) in diagnosis.past_incidents() {
+            self.past_incident(note, true);
+        }
         if diagnosis.incidents.is_empty() && diagnosis.limit == Some(Limit::OnlyManifests) {
             self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
         }
@@ -132,7 +136,10 @@ impl Composer<'_> {
     fn verdict(&mut self, diagnosis: &Diagnosis) {
         let headline = diagnosis.headline();
         // A note that is the answer follows under its own heading.
-        if headline.verdict == Verdict::Fault || headline.verdict == Verdict::NothingJudged && headline.severity.is_some() {
+        if headline.verdict == Verdict::Fault
+            || headline.verdict == Verdict::NothingJudged && headline.severity.is_some()
+            || diagnosis.leading_past_incident().is_some()
+        {
             return;
         }
         let text = self.translate(&headline.title);
@@ -263,6 +270,7 @@ impl Composer<'_> {
             self.label(if glance::is_proved(diagnosis, incident) { words::CHECKS } else { words::NEXT });
             self.commands(steps.into_iter());
         }
+        self.check(root.check());
     }
 
     fn statement(&mut self, finding: &Finding) {

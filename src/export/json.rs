@@ -15,8 +15,8 @@ use crate::export::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::export::diff::hunks;
 pub use crate::export::json::schema::Document;
 use crate::export::json::schema::{
-    BlockJson, ChangeJson, ClusterJson, EvidenceJson, FindingJson, GapJson, HunkJson, IncidentJson, IssueJson, ObjectJson, PodsJson,
-    ResolvedJson, SourceJson, StepJson, UnexplainedJson, ValueJson,
+    BlockJson, ChangeJson, ClusterJson, EarlierJson, EvidenceJson, FindingJson, GapJson, HunkJson, IncidentJson, IssueJson, ObjectJson,
+    PodsJson, ResolvedJson, SourceJson, StepJson, UnexplainedJson, ValueJson,
 };
 use crate::export::line::Quote;
 use crate::export::words::{confidence_id, severity_id};
@@ -46,6 +46,7 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
         unexplained: Vec::new(),
         headline: report.diagnosis.headline().title.get(lang).to_owned(),
         history: Vec::new(),
+        earlier: Vec::new(),
         failing_requests: Vec::new(),
         rollouts: Vec::new(),
     };
@@ -67,7 +68,19 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
             count: it.count,
             evidence: [evidence(&it.evidence, lang, quote)],
         }));
-        document.failing_requests.extend(observations::failing_requests(cluster, of));
+        document.earlier.extend(diagnosis.past_incidents().map(|(note, past)| EarlierJson {
+            cluster: of,
+            state: past.state.id(),
+            rule: &past.rule,
+            subject: object(&note.subject),
+            headline: past.headline.get(lang),
+            evidence: note.evidence.iter().map(|line| evidence(line, lang, quote)).collect(),
+            check: note.next.iter().map(|step| step.command.as_str()).collect(),
+        }));
+        // After a repair, the logs that were not read again still end in their failures.
+        if diagnosis.leading_past_incident().is_none() {
+            document.failing_requests.extend(observations::failing_requests(cluster, of));
+        }
         document.rollouts.extend(observations::rollouts(cluster, of));
         document.changes.extend(cluster.changes.iter().map(|it| change(it, of, quote)));
         document.not_judged.extend(diagnosis.not_judged.iter().map(|gap| GapJson {
@@ -186,6 +199,7 @@ fn incidents(diagnosis: &Diagnosis, before: usize, cluster: Option<usize>, lang:
             still_works: all(&it.still_works, lang),
             at_risk: all(&it.at_risk, lang),
             alternatives: all(&it.alternatives, lang),
+            check: diagnosis.findings.get(it.root).into_iter().flat_map(Finding::check).map(|step| step.command.as_str()).collect(),
         })
         .collect()
 }

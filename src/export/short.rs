@@ -62,8 +62,8 @@ impl<'a> ShortAnswer<'a> {
         let can_wait =
             is_bare_symptom && is_named_pod && !has_change && question.is_some_and(|step| step.safe && incident.settle.contains(step));
         let fix = Some(&root.fix).filter(|fix| !fix.en.is_empty() && (!can_wait || is_caution(&fix.en)));
-        let repair_check = essentials.and_then(|own| own.repair_check.as_ref()).filter(|_| fix.is_some());
-        let step = match (question, repair_check) {
+        let awaits_check = essentials.is_some_and(|own| own.awaits_check);
+        let step = match (question.filter(|_| !awaits_check), root.check().first().filter(|_| fix.is_some() || awaits_check)) {
             (Some(step), _) => Some((Purpose::Next, step)),
             (None, Some(step)) => Some((Purpose::CheckRepair, step)),
             (None, None) => open.map(|step| (if is_proved || has_change { Purpose::DoubleCheck } else { Purpose::Next }, step)),

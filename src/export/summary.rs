@@ -5,11 +5,13 @@ use crate::base::i18n::{Lang, Phrase, Text};
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::summary::summary;
 use crate::diagnose::commands::CHANGES_MARK;
-use crate::diagnose::finding::{Place, Step, node_in_words};
+use crate::diagnose::finding::{Finding, Place, Step, node_in_words};
 use crate::diagnose::incident::Incident;
+use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::{alike, glance};
 use crate::export::clean::printable;
 use crate::export::line::Quote;
+use crate::export::past_incident::sections;
 use crate::export::proof::proofs;
 use crate::export::short::{Purpose, ShortAnswer};
 use crate::export::words;
@@ -36,13 +38,15 @@ pub(crate) fn summary_text(report: &Report, incident: usize, lang: Lang, quote: 
     let diagnosis = &report.diagnosis;
     let lines = match diagnosis.incidents.get(incident) {
         Some(it) => of_incident(report, incident, it, lang, quote),
+        None if let Some((note, past)) = diagnosis.leading_past_incident() => of_past_incident(note, past, lang, quote),
         None => {
             let headline = diagnosis.headline();
             std::iter::once(plain(headline.title.get(lang))).chain(headline.why.map(|it| plain(it.get(lang)))).collect()
         }
     };
     let stop = stop_notices(&report.sources).next().map(|it| plain(it.get(lang)));
-    stop.into_iter().chain(lines).collect::<Vec<_>>().join("\n")
+    let earlier = diagnosis.further_past_incidents().take(MAX_OTHER_INCIDENTS).map(|(note, _)| plain(note.title.get(lang)));
+    stop.into_iter().chain(lines).chain(earlier).collect::<Vec<_>>().join("\n")
 }
 
 fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang, quote: Quote<'_>) -> Vec<String> {
@@ -70,6 +74,20 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang, quot
     let unnamed: usize = others.iter().skip(MAX_OTHER_INCIDENTS).map(|row| row.incidents.len()).sum();
     lines.extend((unnamed > 0).then(|| in_words(&phrase!("… and {n} more", "……还有 {n} 项", n = unnamed))));
     lines.retain(|line| !line.is_empty());
+    lines
+}
+
+fn of_past_incident(note: &Finding, past: &PastIncident, lang: Lang, quote: Quote<'_>) -> Vec<String> {
+    let mut lines = vec![plain(note.title.get(lang))];
+    for section in sections(note, past) {
+        lines.push(section.label.get(lang).to_owned());
+        lines.extend(section.sentences.iter().map(|sentence| format!("- {}", plain_of_any_length(sentence.get(lang)))));
+        lines.extend(
+            section.lines.iter().filter(|_| !section.is_proof).map(|line| format!("- {}", as_code(&plain(quote(line.span).text.trim())))),
+        );
+    }
+    lines.extend(note.next.first().map(|_| words::CHECK_REPAIR.get(lang).to_owned()));
+    lines.extend(note.next.iter().map(|step| format!("- {}", command(step, lang))));
     lines
 }
 

@@ -67,9 +67,9 @@ pub const AT_RISK: Text = text!("At risk", "风险");
 pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的原因");
 /// Heading: commands to run.
 pub const NEXT: Text = text!("Run next", "下一步执行");
-/// Heading: the command that shows whether a fix has worked.
-#[cfg(feature = "web")]
-const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
+pub(crate) const EARLIER: Text = text!("Earlier incidents", "先前的故障");
+/// Heading: the commands that show whether a fix has worked.
+pub(crate) const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
 /// Heading: commands that only confirm a proved cause.
 pub(crate) const CHECKS: Text = text!("To double-check", "如需复核");
 /// Heading: the fix.

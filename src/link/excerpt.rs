@@ -123,7 +123,7 @@ impl<'a> Writer<'a> {
         }
         let Some(block) = self.block(number) else { return };
         if self.text.open.is_none_or(|it| !std::ptr::eq(it, block)) {
-            self.text.begin(block, self.kept.host(source, number));
+            self.text.begin(block, self.kept.host(source, number), self.kept.begins_output(source, number));
             let name = self.name();
             let blank = self.text.apart && !self.text.written.is_empty();
             self.excerpt.moved.push(((source, number), (name, self.text.lines + 1 + u32::from(blank))));
@@ -170,11 +170,12 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// The block that a line is in, if it was understood.
+    /// The block that a line is in, if it was understood or the line is quoted.
     fn block(&mut self, number: u32) -> Option<&'a BlockReport> {
         while let Some((first, rest)) = self.text.blocks.split_first() {
             if number <= first.lines.1 {
-                return Some(first).filter(|it| number >= it.lines.0 && it.format != "unknown");
+                let is_cited = self.source.is_some_and(|source| self.kept.cites(source, number));
+                return Some(first).filter(|it| number >= it.lines.0 && (it.format != "unknown" || is_cited));
             }
             self.text.blocks = rest;
         }
@@ -198,10 +199,10 @@ impl<'a> Writer<'a> {
 
 impl<'a> Text<'a> {
     /// Begins a block: with its command, or separated from the previous one.
-    fn begin(&mut self, block: &'a BlockReport, host: Option<&str>) {
+    fn begin(&mut self, block: &'a BlockReport, host: Option<&str>, is_rerun: bool) {
         self.end_block();
         let command = block.whole.as_deref().or(block.command.as_deref());
-        if command != self.command || command.is_some() && host != self.host.as_deref() {
+        if command != self.command || command.is_some() && (is_rerun || host != self.host.as_deref()) {
             let prompt = host.map_or_else(|| "$".to_owned(), |host| format!("{HOST_PROMPT}{host}:~#"));
             // A fence ends the output of the command before.
             let line = command.map_or_else(

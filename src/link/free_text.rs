@@ -124,7 +124,7 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
         spans.extend(diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding)).flat_map(proof_spans));
         spans.extend(diagnosis.unexplained.iter().map(|it| it.evidence.span).chain(diagnosis.history.iter().map(|it| it.evidence.span)));
         // The counts of an outage depend on each of its requests, so trying them one by one is futile.
-        spans.extend(counted_lines(cluster));
+        spans.extend(cluster.states().flat_map(counted_lines));
         // The inspector and the lesson explain the flags of Kubernetes' own components.
         let components =
             cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|component| flags::knows(&component.product)));
@@ -156,6 +156,9 @@ fn shown(report: &Report) -> Vec<String> {
         for it in &diagnosis.findings {
             all.extend([&it.title, &it.why, &it.fix].map(|it| it.en.clone()));
             all.push(format!("{:?} {:?} {}", it.severity, it.confidence, it.evidence.iter().count()));
+        }
+        for (_, past) in diagnosis.past_incidents() {
+            all.extend(past.happened.iter().chain(&past.proofs).chain(&past.missing).map(|sentence| sentence.en.clone()));
         }
         for it in &diagnosis.incidents {
             all.extend([&it.hit, &it.still_works, &it.at_risk].into_iter().flatten().map(|it| it.en.clone()));

@@ -15,6 +15,7 @@ mod custom;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod detached;
 mod distribution;
+mod earlier;
 mod endpoint;
 mod events;
 mod finish;
@@ -38,7 +39,6 @@ mod pod_described;
 mod pod_object;
 mod pod_printed;
 mod pod_row;
-mod recovered;
 mod reported_pods;
 mod roots;
 mod scope;

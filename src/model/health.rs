@@ -1,6 +1,7 @@
 //! Whether an object is healthy now, from its own state and in whatever form it was pasted.
 
 use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
@@ -42,6 +43,16 @@ impl Cluster {
             None if !id.is_stand_in() && self.scope.covering(&id.kind, id.namespace.as_deref()).is_some() => Health::Gone,
             None => Health::Unknown,
         }
+    }
+
+    /// The lines that name an object, in each output that shows it.
+    pub(crate) fn sightings(&self, id: &ObjectRef) -> &[Span] {
+        let lines = match id.kind {
+            Kind::Pod => self.pods.get(id).map(|pod| &pod.sightings),
+            Kind::Node => self.nodes.get(&id.name).map(|node| &node.sightings),
+            _ => self.others.get(id).map(|other| &other.sightings),
+        };
+        lines.map_or(&[], Vec::as_slice)
     }
 
     /// Whether the text shows the state of any pod or node.

@@ -154,7 +154,9 @@ impl Container {
 
     /// How many seconds its previous run lasted.
     pub(crate) fn last_run_secs(&self) -> Option<i64> {
-        Some(self.last_finished.as_ref()?.value.0 - Stamp::parse(&self.fields.get(LAST_STARTED)?.value)?.0)
+        // A container that could not start has a start in 1970.
+        let started = Stamp::parse(&self.fields.get(LAST_STARTED)?.value)?.0;
+        Some(if started == 0 { 0 } else { self.last_finished.as_ref()?.value.0 - started })
     }
 }
 

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::command_line::CommandLine;
+use crate::base::i18n::Text;
 use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::{Clock, Stamp};
 use crate::model::cluster::Cluster;
@@ -12,6 +13,7 @@ use crate::model::remarks::{Remarks, RequestCount};
 use crate::model::spec::Spec;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
+use crate::text;
 
 /// The provenance of everything that was read about a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,7 +32,12 @@ pub struct Provenance {
     /// The revisions that `rollout history` has printed, with their numbers, sorted by workload and number.
     pub(crate) revisions: Vec<(i64, Spec)>,
     pub(crate) cautions: Cautions,
-    pub(crate) past_faults: Vec<PastFault>,
+    /// The oldest first. Empty for one moment.
+    pub(crate) earlier: Vec<EarlierState>,
+    /// By the lines of each log.
+    pub(crate) activity: BTreeMap<Span, Activity>,
+    /// The first lines of the outputs that no format reads, and that may report a failure. Only needed beside earlier states.
+    pub(crate) doubtful_outputs: Vec<Span>,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
     pub(crate) intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
     /// The first and last lines of the log facts whose pod is a guess.
@@ -74,20 +81,37 @@ pub(crate) struct Directory {
     pub files: Vec<Seen<String>>,
 }
 
-/// A bad state that a newer output no longer shows.
+/// The cluster before newer outputs replaced a part of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct PastFault {
-    pub object: ObjectRef,
-    /// The state in kubectl's word; empty if it was only not ready.
-    pub was: Seen<String>,
-    /// The healthy object in its place, which may be itself; `None` if it is gone.
-    pub successor: Option<ObjectRef>,
-    /// The line of the successor, or the list that lacks the object.
-    pub proof: Span,
+pub(crate) struct EarlierState {
+    pub cluster: Cluster,
+    /// For each output, by its source and first line, whether it was printed afterwards.
+    pub outputs: BTreeMap<(SourceId, u32), bool>,
 }
 
-/// The state of a [`PastFault`] that only a log showed.
-pub(crate) const LOGGED_ERRORS: &str = "logged errors";
+impl EarlierState {
+    /// Whether a line was printed after this state.
+    pub(crate) fn precedes(&self, line: Span) -> bool {
+        self.outputs.range((line.source, 0)..=(line.source, line.line)).next_back().is_some_and(|(_, is_later)| *is_later)
+    }
+}
+
+/// The ordinary lines of one log. Probes and failed requests are not among them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Activity {
+    pub lines: u32,
+    /// The last one that is no request.
+    pub last: Option<Seen<Clock>>,
+    /// The last repetition of a message that recurs over time, unlike those with which a program starts.
+    pub routine: Option<Span>,
+}
+
+impl Cluster {
+    /// Its earlier states, the oldest first, and then itself.
+    pub(crate) fn states(&self) -> impl Iterator<Item = &Self> {
+        self.provenance.earlier.iter().map(|state| &state.cluster).chain([self])
+    }
+}
 
 /// Lines that show no fault, but make a change unsafe.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -173,6 +197,8 @@ pub(crate) struct Series {
     pub values: Option<Vec<(&'static str, String)>>,
 }
 
+/// How the page begins the name of a paste.
+pub(crate) const PASTE_NAME: Text = text!("Pasted text", "粘贴的文本");
 /// The options with which Porthole's collectors fetch every log. The limit is needed because a single line can have any length, and
 /// the times because many programs print none.
 pub(crate) const COLLECTOR_LOG_OPTIONS: &str = "--timestamps --limit-bytes=1000000";

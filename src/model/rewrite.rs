@@ -37,6 +37,9 @@ impl Cluster {
             let has_pods = spec.pod_spec().is_some();
             spec.stored_template.iter_mut().chain(Some(&mut spec.root).filter(|_| has_pods)).for_each(|node| add_texts(node, &mut texts));
         }
+        for state in &mut self.provenance.earlier {
+            state.cluster.rewrite(rewrite);
+        }
         if let Some((intended, _)) = self.provenance.intended.as_deref_mut() {
             intended.rewrite(rewrite);
         }

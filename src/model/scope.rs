@@ -14,6 +14,13 @@ pub enum Reach {
     Unknown,
 }
 
+impl Reach {
+    /// Whether it may include a namespace, which may be unknown too.
+    pub(crate) fn may_cover(&self, namespace: Option<&str>) -> bool {
+        !matches!((self, namespace), (Self::Namespace(own), Some(other)) if own != other)
+    }
+}
+
 /// A pasted list.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Listing {

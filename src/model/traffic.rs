@@ -14,7 +14,7 @@ const MAX_FLOWS: usize = 400;
 /// This many requests make a trend.
 pub(crate) const TREND: usize = 5;
 /// This many successes end an outage in which every request failed.
-const MIN_SUCCESSES: usize = 3;
+pub(crate) const MIN_SUCCESSES: usize = 3;
 /// A failure outweighs this many successes, so a steady few percent of errors never add up.
 const FAILURE_WEIGHT: usize = 9;
 const MIN_OUTAGE_WEIGHT: usize = 40;
@@ -38,6 +38,8 @@ pub(crate) struct Flow {
     /// Empty for the lines that name none.
     pub backend: String,
     pub route: Option<String>,
+    /// The hash of the method of its route.
+    pub method: u64,
     /// The oldest first.
     pub requests: VecDeque<Answered>,
     /// Counts over the whole log: all requests, the slow ones, and the slow ones at its end.
@@ -47,8 +49,6 @@ pub(crate) struct Flow {
     last_success: Option<(Span, Option<u32>)>,
     /// The last run of quick successes.
     pub quick: Vec<Answered>,
-    /// Whether a newer output shows its recovery.
-    pub works_later: bool,
 }
 
 /// One request.
@@ -79,7 +79,7 @@ impl Answered {
     }
 
     /// An upgraded connection is meant to last.
-    fn is_slow(&self) -> bool {
+    pub(crate) fn is_slow(&self) -> bool {
         self.millis >= Some(SLOW_MILLIS) && self.status != 101
     }
 }
@@ -114,7 +114,12 @@ impl Traffic {
         for (key, route) in [(key, Some(route)), (0, None)] {
             self.flows
                 .entry((key, backend))
-                .or_insert_with(|| Flow { backend: request.backend.to_owned(), route, ..Flow::default() })
+                .or_insert_with(|| Flow {
+                    backend: request.backend.to_owned(),
+                    route,
+                    method: hash_of([request.method].into_iter()),
+                    ..Flow::default()
+                })
                 .push(answered);
         }
     }

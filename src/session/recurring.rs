@@ -37,7 +37,7 @@ impl Session {
                 && !SWITCHES.contains(&&*value.to_lowercase())
                 && !["password", "secret", "token"].contains(&&*value.to_lowercase())
         });
-        let mut names = clusters.iter().flat_map(Cluster::names);
+        let mut names = clusters.iter().flat_map(Cluster::states).flat_map(Cluster::names);
         while !values.is_empty()
             && let Some(name) = names.next()
         {

@@ -1,10 +1,12 @@
 //! What the inputs contain that could not be read, and that therefore limits the diagnosis.
 
+use crate::base::failure::may_be_error;
 use crate::base::span::{SourceId, Span};
 use crate::base::strings::contains_word;
 use crate::model::provenance::Unrendered;
 use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::report::{BlockReport, SourceReport};
+use crate::session::Session;
 use crate::session::selection::renderer;
 use crate::session::text::UNRENDERED;
 
@@ -15,7 +17,7 @@ pub(super) fn unread_lines(sources: &[SourceReport]) -> usize {
         block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
     };
     let is_bundle = sources.len() > 1;
-    let sources = sources.iter().filter(|source| !(is_bundle && is_side_file(&source.name)));
+    let sources = sources.iter().filter(|source| !(is_bundle && is_side_file(source)));
     sources.flat_map(|source| &source.blocks).map(count).sum()
 }
 
@@ -38,8 +40,33 @@ pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
 }
 
 /// Whether a file of a bundle holds the results of tests or the schemas of custom resources. Neither shows the state of the cluster.
-fn is_side_file(path: &str) -> bool {
-    let Some((folders, file)) = path.rsplit_once('/') else { return false };
-    let is_test_log = folders.split('/').any(|folder| folder == "results") && matches!(file.rsplit('.').next(), Some("log" | "xml"));
-    is_test_log || file.starts_with("e2e.") || contains_word(&path.replace('-', ""), "customresourcedefinitions")
+fn is_side_file(source: &SourceReport) -> bool {
+    let Some((folders, file)) = source.name.rsplit_once('/') else { return false };
+    let is_of_test = (folders.split('/').any(|folder| folder == "results") && matches!(file.rsplit('.').next(), Some("log" | "xml")))
+        || file.starts_with("e2e.");
+    // Saved output of kubectl can have such a name too.
+    let begins_with_objects = source.blocks.first().is_some_and(|block| block.resource.is_some() && block.may_have_lost_data());
+    (is_of_test && !begins_with_objects) || contains_word(&source.name.replace('-', ""), "customresourcedefinitions")
+}
+
+impl Session {
+    /// The first line of each command's output that no format reads, and that may report a failure, in words or as an HTTP status.
+    pub(super) fn doubtful_outputs(&self, sources: &[SourceReport]) -> Vec<Span> {
+        const MAX_LINES: u32 = 20;
+        let has_status = |text: &str| text.split([' ', ':', ',', '"', '>', '}']).any(|word| matches!(word.parse(), Ok(400_u16..600)));
+        let mut doubtful = Vec::new();
+        for (number, source) in (self.first..).zip(sources) {
+            // A text that was too large to keep would be read again for each block.
+            let is_kept = self.source(number).is_some_and(|source| source.text.is_some());
+            for block in source.blocks.iter().filter(|block| block.format == "unknown" && block.command.is_some()) {
+                let (line, last) = block.lines;
+                if !is_kept
+                    || self.lines(number, line, last.min(line + MAX_LINES) + 1).iter().any(|text| may_be_error(text) || has_status(text))
+                {
+                    doubtful.push(Span { source: SourceId(number), line, last: line, ..Span::default() });
+                }
+            }
+        }
+        doubtful
+    }
 }

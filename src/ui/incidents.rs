@@ -22,6 +22,8 @@ pub mod notes;
 #[cfg(feature = "web")]
 pub mod overview;
 #[cfg(feature = "web")]
+mod past;
+#[cfg(feature = "web")]
 pub mod reply;
 #[cfg(feature = "web")]
 mod sequence;

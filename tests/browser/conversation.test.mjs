@@ -42,7 +42,7 @@ test('a fix is followed by the check of its repair', async (t) => {
   await check.getByText('Check the repair').waitFor();
   assert.equal(await next(page).innerText(), 'kubectl get pods -n shop');
   await paste(page, `${header}cart-6c9d7f5b8-7q2mz   1/1     Running            0             2m\n`);
-  await page.locator('.verdict h3', { hasText: 'No fault found any more' }).waitFor();
+  await page.locator('.verdict h3', { hasText: /^Resolved: .*flask/ }).waitFor();
 });
 
 test('equal faults share a row, and a text without nodes offers no view of them', async (t) => {

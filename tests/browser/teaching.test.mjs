@@ -59,5 +59,5 @@ test('a recorded drill ends with the repair and the repaired cluster', async (t)
   assert.equal(await page.locator('.drill-solution').count(), 0);
   await page.getByRole('button', { name: /value: 8080/ }).click();
   await page.getByRole('button', { name: 'See the repaired cluster' }).click();
-  assert.match(await page.locator('.verdict').innerText(), /No fault found/);
+  await page.locator('.verdict h3', { hasText: /^Resolved: Service api/ }).waitFor();
 });

@@ -101,7 +101,7 @@ fn a_repaired_fault_is_over_regardless_of_pastes_in_between() {
     let log = "$ kubectl logs -n kube-system coredns-6d8d55d55d-dqbxz --previous\n.:53\n[FATAL] plugin/loop: Loop (127.0.0.1:50218 -> :53) detected for zone \".\", see https://coredns.io/plugins/loop#troubleshooting. Query: \"HINFO 1.2.\"\n";
     let repaired = [
         ("runs again", list("coredns-6d8d55d55d-dqbxz   1/1     Running            31 (3h ago)     41d\n")),
-        ("was replaced", list("coredns-7c5f9d8b6c-k2v9x   1/1     Running            0               68s\n")),
+        ("was replaced", list("coredns-7c5f9d8b6c-k2v9x   1/1     Running            0               11m\n")),
     ];
     for (how, repaired) in repaired {
         for between in [&[][..], &[described], &[described, log]] {

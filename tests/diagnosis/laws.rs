@@ -11,6 +11,7 @@ mod newest_wins;
 mod no_clock;
 mod one_more_pod;
 mod outages;
+mod repairs;
 mod safe_advice;
 mod sharing;
 mod spelling;

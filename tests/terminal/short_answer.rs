@@ -59,9 +59,11 @@ fn proof_names_its_object_and_joins_a_folded_line() {
 
 #[test]
 fn only_a_proved_cause_needs_no_next_command() {
-    for (recording, label) in [("selector", None), ("limit-range", Some("To double-check")), ("etcd-frozen", Some("Run next"))] {
+    for (recording, label) in
+        [("selector", Some("Check the repair")), ("limit-range", Some("Check the repair")), ("etcd-frozen", Some("Run next"))]
+    {
         let report = out(&run(&[format!("lab/recordings/{recording}.fault.txt.gz")]));
-        let first = report.lines().map(str::trim).find(|it| ["To double-check", "Run next"].contains(it));
+        let first = report.lines().map(str::trim).find(|it| ["Check the repair", "Run next"].contains(it));
         assert_eq!(first, label, "{report}");
         assert!(!report.contains("Changes between the outputs"), "one collection is one moment: {report}");
     }

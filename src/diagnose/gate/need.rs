@@ -65,14 +65,13 @@ impl<'a> Needs<'a> {
         // A ServiceMonitor selects a Service, but sends it no requests.
         let mut users = graph.links_to(&service.id).filter(|link| link.relation != Relation::Selects);
         let is_quoted = |field: &Node| setting.evidence.iter().any(|line| line.span == field.span);
-        if let Some(at @ 1..) = service.root.select("spec.ports.*").iter().position(|port| port.children().iter().any(is_quoted)) {
+        let ports = service.root.select("spec.ports.*");
+        if let Some(at @ 1..) = ports.iter().position(|port| port.children().iter().any(is_quoted)) {
             // A further port is often spare, so a user must name it.
-            let names = service.root.select("spec.ports.*").get(at).map(|port| port.select("name|port")).unwrap_or_default();
+            let names = ports.get(at).map(|port| port.select("name|port")).unwrap_or_default();
             return users.filter_map(|link| link.port.as_ref()).any(|port| names.iter().any(|name| name.text() == port.text()));
         }
-        let is_exposed = service.root.text_at("spec.type").is_some_and(|kind| matches!(kind, "LoadBalancer" | "NodePort"))
-            || !service.root.select("spec.externalIPs.*").is_empty();
-        is_exposed || users.next().is_some() || self.is_meant_for_workload(service)
+        service.is_exposed() || users.next().is_some() || self.is_meant_for_workload(service)
     }
 
     /// Whether a selector matches nothing, but nearly matches a workload or names one of its revisions.

@@ -14,7 +14,7 @@ use crate::diagnose::judge::errors::continuing;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
-use crate::diagnose::read::standing::requests::failing_end;
+use crate::diagnose::read::standing::requests::failing_ends;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::judge_all_clear as texts;
@@ -68,7 +68,7 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
         return (Some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None);
     }
     let n = unconfirmed.len();
-    (None, if n > 0 { Some(Doubt::Own(say!(no_fault_but, n))) } else { repair(ranked) })
+    (None, (n > 0).then(|| Doubt::Own(say!(no_fault_but, n))))
 }
 
 fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
@@ -78,8 +78,7 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
         .or_else(|| unsettled_object(ranked))
         .or_else(|| unsettled_resource(ranked, unconfirmed))
         .or_else(|| last_requests_failed(ranked))
-        .or_else(|| vanished(ranked))
-        .or_else(|| just_restarted(ranked.input))
+        .or_else(|| just_restarted(ranked))
         .or_else(|| rare_route(ranked.input))
         .or_else(|| ranked.candidates.iter().position(|note| note.may_be_needed).map(Doubt::Note))
         .or_else(|| dump_without_application(ranked.input))
@@ -105,39 +104,32 @@ pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
 
 fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let is_dismissed = ranked.dismissed.iter().any(|(finding, _)| finding.has_tag(Tag::FailsRequests));
-    let (pod, requests) = failing_end(ranked.input).filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
+    let (pod, requests) = failing_ends(ranked.input)
+        .find(|(_, requests)| !requests.last().is_some_and(|last| ranked.outdated.requests.contains(&last.line)))
+        .filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
     Some(Doubt::Own(say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
 }
 
-/// The all-clear after a repair, which says what was wrong.
-fn repair(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
-    let repaired = ranked.input.provenance.past_faults.iter().filter(|fault| fault.successor.is_some() && !ranked.has_incidents);
-    let note = ranked.candidates.get(note_on(ranked, repaired.map(|fault| fault.was.span))?)?;
-    Some(Doubt::Own(say!(repaired, what = note.title.clone())))
-}
-
-/// The note about a failing workload or node that is gone, and not repaired.
-fn vanished(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
-    let gone = ranked.input.provenance.past_faults.iter().filter(|fault| fault.successor.is_none());
-    let objects: BTreeSet<&ObjectRef> = gone.map(|fault| &fault.object).filter(|id| runs_pods(&id.kind) || id.kind == Kind::Node).collect();
-    ranked.candidates.iter().position(|note| objects.contains(&note.subject)).map(Doubt::Note)
-}
-
 /// A ready pod that has crashed repeatedly within the last hour, and has not clearly outlived its last run.
-fn just_restarted(cluster: &Cluster) -> Option<Doubt> {
-    cluster.noteworthy_pods().filter(|pod| !pod.has_finished() && !is_of_collector(cluster, &pod.id)).find_map(|pod| {
-        let count = i64::try_from(pod.restarts.as_ref()?.value.count).ok().filter(|count| *count > 1)?;
-        let doubt = || Doubt::Object(pod.id.clone(), say!(just_restarted, object = described(&pod.id), count));
-        // A kill that is the newest time in the text may have happened a moment ago.
-        if ended_ago(cluster, pod).is_none() && pod.containers.iter().any(out_of_memory) {
-            return Some(doubt());
-        }
-        let ago = ended_ago(cluster, pod).filter(|ago| !is_old(*ago))?;
-        // A table shows only how long the runs lasted on average.
-        let average = || Some((pod.age_secs.as_ref()?.value - ago) / count);
-        let last_run = pod.containers.iter().filter_map(Container::last_run_secs).min().or_else(average).filter(|secs| !is_old(*secs))?;
-        (ago < 2 * last_run).then(doubt)
-    })
+fn just_restarted(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+    let cluster = ranked.input.cluster;
+    cluster
+        .noteworthy_pods()
+        .filter(|pod| !pod.has_finished() && !is_of_collector(cluster, &pod.id) && !ranked.outdated.objects.contains(&pod.id))
+        .find_map(|pod| {
+            let count = i64::try_from(pod.restarts.as_ref()?.value.count).ok().filter(|count| *count > 1)?;
+            let doubt = || Doubt::Object(pod.id.clone(), say!(just_restarted, object = described(&pod.id), count));
+            // A kill that is the newest time in the text may have happened a moment ago.
+            if ended_ago(cluster, pod).is_none() && pod.containers.iter().any(out_of_memory) {
+                return Some(doubt());
+            }
+            let ago = ended_ago(cluster, pod).filter(|ago| !is_old(*ago))?;
+            // A table shows only how long the runs lasted on average.
+            let average = || Some((pod.age_secs.as_ref()?.value - ago) / count);
+            let last_run =
+                pod.containers.iter().filter_map(Container::last_run_secs).min().or_else(average).filter(|secs| !is_old(*secs))?;
+            (ago < 2 * last_run).then(doubt)
+        })
 }
 
 /// The note that quotes one of these lines.
@@ -270,7 +262,10 @@ fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     };
     let workloads = cluster.others.keys().filter(|id| is_workload(&id.kind));
     let harmed = cluster.noteworthy_pods().map(|it| &it.id).chain(workloads).filter(is_harmed);
-    let id = nodes.map(|it| &it.id).chain(harmed).find(|id| !dismissed.contains(&whole_of(cluster, id)))?;
+    let id = nodes
+        .map(|it| &it.id)
+        .chain(harmed)
+        .find(|id| !dismissed.contains(&whole_of(cluster, id)) && !ranked.outdated.objects.contains(*id))?;
     let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture());
     let note = notes.find(|(_, it)| it.objects().any(|own| own == id) && (it.subject.kind != Kind::Cluster || id.kind != Kind::Node));
     Some(note.map_or_else(|| Doubt::Object(id.clone(), state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))

@@ -13,7 +13,6 @@ en:
   resource_unknown: The status of {object} does not show whether it is healthy
   no_fault_but: No fault found, but {n} custom ‹resource is|resources are› not known to be healthy
   just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
-  repaired: 'No fault found any more: {what}'
   last_requests_failed: The last requests to {object} failed with HTTP {status}
   no_ready_replica: '{object} has no ready replica'
   status_outdated: 'The status of {object} is outdated: it describes generation {observed}, and the spec is at generation {current}'
@@ -24,7 +23,6 @@ zh:
   no_ready_replica: '{object} 没有就绪的副本'
   status_outdated: '{object} 的状态已过时：它描述的是第 {observed} 代，而 spec 已是第 {current} 代'
   last_requests_failed: 发往 {object} 的最后几个请求失败（HTTP {status}）
-  repaired: '现在没有发现故障：{what}'
   just_restarted: '{object} 已重启 {count} 次，本次运行时间还不足以认定已恢复'
   too_large_checked: '{object} 过大，无法完整检查'
   why: '{n} 个无法确认状态正常的对象：{kinds}。'

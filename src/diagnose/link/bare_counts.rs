@@ -1,14 +1,13 @@
 //! Failing requests that nothing explains probably follow from a workload that is down nearby. Many calls leave no trace in the text.
 
-use crate::base::order::equal_range;
 use crate::base::time::Stamp;
+use crate::diagnose::families::leftovers::{has_failed_for_long, is_forgotten};
 use crate::diagnose::link::Edge;
 use crate::diagnose::link::faults::{Fault, Faults, Key};
 use crate::diagnose::prelude::*;
-use crate::diagnose::rank::usage::{has_failed_for_long, is_forgotten};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::calls_of;
-use crate::diagnose::read::standing::requests::{Outage, pods_behind};
+use crate::diagnose::read::standing::requests::{Outage, outage_of, pods_behind};
 use crate::diagnose::texts::link as texts;
 use crate::model::graph::Relation;
 use crate::model::identity::{Basis, whole_of};
@@ -23,9 +22,10 @@ pub(super) fn edge(faults: &Faults<'_>, effect: &Fault<'_>) -> Option<Edge> {
     if !effect.has_tag(Tag::FailsRequests) || !effect.messages.is_empty() {
         return None;
     }
-    let outage = equal_range(&input.outages, |outage| outage.subject.cmp(&effect.subject))
-        .first()
-        .filter(|outage| !outage.last_failure.is_client_error())?;
+    let outage = outage_of(&input.outages, &effect.subject).filter(|outage| !outage.last_failure.is_client_error())?;
+    if let Some(inner) = same_requests_behind(faults, outage) {
+        return Some(Edge { cause: inner, effect: effect.at, because: say!(probably_needed), basis: Basis::Guessed });
+    }
     let mut namespace = outage.subject.namespace.as_deref();
     if outage.has_unknown_backend() {
         // An ingress controller begins the name of a backend with its namespace.
@@ -46,6 +46,17 @@ pub(super) fn edge(faults: &Faults<'_>, effect: &Fault<'_>) -> Option<Edge> {
     }
     let (_, cause) = causes.into_iter().rev().max_by_key(|(likelihood, _)| *likelihood)?;
     Some(Edge { cause, effect: effect.at, because: say!(probably_needed), basis: Basis::Guessed })
+}
+
+/// A proxy that names no backend has passed the requests on to the workload that fails the end of their path with the same status.
+fn same_requests_behind(faults: &Faults<'_>, outer: &Outage<'_>) -> Option<usize> {
+    let route = outer.route.filter(|_| !outer.is_logged_by_proxy())?;
+    let is_behind = |inner: &Outage<'_>| {
+        inner.last_failure.status == outer.last_failure.status && inner.route.is_some_and(|end| end != route && route.ends_with(end))
+    };
+    let key = Key::Kind(Kind::Pod, outer.subject.namespace.clone());
+    let mut counts = faults.with(&key).filter(|fault| fault.has_tag(Tag::FailsRequests));
+    counts.find(|count| outage_of(&faults.input.outages, &count.subject).is_some_and(is_behind)).map(|count| count.at)
 }
 
 /// Whether a fault leaves a workload without a ready pod, and that workload is no Job and no leftover.

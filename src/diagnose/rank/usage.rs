@@ -2,18 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::time::DAY_SECS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::Loss;
 use crate::model::component::Role;
 use crate::model::graph::Relation;
-use crate::model::identity::{backends, is_dns_service, parent_of, role_of, whole_of};
-use crate::model::query::pods::pod_reason;
-
-/// An object that has been like this for a week is not what the user is asking about.
-const LEFTOVER_SECS: i64 = 7 * 86_400;
-/// The kubelet's longest pause between two restarts.
-const BACK_OFF_SECS: i64 = 300;
+use crate::model::identity::{backends, is_dns_service, role_of, whole_of};
 
 /// What is lost with each object, found when it is first needed.
 pub(super) struct Usage<'a> {
@@ -62,8 +55,7 @@ fn services_by_workload(cluster: &Cluster, namespace: Option<&str>) -> BTreeMap<
 
 fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
     let graph = &cluster.graph;
-    let is_exposed =
-        |id: &ObjectRef| cluster.others.get(id).is_some_and(|own| matches!(own.text_at("spec.type"), "LoadBalancer" | "NodePort"));
+    let is_exposed = |id: &ObjectRef| graph.spec(id).is_some_and(Spec::is_exposed);
     let users = graph.dependents([service]);
     let is_reached = users.iter().any(|user| {
         user.link.relation == Relation::Routes
@@ -79,26 +71,4 @@ fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
     } else {
         Loss::Dependency
     }
-}
-
-/// Whether a pod has been failing for over a week. An old pod that has run may have failed a minute ago.
-pub(crate) fn has_failed_for_long(pod: &Pod) -> bool {
-    let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count);
-    let has_never_run = restarts == 0 && pod.state().is_waiting();
-    let has_looped =
-        pod_reason(pod) == "CrashLoopBackOff" && i64::try_from(restarts).is_ok_and(|count| count > LEFTOVER_SECS / BACK_OFF_SECS);
-    pod.age_secs.as_ref().is_some_and(|age| age.value > LEFTOVER_SECS) && (has_never_run || has_looped)
-}
-
-/// Whether an object other than a pod is over a week old.
-pub(super) fn is_old(cluster: &Cluster, id: &ObjectRef) -> bool {
-    cluster.others.get(id).and_then(|object| cluster.age_of(object)).is_some_and(|age| age > LEFTOVER_SECS)
-}
-
-/// Whether a pod is over a day old, and has neither an owner nor a Service, like one that somebody started for a test.
-pub(crate) fn is_forgotten(cluster: &Cluster, pod: &Pod) -> bool {
-    pod.age_secs.as_ref().is_some_and(|age| age.value > DAY_SECS)
-        && pod.component.is_none()
-        && parent_of(cluster, pod).is_none()
-        && cluster.graph.services_behind(cluster, &pod.id).is_empty()
 }

@@ -47,9 +47,9 @@ pub(crate) fn is_deletion_recent(cluster: &Cluster, it: &Other) -> bool {
 }
 
 /// A run must outlast the failed one this many times, because the time until a crash varies.
-const RECOVERY_FACTOR: i64 = 3;
+pub(crate) const RECOVERY_FACTOR: i64 = 3;
 /// A shorter run proves nothing, however quickly the last one failed: a probe needs this long to kill a container.
-const MIN_RECOVERY_SECS: i64 = 120;
+pub(crate) const MIN_RECOVERY_SECS: i64 = 120;
 
 /// For how many seconds a restarted pod has been running, if it is ready and that is far longer than its last failed run.
 pub(crate) fn recovered_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {

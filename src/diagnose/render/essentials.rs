@@ -7,10 +7,9 @@ use crate::base::sentences::{paragraph, sentences};
 use crate::base::span::Span;
 use crate::catalogue::fixed_words;
 use crate::diagnose::chain_steps::is_same_line;
-use crate::diagnose::command::fit;
 use crate::diagnose::families::image_pull::named_registry;
 use crate::diagnose::families::last_run::merely_finishes;
-use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::finding::Finding;
 use crate::diagnose::marks::{Essentials, Gist, Trouble};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
@@ -66,9 +65,9 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
         facts: Phrase { en: facts(&finding.why.en), zh: facts(&finding.why.zh) },
         proofs: places.take(MAX_PROOFS).filter_map(|at| Some((at, gist(lines.get(at)?.span)))).collect(),
         is_bare_symptom: lead.is_none() && !is_explained && (root.depth < Depth::Failure || has_only_states),
-        repair_check: repair_check(input, root),
         trouble: trouble(input, root),
         brief: brief(input, root),
+        ..Essentials::default()
     }
 }
 
@@ -153,28 +152,6 @@ fn has_word(text: &str, value: &str) -> bool {
 fn quoted_message<'m, 'a>(input: &'m Input<'a>, root: &'m Candidate, value: &str) -> Option<&'m Message<'a>> {
     let (end, _) = value.char_indices().nth(MIN_QUOTE_CHARS).filter(|_| value.contains(' '))?;
     root.quotes(input).take(MAX_MESSAGES).find(|message| message.statement.text.contains(value.split_at(end).0))
-}
-
-/// A fix usually replaces a failing pod, so the check lists the pods instead of naming one.
-fn repair_check(input: &Input<'_>, root: &Candidate) -> Option<Step> {
-    let (id, of) = (&root.subject, namespace_flag(&root.subject));
-    if id.is_stand_in() || input.graph.spec(id).is_some_and(|spec| spec.form == Form::Manifest) {
-        return None;
-    }
-    let is_ready = input.pods.get(id).is_some_and(|pod| pod.is_ready() == Some(true));
-    let is_logged = root.evidence.iter().take(1).any(|line| input.log_around(line.span).is_some());
-    let command = match id.kind {
-        Kind::Pod if is_ready && is_logged => command!("kubectl logs{of} {name} --tail=50", of, name = id.name),
-        Kind::Pod => command!("kubectl get pods{of}", of),
-        Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::Job => {
-            command!("kubectl get {kind},pods{of}", kind = id.kind.plural(), of)
-        }
-        Kind::Node | Kind::PersistentVolumeClaim => command!("kubectl get {kind}{of}", kind = id.kind.plural(), of),
-        Kind::Service if !is_logged => command!("kubectl get services,endpoints{of} -o wide", of),
-        _ => return None,
-    };
-    let mut step = command.step(Phrase::default());
-    fit(input, &mut step).then_some(step)
 }
 
 fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {

@@ -28,6 +28,7 @@ pub(super) fn marks(input: &Input<'_>, candidate: &Candidate, essentials: Option
         as_impact: candidate.has_tag(Tag::FailsRequests).then(|| story(input, candidate).hit.into_iter().next()).flatten(),
         is_relay: candidate.call.is_some() || candidate.lead(input).is_some_and(|message| message.speaker == Some(Speaker::Pod)),
         essentials,
+        past: None,
     };
     (marks != Marks::default()).then(|| Box::new(marks))
 }

@@ -5,6 +5,7 @@ use crate::diagnose::candidate::Candidate;
 use crate::diagnose::collect::from_messages;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::Input;
+use crate::diagnose::recovery::NOTE_ID;
 use crate::diagnose::rule::{Link, Story};
 use crate::diagnose::{diagnose, link, rule_with_id};
 use crate::model::cluster::Cluster;
@@ -43,7 +44,7 @@ pub(crate) const fn links<const COUNT: usize>(effects: &[&'static str], because:
 
 pub(crate) fn findings(id: &str, cluster: &Cluster) -> Vec<Finding> {
     match rule_with_id(id) {
-        Some(rule) if !rule.is_entry => rule.candidates(&Input::read(cluster)).map(|it| it.finding()).collect(),
+        Some(rule) if !rule.is_entry && id != NOTE_ID => rule.candidates(&Input::read(cluster)).map(|it| it.finding()).collect(),
         _ => diagnose(cluster, &[]).findings.into_iter().filter(|it| it.rule == id).collect(),
     }
 }

@@ -1,11 +1,11 @@
 //! The requests to a route, a backend or a replica keep failing.
 
-use crate::base::order::equal_range;
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::log_findings::{quote_error, unknown_error};
 use crate::diagnose::families::survey::survey;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::requests::outage_of;
 use crate::diagnose::read::standing::requests::{Outage, pods_behind};
 use crate::diagnose::texts::rules_requests_failing as texts;
 use crate::model::health::Health;
@@ -19,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::FailsRequests],
     check: |input| input.outages.iter().map(|outage| finding(input, outage)).collect(),
     story: |input, root| {
-        let own = equal_range(&input.outages, |outage| outage.subject.cmp(&root.subject));
+        let own = outage_of(&input.outages, &root.subject);
         let hedged = |impact| if root.confidence == Confidence::Possible { say!(impact_probable, impact) } else { impact };
-        Story { hit: own.iter().map(impact).map(hedged).collect(), ..Story::default() }
+        Story { hit: own.into_iter().map(impact).map(hedged).collect(), ..Story::default() }
     },
     ..Rule::DEFAULT
 };

@@ -45,10 +45,10 @@ impl Composer<'_> {
             }
             None => {
                 self.fix(&answer);
-                // A terminal has no field for the check of a repair, so it shows what would confirm the cause.
                 if let Some(step) = open.first().filter(|step| !answer.has_change && incident.settle.contains(step)) {
                     self.step(words::CHECKS, step);
                 }
+                self.check(answer.root.check());
             }
         }
     }

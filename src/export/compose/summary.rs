@@ -44,11 +44,19 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
         } else {
             page.incidents(diagnosis, &mut omitted);
         }
+        let earlier: Vec<_> = diagnosis.further_past_incidents().collect();
+        if !earlier.is_empty() {
+            page.heading(words::EARLIER);
+        }
+        for (note, _) in earlier.iter().take(MAX_OTHERS) {
+            page.item(0, &note.title);
+        }
+        page.count_rest(earlier.len(), MAX_OTHERS);
     });
     let clusters = report.clusters();
     let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
     let gaps = clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command).collect::<BTreeSet<_>>().len();
-    if !fault {
+    if !fault && report.diagnosis.leading_past_incident().is_none() {
         page.gaps(&clusters, MAX_OTHERS);
         omitted.gaps = gaps.saturating_sub(MAX_OTHERS);
     }
@@ -133,7 +141,7 @@ impl Composer<'_> {
 
     /// The verdict with what it has not checked. Only a note that is the answer is shown in full.
     fn without_incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
-        let (posture, mut notes) = diagnosis.of_no_incident();
+        let (posture, mut notes) = diagnosis.notes();
         let headline = diagnosis.headline();
         let is_answer = |at: &usize| diagnosis.findings.get(*at).is_some_and(|note| headline.title.en.ends_with(&note.title.en));
         notes.order_by_key(|at| !is_answer(at));
@@ -142,7 +150,11 @@ impl Composer<'_> {
         notes.truncate(MAX_OTHERS);
         self.verdict(diagnosis);
         self.unexplained(diagnosis, MAX_OTHERS);
-        let (whole, named) = notes.split_at(usize::from(headline.verdict != Verdict::Healthy).min(notes.len()));
+        let leading = diagnosis.leading_past_incident();
+        if let Some((note, _)) = leading {
+            self.past_incident(note, false);
+        }
+        let (whole, named) = notes.split_at(usize::from(headline.verdict != Verdict::Healthy && leading.is_none()).min(notes.len()));
         self.notes(words::NOTES, whole, diagnosis);
         if whole.is_empty() && !named.is_empty() {
             self.heading(words::NOTES);

@@ -37,6 +37,8 @@ pub struct Document<'a> {
     pub(super) headline: String,
     /// Errors in the text that are over.
     pub(super) history: Vec<ResolvedJson<'a>>,
+    /// The incidents of earlier outputs that are no longer open.
+    pub(super) earlier: Vec<EarlierJson<'a>>,
     /// The access logs in which most of the last requests failed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) failing_requests: Vec<RequestsJson<'a>>,
@@ -191,6 +193,25 @@ pub(super) struct IncidentJson<'a> {
     pub(super) still_works: Vec<&'a str>,
     pub(super) at_risk: Vec<&'a str>,
     pub(super) alternatives: Vec<&'a str>,
+    /// The commands that would show its repair.
+    pub(super) check: Vec<&'a str>,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct EarlierJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    #[cfg_attr(test, schemars(extend("enum" = ["resolved", "unconfirmed", "gone"])))]
+    pub(super) state: &'static str,
+    /// The rule of its cause.
+    pub(super) rule: &'a str,
+    pub(super) subject: ObjectJson<'a>,
+    pub(super) headline: &'a str,
+    /// The newer lines, then those of the cause.
+    pub(super) evidence: Vec<EvidenceJson<'a>>,
+    /// The commands whose output is still missing.
+    pub(super) check: Vec<&'a str>,
 }
 
 #[derive(Debug, Serialize)]

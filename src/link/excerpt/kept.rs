@@ -8,7 +8,7 @@ use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::read::standing::course::unusual_progress;
 use crate::diagnose::read::standing::noise::Noise;
-use crate::diagnose::read::standing::requests::{failing_end, outages};
+use crate::diagnose::read::standing::requests::{failing_ends, outages_without};
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
 use crate::model::identity::{is_same_host, node_of_host};
@@ -46,6 +46,8 @@ impl Kept {
             cited.extend(quoted_writes.map(|write| place(write.list_line())));
             cited.extend(cluster.provenance.cautions.migrations.values().map(|line| place(*line)));
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
+        }
+        for cluster in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.states()) {
             let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
             log_lines.extend(counted_lines(cluster).into_iter().chain(recoveries(cluster)).map(|line| (place(line), 0)));
@@ -80,6 +82,11 @@ impl Kept {
         self.hosts.get(at).filter(|(start, _)| start.0 == source)?.1.as_deref()
     }
 
+    /// Whether a line is the first below a command, which may repeat the one before.
+    pub(super) fn begins_output(&self, source: u32, line: u32) -> bool {
+        self.hosts.binary_search_by_key(&(source, line), |(start, _)| *start).is_ok()
+    }
+
     /// Whether a finding quotes that line.
     pub fn cites(&self, source: u32, line: u32) -> bool {
         self.cited.contains(&(source, line))
@@ -103,13 +110,24 @@ impl Kept {
 
 /// The lines that show an outage, a slowdown or stalled work.
 pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
-    let mut requests = failing_end(cluster).map(|(_, last)| last).unwrap_or_default();
-    requests.extend(Noise::find(cluster).proof);
-    for outage in outages(cluster) {
+    let mut requests = failing_ends(cluster).next().map(|(_, last)| last).unwrap_or_default();
+    let noise = Noise::find(cluster);
+    requests.extend(&noise.proof);
+    for outage in outages_without(cluster, &noise) {
         requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }
     for flow in cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.slowdown().is_some()) {
         requests.extend(flow.quick.iter().copied().chain(flow.slow_end()));
+    }
+    // The successes that have ended an earlier outage.
+    if let Some(first) = cluster.provenance.earlier.first() {
+        let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
+        let failing: BTreeSet<_> = flows
+            .filter(|flow| flow.requests.iter().any(|it| it.has_failed() || it.is_slow()))
+            .filter_map(|flow| flow.route.as_ref())
+            .collect();
+        let newer = cluster.provenance.traffic.iter().filter(|log| first.precedes(log.first_line)).flat_map(|log| log.flows.values());
+        requests.extend(newer.filter(|flow| flow.route.iter().any(|route| failing.contains(route))).flat_map(|flow| &flow.requests));
     }
     let stalls = cluster.provenance.stalls.iter().flat_map(|stall| stall.finished.iter().chain(&stall.unfinished));
     requests.iter().flat_map(lines_of).chain(stalls.copied()).collect()

@@ -89,7 +89,7 @@ fn known_lines(selection: &Selection<'_>, report: &Report) -> BTreeMap<usize, St
         if let Some(now) = &cluster.now {
             add(now.span, Step::Clock);
         }
-        for fact in &cluster.logs {
+        for fact in cluster.states().flat_map(|state| &state.logs) {
             let ends = [fact.span, fact.last_span];
             let is_quoted = ends.iter().filter_map(|span| outline.line_of(*span)).any(|line| selection.cited.contains(&line));
             let repeats = if ends.iter().any(|span| proofs.contains(span)) { Step::Repeats } else { Step::MinorRepeats };

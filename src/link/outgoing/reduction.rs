@@ -45,7 +45,7 @@ impl Reduction {
             let free = source.blocks.iter().filter(|block| matches!(block.format.as_str(), "log" | "unknown"));
             reduction.free_blocks.extend(free.map(|block| ((index, block.lines.0), block.lines.1)));
         }
-        for (cluster, _) in report.clusters() {
+        for cluster in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.states()) {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
         }

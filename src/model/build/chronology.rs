@@ -7,13 +7,15 @@ use crate::base::span::Span;
 use crate::model::build::observed::{Observed, same};
 use crate::model::build::part::{Part, Parts};
 use crate::model::newer::{Signs, known};
+use crate::model::provenance::PASTE_NAME;
 
 /// A loop can print an object thousands of times, so each sighting is compared only with the next few.
 pub(super) const MAX_COMPARED: usize = 8;
 
-/// The folder of the texts in a link. Two runs of a command keep the order in which the sender pasted them.
+/// The folder of the texts in a link. Pastes, and two runs of a command, keep the order in which the sender pasted them.
 const SHARED: &str = "shared/";
 
+#[derive(Clone)]
 pub(super) struct Chronology<'a> {
     pub parts: &'a Parts,
     is_successive: bool,
@@ -36,6 +38,11 @@ impl<'a> Chronology<'a> {
             }
         }
         chronology
+    }
+
+    /// The same order for a copy of the parts.
+    pub(super) fn with_parts(&self, parts: &'a Parts) -> Self {
+        Self { parts, ..self.clone() }
     }
 
     /// `Greater` if the first part is newer; `Equal` if they are one moment, if nothing shows their order, or if they may be of two places.
@@ -67,10 +74,13 @@ impl<'a> Chronology<'a> {
 
     fn order_of_pastes(&self, first: &Part, second: &Part) -> Ordering {
         let paths = [first, second].map(|part| &*part.context.path);
-        let are_pastes = self.is_successive || (paths.iter().all(|path| path.starts_with(SHARED)) && first.has_command_of(second));
+        let later = if first.first < second.first { second } else { first };
+        let is_pasted =
+            [PASTE_NAME.en(), PASTE_NAME.zh()].iter().any(|name| later.context.path.trim_start_matches(SHARED).starts_with(name));
+        let are_pastes =
+            self.is_successive || (paths.iter().all(|path| path.starts_with(SHARED)) && (is_pasted || first.has_command_of(second)));
         // The files of a folder or an archive were not pasted one after the other.
-        let [own, its] = paths.map(|path| path.trim_start_matches(SHARED).split_once('/').map(|(folder, _)| folder));
-        if are_pastes && (own.is_none() || own != its) { first.first.source.cmp(&second.first.source) } else { Ordering::Equal }
+        if are_pastes && !are_in_one_folder(first, second) { first.first.source.cmp(&second.first.source) } else { Ordering::Equal }
     }
 
     pub(super) fn is_newer(&self, one: u32, other: u32) -> bool {
@@ -111,4 +121,9 @@ fn may_be_apart(one: &Part, other: &Part) -> bool {
     let namespaces_differ = one.context.namespace().unwrap_or("default") != other.context.namespace().unwrap_or("default");
     let aliases_differ = own.program != its.program && [one, other].iter().any(|part| part.context.typed.command.has_personal_alias);
     own.context != its.context || (own.context.is_none() && (hosts_differ || aliases_differ)) || (is_same_question && namespaces_differ)
+}
+
+pub(super) fn are_in_one_folder(one: &Part, other: &Part) -> bool {
+    let [own, its] = [one, other].map(|part| part.context.path.trim_start_matches(SHARED).split_once('/').map(|(folder, _)| folder));
+    own.is_some() && own == its
 }

@@ -4,10 +4,9 @@ use crate::model::build::chronology::{Chronology, MAX_COMPARED};
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::specs::Specs;
 use crate::model::cluster::Cluster;
-use crate::model::provenance::PastFault;
 use crate::model::spec::Form;
 
-/// Merges the sightings of each object, and notes the changes and repairs in the cluster. `seen` is sorted.
+/// Merges the sightings of each object, and notes the changes in the cluster. `seen` is sorted.
 pub(super) fn merge(seen: Vec<Observed>, chronology: &Chronology<'_>, specs: &mut Specs, cluster: &mut Cluster) -> Vec<Observation> {
     let mut merged = Vec::with_capacity(seen.len());
     let mut rest = seen.into_iter().peekable();
@@ -24,7 +23,6 @@ pub(super) fn merge(seen: Vec<Observed>, chronology: &Chronology<'_>, specs: &mu
         // What runs replaces what was intended, wherever the manifest was pasted.
         let (mut sightings, live): (Vec<_>, Vec<_>) =
             sightings.into_iter().partition(|sighting| specs.form_of(&sighting.what) == Form::Manifest);
-        cluster.provenance.past_faults.extend(repair(&live, chronology));
         sightings.extend(live);
         let overruled = specs.settle(&sightings);
         let mut current = Vec::new();
@@ -49,20 +47,4 @@ pub(super) fn merge(seen: Vec<Observed>, chronology: &Chronology<'_>, specs: &mu
 fn comes_after(one: &Observed, other: &Observed, chronology: &Chronology<'_>) -> bool {
     let is_harmed = |sighting: &Observed| sighting.what.is_healthy() == Some(false);
     one.part != other.part && chronology.compare(one.part, other.part).then_with(|| is_harmed(one).cmp(&is_harmed(other))).is_gt()
-}
-
-/// The last fault of an object whose newest state is healthy.
-fn repair(sightings: &[Observed], chronology: &Chronology<'_>) -> Option<PastFault> {
-    let (failing, was) = sightings.iter().rev().find_map(|sighting| Some((sighting, sighting.what.fault()?)))?;
-    let newest = sightings.iter().rfind(|sighting| sighting.what.is_healthy().is_some())?;
-    let is_stopped =
-        matches!(&newest.what, Observation::Other(workload) if workload.replicas().is_some_and(|replicas| replicas.wanted == 0));
-    let is_repaired =
-        !is_stopped && newest.what.is_healthy()? && (newest.part == failing.part || chronology.is_newer(newest.part, failing.part));
-    is_repaired.then_some(PastFault {
-        object: newest.what.id()?.clone(),
-        was,
-        proof: newest.what.line()?,
-        successor: newest.what.id().cloned(),
-    })
 }

@@ -1,6 +1,6 @@
 //! Observations → clusters.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
@@ -12,7 +12,9 @@ use crate::model::application;
 use crate::model::build::Builder;
 use crate::model::build::api_groups::separate_namesakes;
 use crate::model::build::chronology::Chronology;
+use crate::model::build::earlier::{Turn, turns};
 use crate::model::build::hide::hide;
+use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed, sorted};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
@@ -26,10 +28,11 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::provenance::Provenance;
+use crate::model::provenance::{Cautions, EarlierState, Provenance, Series};
 use crate::model::recognise::recognise_pod;
 use crate::model::spec::Spec;
 use crate::model::unit::units;
+use crate::parse::unit_report::UnitReport;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
@@ -37,14 +40,8 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
-    let mut texts = std::mem::take(&mut logs.texts);
-    let calls = std::mem::take(&mut logs.calls);
-    let mut traffic = std::mem::take(&mut logs.traffic);
-    let mut stalls = std::mem::take(&mut logs.stalls);
-    let mut directories = std::mem::take(&mut logs.directories);
-    let containers = std::mem::take(&mut logs.containers);
     let series = logs.series();
-    seen.extend(logs.facts().map(|mut it| {
+    seen.extend(logs.take_facts().map(|mut it| {
         hide(&mut it.what);
         it
     }));
@@ -63,43 +60,93 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let mut specs = builder.specs;
     let mut clusters = Vec::new();
+    let input = Input { logs, series, duplicates, units: builder.units, cautions: builder.cautions };
     for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
-        let mut seen = sorted(seen, &parts);
-        let chronology = Chronology::new(&seen, &parts, builder.successive, builder.cautions.last_switch);
-        let superseded = Superseded::find(at, &seen, &chronology, &specs, &mut traffic);
-        seen.retain(|observed| !superseded.has(observed, &chronology));
-        let is_own = |part: &u32| {
-            !superseded.parts.contains(part)
-                && parts.get(*part).is_some_and(|it| it.cluster == at && !duplicates.contains(&it.first.source.0))
-        };
-        let provenance = Provenance {
-            origins: origins(&parts, at),
-            series: series.clone(),
-            versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
-            units: units(builder.units.iter().filter(|(part, _)| is_own(part)).map(|(_, report)| report.clone()).collect()),
-            traffic: traffic.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
-            stalls: stalls.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
-            directories: directories.extract_if(.., |(part, _)| is_own(part)).map(|(_, own)| own).collect(),
-            revisions: take_revisions(&mut specs, &parts, at),
-            cautions: builder.cautions.clone(),
-            past_faults: superseded.faults,
-            ..Provenance::default()
-        };
-        let log_texts = texts.extract_if(.., |(part, _)| is_own(part)).map(|(_, text)| text).collect();
-        let mut cluster = Cluster { name, log_texts, provenance, ..Cluster::default() };
-        let current = current::merge(seen, &chronology, &mut specs, &mut cluster);
-        let running: Vec<_> = containers.iter().filter(|(part, _)| is_own(part)).map(|(_, pod)| pod).collect();
-        gather(&mut cluster, current, &running, &parts, at);
-        platform::platform(&mut cluster);
-        let calls: Vec<_> = calls.iter().filter(|(part, _)| is_own(part)).map(|(_, call)| call).collect();
-        cluster.graph = Graph::new(&cluster, specs.take(&cluster), specs.notes.clone(), &calls);
-        cluster.provenance.intended = intended(&cluster, &mut specs).map(Box::new);
+        let seen = sorted(seen, &parts);
+        let chronology = Chronology::new(&seen, &parts, builder.successive, input.cautions.last_switch);
+        let superseded = Superseded::find(at, &seen, &chronology, &specs, &input.logs.texts);
+        let turns = turns(&seen, &input.logs, &specs, &superseded, &chronology);
+        let earlier = turns.into_iter().map(|turn| input.state_before(turn, at, &seen, &chronology, specs.clone())).collect();
+        let mut cluster = input.cluster((at, name), seen, &chronology, &superseded, &mut specs);
+        cluster.provenance.earlier = earlier;
         clusters.push(cluster);
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
     clusters.order_by_key(|cluster| std::cmp::Reverse(size(cluster)));
     clusters
+}
+
+/// What all clusters of an input, and all their states, are built from.
+struct Input {
+    logs: Logs,
+    series: Vec<Series>,
+    duplicates: BTreeSet<u32>,
+    units: Vec<(u32, UnitReport)>,
+    cautions: Cautions,
+}
+
+impl Input {
+    /// Builds a cluster as if the outputs from a turn on belonged to another.
+    fn state_before(&self, turn: Turn, at: usize, seen: &[Observed], chronology: &Chronology<'_>, mut specs: Specs) -> EarlierState {
+        let mut parts = chronology.parts.clone();
+        let mut outputs = BTreeMap::new();
+        for (number, part) in (0..).zip(&mut parts.all) {
+            let is_later = turn.is_before(number, chronology);
+            outputs.insert((part.first.source, part.first.line), is_later);
+            if is_later {
+                part.cluster = usize::MAX;
+            }
+        }
+        let seen: Vec<Observed> =
+            seen.iter().filter(|observed| parts.get(observed.part).is_some_and(|part| part.cluster == at)).cloned().collect();
+        let chronology = chronology.with_parts(&parts);
+        let superseded = Superseded::find(at, &seen, &chronology, &specs, &self.logs.texts);
+        EarlierState { cluster: self.cluster((at, None), seen, &chronology, &superseded, &mut specs), outputs }
+    }
+
+    fn cluster(
+        &self,
+        (at, name): (usize, Option<String>),
+        mut seen: Vec<Observed>,
+        chronology: &Chronology<'_>,
+        superseded: &Superseded,
+        specs: &mut Specs,
+    ) -> Cluster {
+        let (parts, logs) = (chronology.parts, &self.logs);
+        seen.retain(|observed| !superseded.has(observed, chronology));
+        let is_own = |part: u32| {
+            !superseded.parts.contains(&part)
+                && parts.get(part).is_some_and(|it| it.cluster == at && !self.duplicates.contains(&it.first.source.0))
+        };
+        let traffic = logs.traffic.iter().filter(|(part, log)| is_own(*part) && !superseded.has_log(*part, &log.pod));
+        let provenance = Provenance {
+            origins: origins(parts, at),
+            series: self.series.clone(),
+            versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
+            units: units(of_parts(&self.units, &is_own).cloned().collect()),
+            traffic: traffic.map(|(_, log)| log.clone()).collect(),
+            stalls: of_parts(&logs.stalls, &is_own).cloned().collect(),
+            directories: of_parts(&logs.directories, &is_own).cloned().collect(),
+            revisions: take_revisions(specs, parts, at),
+            cautions: self.cautions.clone(),
+            activity: logs.activity.clone(),
+            ..Provenance::default()
+        };
+        let mut cluster = Cluster { name, log_texts: of_parts(&logs.texts, &is_own).cloned().collect(), provenance, ..Cluster::default() };
+        let current = current::merge(seen, chronology, specs, &mut cluster);
+        let running: Vec<_> = of_parts(&logs.containers, &is_own).collect();
+        gather(&mut cluster, current, &running, parts, at);
+        platform::platform(&mut cluster);
+        let calls: Vec<_> = of_parts(&logs.calls, &is_own).collect();
+        cluster.graph = Graph::new(&cluster, specs.take(&cluster), specs.notes.clone(), &calls);
+        cluster.provenance.intended = intended(&cluster, specs).map(Box::new);
+        cluster
+    }
+}
+
+fn of_parts<'a, T>(all: &'a [(u32, T)], is_own: &dyn Fn(u32) -> bool) -> impl Iterator<Item = &'a T> {
+    all.iter().filter(move |(part, _)| is_own(*part)).map(|(_, value)| value)
 }
 
 fn take_revisions(specs: &mut Specs, parts: &Parts, at: usize) -> Vec<(i64, Spec)> {

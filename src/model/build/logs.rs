@@ -22,7 +22,7 @@ use crate::model::log_fact::LogText;
 use crate::model::masking;
 use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod_in::{pod_in, reconciled_in};
-use crate::model::provenance::{Directory, Series, Stall};
+use crate::model::provenance::{Activity, Directory, Series, Stall};
 use crate::model::traffic::Traffic;
 use crate::parse::log::access::Request;
 use crate::parse::log::timing::Mark;
@@ -49,6 +49,8 @@ pub(super) struct Logs {
     is_next_undated: bool,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
+    /// By the lines of each log.
+    pub activity: BTreeMap<Span, Activity>,
     /// The addresses that logs call or listen on, each with its part.
     pub calls: Vec<(u32, LoggedAddress)>,
     /// The pods that a container runtime shows as running, each with its part.
@@ -201,6 +203,7 @@ impl Logs {
             group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));
         }
         if self.texts.len() < MAX_FACTS {
+            self.activity.insert(log.span, routines.activity(progress));
             let own = |it: Option<&str>| it.map(str::to_owned);
             self.texts.push((
                 part,
@@ -226,6 +229,7 @@ impl Logs {
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
         let traffic = next.traffic.into_iter().take(MAX_FACTS.saturating_sub(self.traffic.len()));
         self.traffic.extend(traffic.map(|(part, traffic)| (part.saturating_add(first_part), traffic)));
+        self.activity.extend(next.activity.into_iter().take(MAX_FACTS.saturating_sub(self.activity.len())));
         self.containers.extend(next.containers.into_iter().map(|(part, pod)| (part.saturating_add(first_part), pod)));
         self.stalls.extend(next.stalls.into_iter().map(|(part, stall)| (part.saturating_add(first_part), stall)));
         let directories = next.directories.into_iter().take(MAX_DIRECTORIES.saturating_sub(self.directories.len()));
@@ -262,8 +266,8 @@ impl Logs {
     }
 
     /// The facts as observations.
-    pub fn facts(self) -> impl Iterator<Item = Observed> {
-        self.facts.into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed {
+    pub fn take_facts(&mut self) -> impl Iterator<Item = Observed> + use<> {
+        std::mem::take(&mut self.facts).into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed {
             part,
             at,
             object: None,

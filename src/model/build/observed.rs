@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::order;
-use crate::base::pod_status::PodState;
 use crate::base::span::Seen;
 use crate::base::span::Span;
-use crate::base::time::parse_age;
 use crate::model::build::part::Parts;
 use crate::model::change::Change;
 use crate::model::cluster::{Check, Endpoint, KubectlMessage, Other};
@@ -19,11 +17,8 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::Listing;
 
-/// A younger object may not be ready yet.
-const START_SECS: i64 = 60;
-
 /// One observation.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Observed {
     /// The part that contains it.
     pub part: u32,
@@ -35,7 +30,7 @@ pub(super) struct Observed {
 }
 
 /// The content of a row, a description, an object or a line.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) enum Observation {
     Pod(Box<Pod>),
     Node(Box<Node>),
@@ -78,16 +73,6 @@ impl Observation {
         }
     }
 
-    /// The age that a table prints, in seconds.
-    pub fn age(&self) -> Option<i64> {
-        match self {
-            Self::Pod(it) => it.printed_age_secs(),
-            Self::Node(it) => it.age_secs.as_ref().filter(|_| it.created.is_none()).map(|it| it.value),
-            Self::Other(it) => it.at("summary.age").and_then(|it| parse_age(&it.value)),
-            _ => None,
-        }
-    }
-
     /// The line with the object's name.
     pub fn line(&self) -> Option<Span> {
         match self {
@@ -113,21 +98,6 @@ impl Observation {
             Self::Other(other) => is_healthy_by_itself(other),
             _ => None,
         }
-    }
-
-    /// Its bad state, in kubectl's word if there is one. A pod that only starts or stops has none.
-    pub fn fault(&self) -> Option<Seen<String>> {
-        let line = self.line().filter(|_| self.is_healthy() == Some(false))?;
-        let word = match self {
-            Self::Pod(pod) => pod.status.as_ref().filter(|status| status.value != "Running"),
-            Self::Node(node) => node.status.as_ref(),
-            Self::Other(other) => other.at("status.phase"),
-            _ => None,
-        };
-        let state = word.cloned().unwrap_or_else(|| Seen::new(String::new(), line));
-        let is_starting = matches!(state.value.as_str(), "" | "Pending") && self.age().is_some_and(|age| age < START_SECS);
-        (!is_starting && !matches!(PodState::of(state.value.trim_start_matches("Init:")), PodState::Creating | PodState::Terminating))
-            .then_some(state)
     }
 
     /// Merges a newer observation of the same object and records what it changes.

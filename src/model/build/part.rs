@@ -110,6 +110,12 @@ impl Part {
         KubectlCommand { program: self.context.typed.command.program.clone(), ..KubectlCommand::clone(&self.context.asked) }
     }
 
+    /// Whether both are pieces of the output of one command.
+    pub fn is_of_same_run(&self, other: &Self) -> bool {
+        !self.context.typed.text.is_empty()
+            && (self.first.source, self.context.typed.line) == (other.first.source, other.context.typed.line)
+    }
+
     pub fn has_command_of(&self, other: &Self) -> bool {
         self.context.command_seen && other.context.command_seen && self.question() == other.question()
     }
@@ -154,6 +160,7 @@ impl Part {
 }
 
 /// All parts, with an order that does not depend on the order of the inputs.
+#[derive(Clone)]
 pub(super) struct Parts {
     /// In the order in which they were read.
     pub all: Vec<Part>,

@@ -27,7 +27,7 @@ use crate::parse::record::{Described, Object};
 use crate::redact::is_named_secret;
 
 /// The specs of all clusters in the text.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Specs {
     /// By the line with the object's name, which stays among its sightings when observations are merged and named.
     by_sighting: BTreeMap<Span, Spec>,
@@ -95,6 +95,9 @@ impl Specs {
         // What `kubectl get` printed is live, even if its status and its timestamps were removed. Below a table, a manifest is not its output.
         if context.asked.verb == "get" && matches!(context.typed.command.option("output"), Some("yaml" | "kyaml" | "json")) {
             spec.form = Form::Live;
+        }
+        if context.typed.command.is_dry_run() {
+            spec.form = Form::Manifest;
         }
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));
         if let Some(namespace) = &self.namespace {

@@ -4,30 +4,27 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
 use crate::model::build::api_groups::ApiGroups;
-use crate::model::build::chronology::Chronology;
+use crate::model::build::chronology::{Chronology, MAX_COMPARED};
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
-use crate::model::build::recovered::mark_recovered;
 use crate::model::build::specs::Specs;
+use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::provenance::{LOGGED_ERRORS, PastFault};
 use crate::model::query::workload::replica_set;
 use crate::model::scope::{Listing, Reach};
 use crate::model::spec::Form;
-use crate::model::traffic::Traffic;
-use crate::parse::format::Context;
 
 #[derive(Default)]
 pub(super) struct Superseded {
-    objects: BTreeSet<ObjectRef>,
+    pub objects: BTreeSet<ObjectRef>,
     /// The objects other than pods that were repaired, each with the part that shows it.
     repaired: BTreeMap<ObjectRef, u32>,
     /// The outputs whose log lines and errors no longer count.
     pub parts: BTreeSet<u32>,
-    pub faults: Vec<PastFault>,
+    /// The logs that were read again, by their part and pod, each with whether that pod is ready.
+    reread: BTreeMap<(u32, String), bool>,
 }
 
 /// The newest complete list of each kind and namespace, with its part.
@@ -40,13 +37,7 @@ type ReadyPods<'a> = BTreeMap<&'a str, Vec<(&'a ObjectRef, bool)>>;
 
 impl Superseded {
     /// `seen` is sorted, and is all of the cluster with this number.
-    pub(super) fn find(
-        cluster: usize,
-        seen: &[Observed],
-        chronology: &Chronology<'_>,
-        specs: &Specs,
-        traffic: &mut [(u32, Traffic)],
-    ) -> Self {
+    pub(super) fn find(cluster: usize, seen: &[Observed], chronology: &Chronology<'_>, specs: &Specs, logs: &[(u32, LogText)]) -> Self {
         let mut found = Self::default();
         let lists = newest_lists(seen, chronology);
         let replicas = LazyCell::new(|| replicas_by_part(seen));
@@ -55,12 +46,20 @@ impl Superseded {
         });
         let groups = LazyCell::new(|| ApiGroups::new(seen, chronology.parts, specs));
         let mut ready = ReadyPods::new();
-        let logged: BTreeSet<&str> = chronology.parts.all.iter().filter_map(|part| part.logged_pod()).collect();
+        let logged: BTreeSet<&str> = chronology
+            .parts
+            .all
+            .iter()
+            .filter_map(|part| part.logged_pod())
+            .chain(logs.iter().filter_map(|(_, log)| log.name.as_deref()))
+            .collect();
+        let filtered = filtered_lists(seen, chronology);
         let lists_of_pods: BTreeSet<u32> = lists.get(&Kind::Pod).into_iter().flatten().map(|(_, (part, _))| *part).collect();
         for sightings in seen.chunk_by(same) {
             // Nothing can replace a pod that only the newest list shows, and reading 150,000 of them takes time.
             if let [Observed { what: Observation::Pod(_), part, .. }] = sightings
                 && logged.is_empty()
+                && filtered.is_empty()
                 && lists_of_pods.iter().all(|list| list == part)
             {
                 continue;
@@ -73,17 +72,21 @@ impl Superseded {
             if id.kind != Kind::Pod
                 && sightings.len() > 1
                 && last.what.is_healthy() == Some(true)
-                && sightings.iter().any(|old| old.what.fault().is_some())
+                && sightings.iter().any(|old| old.what.is_healthy() == Some(false))
             {
                 found.repaired.insert(id.clone(), last.part);
             }
-            let Some((part, list)) = omitting_list(id, sightings, &lists, chronology) else { continue };
+            let by_filter = || omitting_filtered_list(id, sightings, &filtered, chronology);
+            let Some((part, list)) = omitting_list(id, sightings, &lists, chronology).or_else(by_filter) else { continue };
             if sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) || groups.differ(&id.kind, part, last.part)
             {
                 continue;
             }
             let pods_in = |part: u32| replicas.get(&(part, id.workload())).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);
             let successors = pods_in(part);
+            if !list.complete && successors.is_empty() {
+                continue;
+            }
             // Outputs that have nothing in common may be of two namespaces or clusters.
             let outputs = chronology.parts.get(part).zip(chronology.parts.get(last.part)).filter(|_| list.reach != Reach::Unknown);
             let is_same_place = outputs.is_some_and(|(new, old)| new.first.source == old.first.source || new.has_command_of(old));
@@ -108,93 +111,74 @@ impl Superseded {
                 continue;
             }
             found.objects.insert(id.clone());
-            if let Some(was) = last.what.fault().filter(|_| is_replaced || successors.is_empty()) {
-                let successor = new_pod.or(successors.first());
-                let proof = successor.and_then(|pod| pod.sightings.first().copied()).unwrap_or(list.span);
-                found.faults.push(PastFault { object: id.clone(), was, proof, successor: successor.map(|pod| pod.id.clone()) });
-            }
         }
-        let reruns = found.find_outputs(cluster, seen, chronology, &ready);
-        let is_ready = |part: &u32| chronology.parts.get(*part).is_some_and(|part| is_log_of_ready(part, &ready));
-        found.parts.extend(mark_recovered(traffic, &reruns, chronology).into_iter().filter(is_ready));
-        found.find_shorter_tails(chronology, &ready);
+        found.find_logs(cluster, logs, chronology, &ready);
+        found.find_outputs(cluster, chronology, &ready);
         found
     }
 
-    /// The logs of deleted pods, and the earlier runs of a log or a health check.
-    /// A failing pod's earlier log may hold the only reason, so it stays. Returns the newest run of each part's command.
-    fn find_outputs<'a>(
-        &mut self,
-        cluster: usize,
-        seen: &[Observed],
-        chronology: &'a Chronology<'_>,
-        ready: &ReadyPods<'_>,
-    ) -> BTreeMap<u32, u32> {
-        let mut reruns = BTreeMap::new();
-        let mut newest_runs = BTreeMap::new();
-        let outputs = || (0..).zip(&chronology.parts.all).filter(|(_, part)| part.cluster == cluster && part.context.command_seen);
-        for (number, Part { context, .. }) in outputs() {
-            let newest = newest_runs.entry((&context.typed.text, &context.typed.host, &context.asked)).or_insert((number, context));
-            if chronology.is_newer(number, newest.0) {
-                *newest = (number, context);
-            }
-        }
-        let errors = LazyCell::new(|| error_by_part(seen));
-        let rerun_of = |number: u32, context: &'a Context| {
-            newest_runs.get(&(&context.typed.text, &context.typed.host, &context.asked)).copied().filter(|(newest, run)| {
-                chronology.is_newer(*newest, number) && (run.typed.line != context.typed.line || run.path != context.path)
-            })
-        };
-        // A collection reads more of a log only while something fails, so the next one repeats only the first command for that log.
-        let mut reruns_of_logs = BTreeMap::new();
-        for (number, part) in outputs().filter(|(_, part)| part.logged_pod().is_some() && part.context.typed.command.pipes.is_empty()) {
-            reruns_of_logs.extend(rerun_of(number, &part.context).map(|rerun| (&part.context.asked, rerun)));
-        }
-        for (number, part @ Part { context, .. }) in outputs() {
-            let of_same_log = || reruns_of_logs.get(&context.asked).copied().filter(|(newest, _)| chronology.is_newer(*newest, number));
-            let rerun = rerun_of(number, context).or_else(of_same_log);
-            let was_run_again = rerun.is_some();
-            reruns.extend(rerun.map(|(newest, _)| (number, newest)));
-            if let Some((pod, (newest, _))) = part.logged_pod().filter(|_| is_log_of_ready(part, ready)).zip(rerun)
-                && let (Some(error), None, Some(newer)) = (errors.get(&number), errors.get(&newest), chronology.parts.get(newest))
+    /// The logs whose end was printed again. A failing pod's earlier log may hold the only reason, so its errors stay.
+    fn find_logs(&mut self, cluster: usize, logs: &[(u32, LogText)], chronology: &Chronology<'_>, ready: &ReadyPods<'_>) {
+        let mut by_pod: BTreeMap<_, Vec<(u32, &Part, &LogText)>> = BTreeMap::new();
+        for (number, log) in logs {
+            let part = chronology.parts.get(*number).filter(|part| part.cluster == cluster && part.context.asked.verb == "logs");
+            if let Some((part, name)) = part.zip(log.name.as_deref())
+                && part.context.typed.command.pipes.is_empty()
+                && !part.context.typed.command.has("previous")
             {
-                let (object, was) = (ObjectRef::pod(context.namespace(), pod), Seen::new(LOGGED_ERRORS.to_owned(), *error));
-                self.faults.push(PastFault { successor: Some(object.clone()), object, was, proof: newer.first });
-            }
-            let is_superseded = match part.logged_pod() {
-                Some(pod) => {
-                    (was_run_again && is_log_of_ready(part, ready)) || self.objects.contains(&ObjectRef::pod(context.namespace(), pod))
-                }
-                None => was_run_again && context.typed.command.has("raw"),
-            };
-            if is_superseded {
-                self.parts.insert(number);
+                by_pod.entry(ObjectRef::pod(log.namespace.as_deref(), name)).or_default().push((*number, part, log));
             }
         }
-        reruns
+        for (pod, readings) in by_pod {
+            let is_replaced = |(number, part, log): &(u32, &Part, &LogText)| {
+                readings.iter().rev().take(MAX_COMPARED).any(|(later, its_part, its)| {
+                    let has_container = its.program == log.program || its_part.context.typed.command.has("all-containers");
+                    has_container && !its_part.is_of_same_run(part) && chronology.is_newer(*later, *number)
+                })
+            };
+            for containers in readings.chunk_by(|one, other| one.0 == other.0).filter(|containers| containers.iter().all(is_replaced)) {
+                self.reread.extend(containers.first().map(|(number, ..)| ((*number, pod.name.clone()), is_ready(&pod, ready))));
+            }
+        }
     }
 
-    /// The logs of ready pods that were then fetched again with more lines.
-    fn find_shorter_tails(&mut self, chronology: &Chronology<'_>, ready: &ReadyPods<'_>) {
-        let mut last_tails = BTreeMap::new();
-        for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| is_log_of_ready(part, ready)) {
-            let command = &part.context.typed.command;
-            let Some(lines) = command.option("tail").and_then(|word| word.parse::<u32>().ok()) else { continue };
-            if command.pipes.is_empty()
-                && !command.has("previous")
-                && let Some((earlier, fewer)) = last_tails.insert(&part.context.asked, (number, lines))
-                && fewer < lines
-                && chronology.is_newer(number, earlier)
-            {
-                self.parts.insert(earlier);
+    /// The outputs that are replaced as a whole: the log of one deleted or ready pod, and a health check.
+    fn find_outputs(&mut self, cluster: usize, chronology: &Chronology<'_>, ready: &ReadyPods<'_>) {
+        let mut runs: BTreeMap<_, Vec<(u32, &Part)>> = BTreeMap::new();
+        for (number, part) in (0..).zip(&chronology.parts.all).filter(|(_, part)| part.cluster == cluster && part.context.command_seen) {
+            let typed = &part.context.typed;
+            if part.logged_pod().is_some() || typed.command.has("raw") {
+                runs.entry((typed.command.canonical(), &typed.host, part.context.namespace())).or_default().push((number, part));
             }
         }
+        for runs in runs.values() {
+            let newest = runs.iter().reduce(|newest, next| if chronology.is_newer(next.0, newest.0) { next } else { newest });
+            for (number, part) in runs {
+                let was_run_again = newest.is_some_and(|(later, run)| chronology.is_newer(*later, *number) && !run.is_of_same_run(part));
+                let is_replaced = part.logged_pod_id().map_or(was_run_again, |pod| {
+                    self.objects.contains(&pod) || ((was_run_again || self.has_log(*number, &pod)) && is_ready(&pod, ready))
+                });
+                if is_replaced {
+                    self.parts.insert(*number);
+                }
+            }
+        }
+    }
+
+    /// Whether the requests in this log of a pod no longer count.
+    pub(super) fn has_log(&self, part: u32, pod: &ObjectRef) -> bool {
+        self.objects.contains(pod) || self.reread.contains_key(&(part, pod.name.clone()))
     }
 
     pub(super) fn has(&self, observed: &Observed, chronology: &Chronology<'_>) -> bool {
         match &observed.what {
             Observation::Log(log)
                 if log.name.as_deref().is_some_and(|name| self.objects.contains(&ObjectRef::pod(log.namespace.as_deref(), name))) =>
+            {
+                true
+            }
+            Observation::Log(log)
+                if log.name.as_ref().is_some_and(|name| self.reread.get(&(observed.part, name.clone())) == Some(&true)) =>
             {
                 true
             }
@@ -207,12 +191,41 @@ impl Superseded {
     }
 }
 
-fn error_by_part(seen: &[Observed]) -> BTreeMap<u32, Span> {
-    let error = |observed: &Observed| match &observed.what {
-        Observation::Log(log) if log.is_error() => Some((observed.part, log.last_span)),
-        _ => None,
-    };
-    seen.iter().filter_map(error).collect()
+/// The last lists of pods that were filtered only by a word or by labels, the last first.
+fn filtered_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Vec<(u32, &'a Listing)> {
+    let mut lists = BTreeMap::new();
+    for observed in seen {
+        if let Observation::Listing(list) = &observed.what
+            && list.kind == Kind::Pod
+            && chronology
+                .parts
+                .get(observed.part)
+                .is_some_and(|part| part.context.asked.by.is_some() && part.context.asked.names.is_empty())
+        {
+            lists.insert(observed.part, &**list);
+        }
+    }
+    lists.into_iter().rev().take(MAX_COMPARED).collect()
+}
+
+/// A newer list whose filter would pass a pod: a word of its workload's name, or the selector that has listed it before.
+fn omitting_filtered_list<'a>(
+    id: &ObjectRef,
+    sightings: &[Observed],
+    lists: &[(u32, &'a Listing)],
+    chronology: &Chronology<'_>,
+) -> Option<(u32, &'a Listing)> {
+    let selector_of = |part: u32| chronology.parts.get(part)?.context.typed.command.option("selector");
+    for (part, list) in lists.iter().copied().filter(|_| id.kind == Kind::Pod) {
+        let would_pass = match chronology.parts.get(part)?.context.asked.by.as_deref()? {
+            "" => sightings.iter().any(|sighting| selector_of(sighting.part) == selector_of(part)),
+            word => id.workload().1.contains(word),
+        };
+        if would_pass && sightings.iter().all(|sighting| sighting.part != part && chronology.is_newer(part, sighting.part)) {
+            return Some((part, list));
+        }
+    }
+    None
 }
 
 fn newest_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Lists<'a> {
@@ -272,8 +285,7 @@ fn lacks_reason_of(pod: &Pod, earlier: &Observation) -> bool {
 }
 
 /// A log without a namespace may be that of any namesake, so all must be ready.
-fn is_log_of_ready(part: &Part, pods: &ReadyPods<'_>) -> bool {
-    let Some(logged) = part.logged_pod_id().filter(|id| id.kind == Kind::Pod) else { return false };
-    let namesakes = pods.get(logged.name.as_str()).into_iter().flatten().filter(|(pod, _)| pod.may_share_namespace(&logged));
-    namesakes.map(|(_, is_ready)| *is_ready).min() == Some(true)
+fn is_ready(logged: &ObjectRef, pods: &ReadyPods<'_>) -> bool {
+    let namesakes = pods.get(logged.name.as_str()).into_iter().flatten().filter(|(pod, _)| pod.may_share_namespace(logged));
+    logged.kind == Kind::Pod && namesakes.map(|(_, is_ready)| *is_ready).min() == Some(true)
 }

@@ -25,6 +25,11 @@ pub(crate) enum Content {
 }
 
 impl Node {
+    /// Whether it or a value inside it is on a line.
+    pub(crate) fn has_line(&self, line: Span) -> bool {
+        self.span.has_line(line) || self.children().iter().any(|child| child.has_line(line))
+    }
+
     pub(crate) fn new(key: impl Into<String>, span: Span, content: Content) -> Self {
         Self { key: key.into(), span, content }
     }

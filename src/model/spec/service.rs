@@ -21,6 +21,11 @@ impl Spec {
         self.is_headless() && self.namespace() == Some("kube-system")
     }
 
+    /// Whether a Service takes requests from outside the cluster.
+    pub(crate) fn is_exposed(&self) -> bool {
+        matches!(self.root.text_at("spec.type"), Some("LoadBalancer" | "NodePort")) || !self.root.select("spec.externalIPs.*").is_empty()
+    }
+
     /// The ports of a Service.
     pub(crate) fn service_ports(&self) -> Vec<ServicePort<'_>> {
         let ports = self.root.select("spec.ports.*").into_iter().filter_map(|item| {

@@ -1,4 +1,4 @@
-//! After the cause, a recorded drill asks for the repair. The right one shows the cluster as it was recorded afterwards.
+//! After the cause, a recorded drill asks for the repair. The right one adds what was recorded afterwards to the fault.
 
 use yew::prelude::*;
 
@@ -34,11 +34,11 @@ pub(super) fn RepairChoice(Props { app, briefing, has_given_up, children }: &Pro
     let stories = all_stories();
     let Some(story) = stories.iter().find(|story| is_story(story, briefing) && !story.repaired.is_empty()) else { return children.clone() };
     if *has_given_up || chosen.and_then(|at| story.repairs.get(at)).is_some_and(|(_, is_right)| *is_right) {
-        let (opener, repaired) = (app.clone(), story.repaired.clone());
+        let (opener, texts) = (app.clone(), [("outputs.txt", story.outputs.clone()), ("repaired.txt", story.repaired.clone())]);
         let onclick = move |_| {
-            let input = opener.services.vault.keep_text("repaired.txt", &repaired, Origin::Paste);
+            let inputs = texts.iter().map(|(name, text)| opener.services.vault.keep_text(name, text, Origin::Paste)).collect();
             opener.send(Msg::Clear);
-            opener.send(Msg::Offered(vec![input]));
+            opener.send(Msg::Offered(inputs));
         };
         return html! {
             <>

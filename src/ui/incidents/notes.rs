@@ -20,7 +20,7 @@ const MAX_QUOTED: usize = 3;
 
 /// The notes, in one folded line. Next to an incident, unexplained errors are among them.
 pub fn notes(app: &App, diagnosis: &Diagnosis) -> Html {
-    let (_, notes) = diagnosis.of_no_incident();
+    let (_, notes) = diagnosis.notes();
     let errors: &[Unexplained] = if diagnosis.incidents.is_empty() { &[] } else { &diagnosis.unexplained };
     let count = notes.len() + errors.len();
     if count == 0 {

@@ -15,6 +15,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::incident_heading;
 use crate::ui::incidents::impact::{Rows, impact};
 use crate::ui::incidents::list::visible_rows;
+use crate::ui::incidents::past::open_check;
 use crate::ui::incidents::reply::reply;
 use crate::ui::incidents::{headline_strings, strings as incidents};
 use crate::ui::logs::view::open_log;
@@ -42,14 +43,21 @@ const COPIED: &str = "summary";
 pub fn verdict(app: &App) -> Html {
     let Some(headline) = app.state.headline() else { return Html::default() };
     let shown = app.state.shown_incident();
+    let past = app.state.analysis.as_ref().and_then(|analysis| analysis.brief.diagnosis.leading_past_incident());
     let (tone, mark) = match (headline.severity, headline.verdict) {
+        (Some(_), _) if past.is_some() => ("is-look", icon(Glyph::Look)),
         (Some(severity), _) => (severity_class(severity), severity_mark(app, severity)),
         (None, Verdict::Healthy) => ("is-ok", icon(Glyph::Ok)),
         _ => ("is-unknown", icon(Glyph::Unknown)),
     };
     let answer = app.state.short_answer();
     let crowded = answer.as_ref().is_some_and(|answer| is_crowded(app, answer));
-    let checked = app.state.analysis.as_ref().map(|analysis| &analysis.brief.diagnosis).filter(|_| headline.verdict == Verdict::Healthy);
+    let checked = app
+        .state
+        .analysis
+        .as_ref()
+        .map(|analysis| &analysis.brief.diagnosis)
+        .filter(|_| headline.verdict == Verdict::Healthy && past.is_none());
     let title = app.p(&headline.title);
     let (lead, rest) = split_title(&title);
     let long = (columns(lead) > LONG_HEADLINE).then_some("is-long");
@@ -69,6 +77,8 @@ pub fn verdict(app: &App) -> Html {
                 { grounds(app, answer) }
                 { impact(app, incident, Rows::First) }
                 { next(app, answer) }
+            } else if let Some((note, past)) = past {
+                { open_check(app, note, past) }
             } else if let Some(step) = app.state.next_steps().first() {
                 <div class="verdict-next"><h4>{ app.t(incidents::NEXT) }</h4>{ ask(app, step) }</div>
             }
@@ -139,11 +149,12 @@ pub fn copy_summary(app: &App) -> Html {
 fn next(app: &App, answer: &ShortAnswer<'_>) -> Html {
     let is_question = answer.step.is_some_and(|(why, _)| why == Purpose::Next);
     let command = |(why, step): (Purpose, &Step)| {
+        let asked = if why == Purpose::CheckRepair { ask_all(app, answer.root.check()) } else { ask(app, step) };
         if answer.has_change && why == Purpose::CheckRepair || why == Purpose::DoubleCheck {
-            html! { <details class="verdict-checks"><summary>{ app.t(purpose(why)) }</summary>{ ask(app, step) }</details> }
+            html! { <details class="verdict-checks"><summary>{ app.t(purpose(why)) }</summary>{ asked }</details> }
         } else {
             let class = classes!("verdict-next", (why == Purpose::CheckRepair).then_some("is-check"));
-            html! { <div {class}><h4>{ app.t(purpose(why)) }</h4>{ ask(app, step) }</div> }
+            html! { <div {class}><h4>{ app.t(purpose(why)) }</h4>{ asked }</div> }
         }
     };
     let fix = html! {
@@ -164,6 +175,10 @@ fn next(app: &App, answer: &ShortAnswer<'_>) -> Html {
 /// A command with the field for its output.
 fn ask(app: &App, step: &Step) -> Html {
     html! { <>{ steps(app, std::slice::from_ref(step)) }{ reply(app, step) }</> }
+}
+
+pub(super) fn ask_all(app: &App, all: &[Step]) -> Html {
+    all.iter().map(|step| ask(app, step)).collect()
 }
 
 /// The whole fix for the root cause.

@@ -18,6 +18,7 @@ use crate::ui::incidents::gaps::{beyond_status, gaps};
 use crate::ui::incidents::list::incident_list;
 use crate::ui::incidents::notes::{hardening, notes, unexplained};
 use crate::ui::incidents::overview::{about_cluster, overview};
+use crate::ui::incidents::past::{further_stories, story};
 use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::incidents::trail::trail;
@@ -56,6 +57,7 @@ pub fn findings(app: &App) -> Html {
                     { reasons(app, index, incident) }
                     if is_on_cluster { { about_cluster(app) } }
                 } else {
+                    if let Some((note, past)) = diagnosis.leading_past_incident() { { story(app, note, past) } }
                     { unexplained(app, &diagnosis.unexplained) }
                     if !diagnosis.unexplained.is_empty() { <AssistantFold app={app.clone()} is_prominent=true /> }
                     if diagnosis.incidents.is_empty() { { beyond_status(app) } }
@@ -66,6 +68,7 @@ pub fn findings(app: &App) -> Html {
             <div class="others">
                 { secrets_card(app) }
                 { unread(app, sources, !diagnosis.incidents.is_empty()) }
+                { further_stories(app, diagnosis) }
                 { notes(app, diagnosis) }
                 if gaps_matter { { gaps(app) } }
                 { history(app, &diagnosis.history) }

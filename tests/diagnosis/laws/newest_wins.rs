@@ -40,8 +40,8 @@ fn recovery_of_any_kind_is_stated_with_its_proof() {
     for case in cases {
         for (bad, good) in outputs(&case, true).into_iter().zip(outputs(&case, false)) {
             let diagnosis = diagnose(&[&format!("{preamble}{bad}{good}")]);
-            let has_proof = diagnosis.findings.iter().any(|note| note.rule == "fault-over" && note.evidence.iter().count() == 2);
-            if !has_proof || !diagnosis.headline().title.en.starts_with("No fault found any more") {
+            let has_proof = diagnosis.findings.iter().any(|note| note.rule == "fault-over" && note.evidence.iter().count() >= 2);
+            if !has_proof || !diagnosis.headline().title.en.starts_with("Resolved: ") {
                 unstated.push(format!("{}: {}", good.lines().next().unwrap(), diagnosis.headline().title.en));
             }
         }

@@ -54,6 +54,16 @@ fn another_backend_or_another_onset_is_another_incident() {
 }
 
 #[test]
+fn a_proxy_follows_the_workload_that_fails_the_end_of_its_path() {
+    let inner = access_log("quay crane-7f9c6d5b48-m4n8z", "");
+    for (path, status, count) in [("/api/lift", "503", 1), ("/api/lift", "500", 2), ("/forklift", "503", 2), ("/lift/up", "503", 2)] {
+        let outer = access_log(CALLER, "").replace("/lift", path).replace("503", status);
+        let found = incidents(&diagnose(&[&(cluster("Running", "8m").replace("0/1", "1/1") + &outer + &inner)]));
+        assert!(found.len() == count && found.concat().contains("pods/quay/crane-"), "{path} {status}: {found:?}");
+    }
+}
+
+#[test]
 fn the_order_of_pods_in_a_prefixed_log_changes_nothing() {
     let error = |n: usize| format!("[pod/dock-5d8f7c6b94-x2x4z/dock] 2026-11-09 10:00:{n:02} ERROR the tide table has no such epoch\n");
     let success = |n: usize| format!("[pod/dock-5d8f7c6b94-x2x4z/front] {}", request(n, 200, ""));

@@ -16,10 +16,10 @@ use crate::model::provenance::Series;
 use crate::model::traffic::{Flow, start_of_recovery};
 
 /// Something has stopped when it has failed to appear this many times in a row, and for at least this long.
-const MISSED_REPEATS: u32 = 3;
+pub(crate) const MISSED_REPEATS: u32 = 3;
 const MIN_SILENT_SECS: i64 = 30;
 /// Fewer lines after an error may be its own details.
-const MIN_PROGRESS_LINES: u32 = 3;
+pub(crate) const MIN_PROGRESS_LINES: u32 = 3;
 /// The outputs of one input are printed within this time.
 const MAX_DELAY_SECS: i64 = RECENT_SECS;
 /// Time zones differ from UTC by a multiple of the first, and by at most the second.
@@ -84,6 +84,11 @@ pub(super) fn of_error(cluster: &Cluster, fact: &LogFact, series: &Series) -> Co
         Silence { secs: age.max(series.silent_secs).unwrap_or_default(), usual_secs: usual_secs.clamp(least, RECENT_SECS) }
     });
     course(sequel, silence)
+}
+
+/// Whether the rest of its log, or the time, shows that an error has stopped.
+pub(crate) fn has_ended(cluster: &Cluster, fact: &LogFact) -> bool {
+    cluster.provenance.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Over)
 }
 
 /// Whether an error was last logged during an outage in its own log that is over.

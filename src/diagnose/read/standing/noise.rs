@@ -20,6 +20,8 @@ use crate::model::traffic::{Answered, Flow, TREND};
 
 /// A route is rare if it has less than one in this many of its backend's requests.
 const RARE: usize = 20;
+/// Rare routes that together have one in this many requests are an outage.
+const MANY: usize = 5;
 
 #[derive(Default)]
 pub(crate) struct Noise<'a> {
@@ -40,11 +42,12 @@ impl<'a> Noise<'a> {
             for backend in log.backends().filter(|backend| backend.has_succeeded()) {
                 let rare: Vec<&Flow> =
                     log.routes(backend).filter(|route| !route.has_succeeded() && route.total * RARE < backend.total).collect();
-                if rare.is_empty() {
+                let together: usize = rare.iter().map(|route| route.total).sum();
+                if rare.is_empty() || together * MANY >= backend.total {
                     continue;
                 }
-                // Many rare routes together can be most of an outage. Then only those that recur count as noise.
-                let are_few = rare.iter().map(|route| route.total).sum::<usize>() * RARE < backend.total;
+                // Many rare routes together can be an outage. If they are neither few nor that many, those that recur are noise.
+                let are_few = together * RARE < backend.total;
                 let (subject, _) = destination(cluster, pod, &backend.backend, &names);
                 let pods = pods_behind(cluster, subject);
                 for route in rare.into_iter().filter(|route| are_few || route.total >= TREND) {
@@ -55,8 +58,8 @@ impl<'a> Noise<'a> {
                     let same =
                         pods.iter().flat_map(|pod| flows_of(cluster, pod)).filter(|own| own.route == route.route && !own.has_succeeded());
                     noise.lines.extend(same.chain([route]).flat_map(|flow| &flow.requests).map(|request| request.line));
-                    let continues = route.ends_in_outage()
-                        && route.requests.back().is_some_and(|last| is_present(cluster, log, last, route.works_later));
+                    let continues =
+                        route.ends_in_outage() && route.requests.back().is_some_and(|last| is_present(cluster, log, last, false));
                     if continues && noise.worst.is_none_or(|(_, worst)| worst.total < route.total) {
                         noise.worst = Some((subject, route));
                         let successes = log.routes(backend).flat_map(|other| &other.requests).filter(|request| !request.has_failed());

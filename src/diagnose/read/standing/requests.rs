@@ -131,15 +131,14 @@ pub(crate) fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &T
 }
 
 /// The failed requests that end a log, with their pod. They prevent the all-clear, also if they are few or from one client.
-pub(crate) fn failing_end(cluster: &Cluster) -> Option<(&ObjectRef, Vec<Answered>)> {
+pub(crate) fn failing_ends(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, Vec<Answered>)> {
     const MIN_SERVER_ERRORS: usize = 3;
     const MIN_CLIENT_ERRORS: usize = 20;
-    serving(cluster).find_map(|(pod, traffic)| {
+    serving(cluster).filter_map(|(pod, traffic)| {
         let last = traffic.last.filter(|last| last.has_failed() && is_present(cluster, traffic, last, false))?;
         let count = if last.is_client_error() { MIN_CLIENT_ERRORS } else { MIN_SERVER_ERRORS };
         let is_end = |run: &Vec<Answered>| failures(run) == count && run.first().is_some_and(|first| first.number + count == traffic.total);
-        let current = traffic.flows.values().filter(|flow| !flow.works_later);
-        Some((pod, current.map(|flow| flow.last(count)).find(is_end)?))
+        Some((pod, traffic.flows.values().map(|flow| flow.last(count)).find(is_end)?))
     })
 }
 
@@ -181,7 +180,7 @@ fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, 
         let requests = select(flow);
         let last = requests.iter().rfind(|request| request.has_failed())?;
         // A route that nobody has requested since the others recovered has recovered with them.
-        let is_over = has_recovered(requests.iter()) || recovery.is_some_and(|number| last.number < number) || flow.works_later;
+        let is_over = has_recovered(requests.iter()) || recovery.is_some_and(|number| last.number < number);
         is_present(cluster, traffic, last, is_over).then_some((flow.route.as_deref(), requests))
     };
     let routes: Vec<_> = traffic.routes(backend).filter_map(continuing).collect();
@@ -233,7 +232,7 @@ pub(crate) fn destination<'a>(
 }
 
 /// The routes and backends in the logs of a pod.
-pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterator<Item = &'a Flow> {
+pub(crate) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterator<Item = &'a Flow> {
     let namesakes = equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.cmp(&pod.name));
     namesakes.iter().filter(|traffic| traffic.pod.may_share_namespace(pod)).flat_map(|traffic| traffic.flows.values())
 }
@@ -241,4 +240,9 @@ pub(super) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterat
 /// The pods that answer the requests to a Service, or else the object itself.
 pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, subject: &'a ObjectRef) -> Vec<&'a ObjectRef> {
     if subject.kind == Kind::Service { backends(cluster, subject).pods.into_iter().map(|pod| &pod.id).collect() } else { vec![subject] }
+}
+
+/// The outage of a Service, route or pod. `outages` is sorted by subject.
+pub(crate) fn outage_of<'o, 'a>(outages: &'o [Outage<'a>], subject: &ObjectRef) -> Option<&'o Outage<'a>> {
+    equal_range(outages, |outage| outage.subject.cmp(subject)).first()
 }

@@ -2,15 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use crate::base::span::{Seen, Span};
 use crate::base::strings::{hash_of, template_of};
 use crate::base::time::Clock;
 use crate::model::build::logs::group::Group;
+use crate::model::provenance::Activity;
 
 /// Further templates are not counted.
 const MAX_ROUTINES: usize = 2_000;
 /// A routine has stopped when it is overdue by this many of its intervals.
 const MISSED_REPEATS: i64 = 3;
+/// Three equal lines within less than this may belong to the start of a program.
+const MIN_ROUTINE_SECS: i64 = 10;
 
 /// By pod and template, the time and line of the last three repetitions in different seconds.
 #[derive(Default)]
@@ -25,6 +28,20 @@ impl Routines {
             last.drain(..last.len().saturating_sub(2));
             last.push((time, line));
         }
+    }
+
+    /// `lines` counts the lines of normal work.
+    pub(super) fn activity(&self, lines: u32) -> Activity {
+        let last = self.0.values().flatten().max_by_key(|(_, line)| *line).map(|(time, line)| Seen::new(*time, *line));
+        let mut routine = None;
+        for repetitions in self.0.values() {
+            if let [(first, _), _, (last, line)] = repetitions[..]
+                && last.since(first) >= Some(MIN_ROUTINE_SECS)
+            {
+                routine = routine.max(Some(line));
+            }
+        }
+        Activity { lines, last, routine }
     }
 
     /// The last lines of a routine that stopped when this error began, and has not resumed.

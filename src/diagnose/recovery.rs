@@ -1,0 +1,101 @@
+//! An incident is over when what failed works again. The verdict, the receipts, `diff` and the drills all ask here.
+//!
+//! The model keeps a few earlier states of a transcript. Each is diagnosed in turn, and the incidents that were found so far are tested
+//! against the outputs that followed them. [`failure`] has the table of what resolves each kind of failure.
+
+pub(super) mod check;
+pub(super) mod decision;
+pub(crate) mod failure;
+pub(crate) mod proof;
+mod restart;
+pub(super) mod review;
+pub(super) mod story;
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::i18n::Phrase;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::incident::Incident;
+use crate::model::object_ref::ObjectRef;
+use crate::model::provenance::EarlierState;
+
+/// The id of the notes about incidents that are no longer open.
+pub(crate) const NOTE_ID: &str = "fault-over";
+
+/// What became of an incident that is no longer open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum State {
+    /// Its objects may have been changed and look well, but the proof is missing.
+    Unconfirmed,
+    /// Its object has vanished.
+    Gone,
+    Resolved,
+}
+
+impl State {
+    /// Its name in the JSON report.
+    pub(crate) const fn id(self) -> &'static str {
+        match self {
+            Self::Unconfirmed => "unconfirmed",
+            Self::Gone => "gone",
+            Self::Resolved => "resolved",
+        }
+    }
+}
+
+/// The story of such an incident. Its note has the quoted lines, and the checks that are still needed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PastIncident {
+    pub state: State,
+    /// The rule of its root.
+    pub rule: String,
+    pub headline: Phrase,
+    /// The cause, the change, the impact and the times.
+    pub happened: Vec<Phrase>,
+    /// What shows that it is over. The lines come first in the note's evidence.
+    pub proofs: Vec<Phrase>,
+    /// What the text does not show yet.
+    pub missing: Vec<Phrase>,
+    /// The place of the cause's first line in the note's evidence.
+    pub cause_line: usize,
+    /// The titles of the effects that no newer output covers.
+    pub not_checked: Vec<Phrase>,
+    /// The rule and subject of each of its findings, with whether that is proved to be over.
+    pub members: Vec<(String, ObjectRef, bool)>,
+}
+
+/// An incident of an earlier state.
+#[derive(Clone)]
+pub(super) struct EarlierIncident<'a> {
+    pub state: &'a EarlierState,
+    pub diagnosis: Rc<Diagnosis>,
+    pub incident: Incident,
+}
+
+impl EarlierIncident<'_> {
+    /// Its findings, the root first.
+    fn members(&self) -> impl Iterator<Item = &Finding> {
+        self.incident.findings().filter_map(|at| self.diagnosis.findings.get(at))
+    }
+}
+
+impl Diagnosis {
+    /// The incidents that are no longer open, each with its note. Those that still need a check come first.
+    pub(crate) fn past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
+        self.findings.iter().filter_map(|note| Some((note, note.past_incident()?)))
+    }
+
+    /// The one that the headline is about.
+    pub(crate) fn leading_past_incident(&self) -> Option<(&Finding, &PastIncident)> {
+        let (note, past) = self.past_incidents().next()?;
+        (self.incidents.is_empty() && self.headline().title == note.title).then_some((note, past))
+    }
+
+    /// All but that one.
+    pub(crate) fn further_past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
+        self.past_incidents().skip(usize::from(self.leading_past_incident().is_some()))
+    }
+}

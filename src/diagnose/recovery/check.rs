@@ -1,0 +1,132 @@
+//! The commands that would show an incident's repair. They name workloads, because a repair replaces pods.
+
+use crate::base::strings::MASK;
+use crate::diagnose::command::fit_all;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::families::wiring::can_be_described;
+use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::prelude::*;
+use crate::diagnose::recovery::failure::{Failure, Needs};
+use crate::diagnose::texts::recovery_check as texts;
+use crate::model::identity::whole_of;
+use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
+use crate::model::spec::Selector;
+
+/// The check covers this many objects of a finding, and has this many commands. What is still missing afterwards is asked for then.
+const MAX_OBJECTS: usize = 8;
+const MAX_COMMANDS: usize = 4;
+/// Enough for several requests to one route among probes and other routes.
+const LOG_LINES: u32 = 300;
+
+/// An output that a test reads.
+pub(super) enum Output<'a> {
+    /// The list with this pod's replacements.
+    Pods(&'a ObjectRef),
+    Object(&'a ObjectRef),
+    /// The newest lines of this pod's workload.
+    Log(&'a ObjectRef),
+    Rerun(&'a Origin),
+    Access,
+}
+
+/// Stores the check of each incident with its root.
+pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
+    for incident in &diagnosis.incidents {
+        let Some(root) = diagnosis.findings.get(incident.root) else { continue };
+        let needs = Needs::new(cluster, incident.findings().filter_map(|at| diagnosis.findings.get(at)), MAX_OBJECTS);
+        let steps = check(cluster, root, needs.cause.iter().chain(needs.requests.first()));
+        if let Some(essentials) = diagnosis.findings.get_mut(incident.root).and_then(Finding::essentials_mut) {
+            essentials.check = steps;
+        }
+    }
+}
+
+/// The commands for some failures of the incident with this root, each once.
+pub(super) fn check<'f, 'a: 'f>(cluster: &Cluster, root: &Finding, failures: impl Iterator<Item = &'f Failure<'a>>) -> Vec<Step> {
+    let mut steps: Vec<Step> = Vec::new();
+    for output in failures.take(MAX_OBJECTS).flat_map(|failure| failure.row().0) {
+        let suggestions = match output {
+            Output::Pods(pod) => vec![list_pods(pod)],
+            Output::Object(id) => std::iter::once(id).chain(quoted_neighbours(cluster, root, id)).filter_map(print).collect(),
+            Output::Log(pod) => vec![read_log(cluster, pod)],
+            Output::Access => vec![command!("kubectl get pods").suggest(say!(shows_access))],
+            Output::Rerun(origin) => rerun(origin).into_iter().collect(),
+        };
+        for step in suggestions.iter().map(Suggestion::step) {
+            if steps.iter().all(|known| known.command != step.command) {
+                steps.push(step);
+            }
+        }
+    }
+    steps.truncate(MAX_COMMANDS);
+    fit_all(cluster, &mut steps);
+    steps
+}
+
+fn list_pods(pod: &ObjectRef) -> Suggestion {
+    command!("kubectl get pods{of}", of = namespace_flag(pod)).suggest(say!(shows_pods))
+}
+
+fn print(id: &ObjectRef) -> Option<Suggestion> {
+    let (of, kind) = (namespace_flag(id), id.kind.plural().to_ascii_lowercase());
+    let command = match id.kind {
+        _ if id.kind == Kind::Pod || !can_be_described(id) => return None,
+        // A repair deletes a Job, and may delete a claim.
+        Kind::Job | Kind::PersistentVolumeClaim | Kind::Secret => command!("kubectl get {kind}{of}", kind, of),
+        Kind::Node => Command::describe("node", id),
+        Kind::Service => command!("kubectl get services,endpoints{of} {name} -o yaml", of, name = id.name),
+        _ => command!("kubectl get {kind}{of} {name} -o yaml", kind, of, name = id.name),
+    };
+    Some(command.suggest(say!(shows_object, kind = id.kind.name(), name = id.name)))
+}
+
+/// The objects that it refers to and that the root quotes. A broken reference can be fixed at either end.
+fn quoted_neighbours<'a>(cluster: &'a Cluster, root: &Finding, id: &ObjectRef) -> Vec<&'a ObjectRef> {
+    let mut quoted = Vec::new();
+    for target in cluster.graph.links_from(id).iter().flat_map(|link| link.targets.iter().take(1)) {
+        if let Some(spec) = cluster.graph.spec(target).filter(|_| target.kind != Kind::Pod)
+            && root.evidence.iter().take(MAX_OBJECTS).any(|line| spec.root.has_line(line.span))
+        {
+            quoted.push(target);
+        }
+    }
+    quoted
+}
+
+fn read_log(cluster: &Cluster, pod: &ObjectRef) -> Suggestion {
+    let workload = whole_of(cluster, pod);
+    let selector = cluster.graph.spec(&workload).and_then(|spec| spec.root.at("spec.selector")).map(Selector::new).unwrap_or_default();
+    let labels: Vec<String> = selector.pairs.iter().filter_map(|pair| Some(format!("{}={}", pair.key, pair.text()?))).collect();
+    let target = match workload.kind {
+        _ if !labels.is_empty() => command!("-l {labels}", labels = labels.join(",")),
+        Kind::Deployment | Kind::DaemonSet | Kind::Job => {
+            command!("{kind}/{name}", kind = workload.kind.name().to_ascii_lowercase(), name = workload.name)
+        }
+        _ => command!("{name}", name = pod.name),
+    };
+    let options = Command::parse(&format!("--tail={LOG_LINES} {COLLECTOR_LOG_OPTIONS}"));
+    let command = command!("kubectl logs{of} {target} --all-containers --prefix {options}", of = namespace_flag(pod), target, options);
+    command.suggest(say!(shows_log, name = workload.name))
+}
+
+/// The user's own command, if kubectl only reads with it. A pasted text must not make Porthole print any other.
+fn rerun(origin: &Origin) -> Option<Suggestion> {
+    let typed = &origin.typed;
+    if !matches!(typed.verb.as_str(), "get" | "describe" | "top") || !typed.is_kubectl() || origin.command.contains(MASK) {
+        return None;
+    }
+    let mut command = command!("kubectl {verb}", verb = typed.verb);
+    for word in &typed.operands {
+        command = command!("{command} {word}", command, word);
+    }
+    for (name, value) in &typed.options {
+        command = match &**name {
+            "namespace" => command!("{command} -n {value}", command, value),
+            "all-namespaces" => command!("{command} -A", command),
+            "raw" if value.starts_with("/readyz") || value.starts_with("/livez") => command!("{command} --raw={value}", command, value),
+            "output" | "context" | "kubeconfig" => command,
+            _ => return None,
+        };
+    }
+    typed.pipes.is_empty().then(|| command.suggest(say!(shows_success)))
+}

@@ -1,0 +1,212 @@
+//! The tests of the table: do the newer outputs show that what failed works again?
+
+mod logs;
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use crate::base::order::Set;
+use crate::base::span::Span;
+use crate::base::time::age;
+use crate::diagnose::prelude::*;
+use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_secs};
+use crate::diagnose::texts::recovery_proof as texts;
+use crate::model::health::Health;
+use crate::model::identity::runs_pods;
+use crate::model::log_fact::LogText;
+use crate::model::provenance::Origin;
+use crate::model::query::pods::{on_lost_node, pod_line};
+
+pub(crate) enum Outcome {
+    /// The line that proves it, and what that shows.
+    Works(Span, Wording),
+    /// A newer output shows the failure again.
+    Fails,
+    /// The list that no longer has its object.
+    Gone(Span),
+    /// What the text does not show yet.
+    Unproved(Wording),
+}
+
+impl Outcome {
+    pub(crate) const fn works(&self) -> bool {
+        matches!(self, Self::Works(..))
+    }
+}
+
+/// The outputs that followed an earlier state.
+pub(crate) struct Later<'a> {
+    pub then: &'a Cluster,
+    pub now: &'a Cluster,
+    /// Whether a line of `now` was printed after `then`.
+    pub has: Box<dyn Fn(Span) -> bool + 'a>,
+    /// The newer logs with their pods, by the name of their workload.
+    logs: OnceCell<BTreeMap<String, Vec<(ObjectRef, &'a LogText)>>>,
+    /// The last run of each command, and under `None` that of any kubectl command. Each has whether it has succeeded.
+    runs: OnceCell<BTreeMap<Option<String>, (&'a Origin, bool)>>,
+}
+
+impl<'a> Later<'a> {
+    pub(crate) fn new(then: &'a Cluster, now: &'a Cluster, has: impl Fn(Span) -> bool + 'a) -> Self {
+        Self { then, now, has: Box::new(has), logs: OnceCell::new(), runs: OnceCell::new() }
+    }
+
+    /// The newer line that names an object.
+    pub(super) fn sighting(&self, id: &ObjectRef) -> Option<Span> {
+        self.now.sightings(id).iter().copied().rfind(|line| (self.has)(*line))
+    }
+
+    /// The current pods of a workload, or of a pod's workload. One of the two states may lack the namespace.
+    pub(super) fn pods(&self, id: &ObjectRef) -> Vec<&'a Pod> {
+        let (namespace, name) = id.family();
+        let is_own = |pod: &&Pod| pod.id.family().1 == name || pod.owner.as_ref().is_some_and(|owner| owner.value.name == name);
+        let mut pods: Vec<&Pod> = self.now.pods_starting(namespace, name).filter(is_own).collect();
+        if pods.is_empty() {
+            pods.extend(self.now.pods_anywhere_starting(name).filter(|pod| pod.id.may_share_namespace(id)).filter(is_own));
+        }
+        pods
+    }
+
+    /// Whether a newer output shows a healthy pod of this workload that was not one before.
+    pub(super) fn has_new_healthy_pod(&self, id: &ObjectRef) -> bool {
+        let was_healthy = |pod: &Pod| self.then.health(&pod.id) == Health::Healthy;
+        runs_pods(&id.kind)
+            && self.pods(id).into_iter().any(|pod| self.is_healthy(pod) && self.sighting(&pod.id).is_some() && !was_healthy(pod))
+    }
+
+    /// A pod on a lost node keeps its last status, and `Completed` also appears in a loop of exits and beside a running sidecar.
+    fn is_healthy(&self, pod: &Pod) -> bool {
+        let has_ended = pod.has_finished() && pod.ready.as_ref().is_none_or(|count| count.value.ready == 0);
+        self.now.health(&pod.id) == Health::Healthy && !on_lost_node(self.now, pod) && (!pod.is_completed() || has_ended)
+    }
+
+    /// The newer healthy pods of a workload, if none of its pods still fails.
+    fn healthy_pods(&self, id: &ObjectRef) -> Result<Vec<&'a Pod>, Outcome> {
+        let pods = self.pods(id);
+        if pods.is_empty() {
+            return Err(self.absence(id));
+        }
+        let age_of = |pod: &Pod| pod.age_secs.as_ref().map(|age| age.value);
+        let (mut healthy, others): (Vec<&Pod>, Vec<&Pod>) = pods.into_iter().partition(|pod| self.is_healthy(pod));
+        // The successful runs before a failed one prove nothing.
+        healthy.retain(|pod| self.sighting(&pod.id).is_some() && !self.then.pods.get(&pod.id).is_some_and(Pod::has_finished));
+        let youngest = healthy.iter().filter_map(|pod| age_of(pod)).min();
+        for pod in others {
+            let is_leaving = pod.is_over() && !pod.has_finished() && !self.then.pods.get(&pod.id).is_some_and(Pod::is_over);
+            let is_replaced = pod.has_finished() && youngest.is_some() && youngest <= age_of(pod);
+            if !is_leaving && !is_replaced {
+                let fails = self.sighting(&pod.id).is_some() && pod.state() != PodState::Creating;
+                return Err(if fails { Outcome::Fails } else { Outcome::Unproved(say!(lacks_pods, name = id.family().1)) });
+            }
+        }
+        if healthy.is_empty() { Err(Outcome::Unproved(say!(lacks_pods, name = id.family().1))) } else { Ok(healthy) }
+    }
+
+    fn absence(&self, id: &ObjectRef) -> Outcome {
+        let mut lists = self.now.scope.listings.iter().filter(|list| list.kind == id.kind && list.complete && (self.has)(list.span));
+        match lists.rfind(|list| list.reach.may_cover(id.namespace.as_deref())).filter(|_| is_shown(self.then, id)) {
+            Some(list) => Outcome::Gone(list.span),
+            None => Outcome::Unproved(say!(lacks_object, kind = id.kind.name(), name = id.name)),
+        }
+    }
+
+    pub(super) fn has_ready_pods(&self, id: &ObjectRef) -> Outcome {
+        let pods = match self.healthy_pods(id) {
+            Ok(pods) => pods,
+            Err(outcome) => return outcome,
+        };
+        let (name, line) = (id.family().1, pods.first().map(|pod| pod_line(pod)).unwrap_or_default());
+        match pods.iter().filter(|pod| !pod.has_finished()).count() {
+            0 => Outcome::Works(line, say!(completed, name)),
+            n => Outcome::Works(line, say!(ready, name, n)),
+        }
+    }
+
+    pub(super) fn has_longer_run(&self, crashed: &Pod) -> Outcome {
+        let running = self.healthy_pods(&crashed.id).unwrap_or_default().into_iter().filter(|pod| !pod.has_finished());
+        let Some((secs, line)) = running.map(|pod| (self.run_secs(pod), pod_line(pod))).min() else {
+            return self.has_ready_pods(&crashed.id);
+        };
+        let (name, needed) = (crashed.id.family().1, needed_run_secs(crashed));
+        match secs {
+            Some(secs) if secs >= needed => Outcome::Works(line, say!(has_run, name, time = age(secs))),
+            Some(secs @ 1..) => Outcome::Unproved(say!(short_run, name, time = age(secs), needed = age(needed))),
+            _ => Outcome::Unproved(say!(unknown_run, name, needed = age(needed))),
+        }
+    }
+
+    /// For how many seconds all its containers have at least been running.
+    fn run_secs(&self, pod: &Pod) -> Option<i64> {
+        let started = pod.containers.iter().filter_map(|container| container.started.as_ref()).filter(|start| (self.has)(start.span));
+        if let Some((start, now)) = started.map(|start| start.value).max().zip(self.now.now.as_ref()) {
+            return Some(now.value.0 - start.0);
+        }
+        match pod.restarts.as_ref()?.value {
+            restarts if restarts.count == 0 => Some(pod.age_secs.as_ref()?.value),
+            // kubectl dates the last exit, which the kubelet's pause has followed.
+            restarts => Some(restarts.last_ago_secs? - back_off_secs(restarts.count)),
+        }
+    }
+
+    /// A setting is sound only if its rule no longer finds it, which the caller knows.
+    pub(super) fn has_sound_object(&self, id: &ObjectRef) -> Outcome {
+        if id.kind == Kind::Pod {
+            return self.has_ready_pods(id);
+        }
+        let (kind, name) = (id.kind.name(), &id.name);
+        let was_harmed = self.then.health(id) == Health::Harmed;
+        let endpoints = ObjectRef { kind: Kind::Endpoints, ..id.clone() };
+        let of_endpoints = || self.sighting(&endpoints).filter(|_| was_harmed && id.kind == Kind::Service);
+        let Some(line) = self.sighting(id).or_else(of_endpoints) else {
+            let wanted = self.then.others.get(id).and_then(Other::replicas).and_then(|count| usize::try_from(count.wanted).ok());
+            if was_harmed && self.has_new_healthy_pod(id) && self.healthy_pods(id).is_ok_and(|pods| Some(pods.len()) >= wanted) {
+                return self.has_ready_pods(id);
+            }
+            return if is_shown(self.now, id) { Outcome::Unproved(say!(lacks_object, kind, name)) } else { self.absence(id) };
+        };
+        let is_stopped = self.now.others.get(id).and_then(Other::replicas).is_some_and(|count| count.wanted == 0);
+        let has_detail = self.now.graph.spec(id).is_none_or(|spec| (self.has)(spec.span));
+        // An older description of a Service repeats its older endpoints.
+        let lacked_endpoints = of_endpoints().is_some() && self.then.health(&endpoints) == Health::Harmed;
+        match self.now.health(if lacked_endpoints { &endpoints } else { id }) {
+            _ if is_stopped && was_harmed => Outcome::Gone(line),
+            Health::Harmed if id.kind != Kind::Ingress || !has_detail => Outcome::Fails,
+            Health::Healthy if was_harmed => Outcome::Works(line, say!(sound, kind, name)),
+            _ if has_detail || of_endpoints().is_some() => Outcome::Works(line, say!(sound, kind, name)),
+            _ => Outcome::Unproved(say!(lacks_object, kind, name)),
+        }
+    }
+
+    /// Tests the last run of a command, or of any kubectl command that needs the API server.
+    pub(super) fn has_successful_run(&self, failed: Option<&Origin>) -> Outcome {
+        match self.runs.get_or_init(|| self.last_runs()).get(&failed.map(|origin| origin.typed.canonical())) {
+            Some((run, true)) if failed.is_none_or(|origin| origin.host == run.host) => {
+                Outcome::Works(run.start, if failed.is_some() { say!(succeeds) } else { say!(answers) })
+            }
+            Some((_, false)) => Outcome::Fails,
+            _ => Outcome::Unproved(say!(lacks_run)),
+        }
+    }
+
+    fn last_runs(&self) -> BTreeMap<Option<String>, (&'a Origin, bool)> {
+        let (now, provenance) = (self.now, &self.now.provenance);
+        let mut errors = provenance.doubtful_outputs.clone();
+        errors.extend(now.messages.iter().filter(|message| !message.text.starts_with("Warning")).map(|message| message.span));
+        errors.extend(now.logs.iter().filter(|fact| logs::is_complaint(fact)).map(|fact| fact.last_span));
+        errors.extend(now.checks.iter().filter(|check| !check.passed).map(|check| check.span));
+        let start_of = |line: Span| Some(provenance.origin(line)?.start);
+        let failed: Set<Span> = errors.into_iter().filter_map(start_of).collect();
+        let listing: Set<Span> = now.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
+        let mut runs = BTreeMap::new();
+        for origin in provenance.origins.iter().filter(|origin| (self.has)(origin.start)) {
+            let run = (origin, !failed.contains(&origin.start));
+            runs.insert(Some(origin.typed.canonical()), run);
+            if listing.contains(&origin.start)
+                || (matches!(origin.typed.verb.as_str(), "get" | "describe" | "apply" | "cluster-info") && !origin.typed.is_dry_run())
+            {
+                runs.insert(None, run);
+            }
+        }
+        runs
+    }
+}

@@ -1,0 +1,156 @@
+//! The tests that read newer logs: for requests, and for a logged error.
+
+use std::collections::BTreeMap;
+
+use crate::base::span::Span;
+use crate::base::strings::template_of;
+use crate::base::time::Clock;
+use crate::catalogue::entries::entry;
+use crate::catalogue::entry::Harm;
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::RECENT_SECS;
+use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS, has_ended};
+use crate::diagnose::read::standing::requests::flows_of;
+use crate::diagnose::recovery::failure::{is_shown, writer_of};
+use crate::diagnose::recovery::proof::{Later, Outcome};
+use crate::diagnose::texts::recovery_proof as texts;
+use crate::model::log_fact::{LogFact, LogText};
+use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, has_recovered};
+
+impl<'a> Later<'a> {
+    /// The newer logs of a pod or of its replacements. A sibling that worked before says nothing while the pod is still there.
+    fn logs_of(&self, pod: &ObjectRef) -> Vec<&(ObjectRef, &'a LogText)> {
+        let by_workload = self.logs.get_or_init(|| {
+            let mut all: BTreeMap<String, Vec<_>> = BTreeMap::new();
+            for log in self.now.log_texts.iter().filter(|log| (self.has)(log.span)) {
+                let is_cut = |pipe: &str| !pipe.starts_with("tail");
+                let origin = self.now.provenance.origin(log.span);
+                let shows_end = origin.is_none_or(|origin| !origin.previous_run && !origin.typed.filtering_pipes().any(is_cut));
+                if let Some(writer) = writer_of(self.now, log).filter(|_| shows_end) {
+                    all.entry(writer.family().1.to_owned()).or_default().push((writer, log));
+                }
+            }
+            all
+        });
+        let is_gone = is_shown(self.then, pod) && !is_shown(self.now, pod);
+        let counts = |writer: &ObjectRef| {
+            let has_failed_too = || flows_of(self.then, writer).any(|flow| flow.ends_in_outage() || !flow.last_failures().is_empty());
+            writer.name == pod.name || is_gone || pod.kind != Kind::Pod || !self.then.pods.contains_key(writer) || has_failed_too()
+        };
+        by_workload
+            .get(pod.family().1)
+            .into_iter()
+            .flatten()
+            .filter(|(writer, _)| writer.may_share_namespace(pod) && counts(writer))
+            .collect()
+    }
+
+    pub(in crate::diagnose::recovery) fn has_successes(&self, pod: &ObjectRef, failing: &Flow) -> Outcome {
+        if let Some(gone) = self.vanished(pod) {
+            return gone;
+        }
+        let was_slow = !failing.slow_end().is_empty();
+        let is_bad = |request: &Answered| request.has_failed() || (was_slow && request.is_slow());
+        let last_failure = failing.requests.iter().rfind(|request| is_bad(request)).and_then(|request| request.time);
+        // The address of a backend changes with its pod.
+        let has_name = |flow: &Flow| flow.backend.starts_with(char::is_alphabetic);
+        let is_same = |flow: &&Flow| {
+            (flow.method, &flow.route) == (failing.method, &failing.route)
+                && (flow.backend == failing.backend || !has_name(flow) || !has_name(failing))
+        };
+        let mut successes: Vec<Answered> = Vec::new();
+        for (writer, log) in self.logs_of(pod) {
+            let requests = flows_of(self.now, writer).filter(is_same).flat_map(|flow| &flow.requests);
+            let mut requests: Vec<Answered> = requests.filter(|request| log.contains_line(request.line)).copied().collect();
+            requests.order_by_key(|request| request.number);
+            if requests.last().is_some_and(is_bad) {
+                return Outcome::Fails;
+            }
+            successes
+                .extend(requests.rsplit(is_bad).next().unwrap_or_default().iter().filter(|request| !is_before(request.time, last_failure)));
+        }
+        let outage = failing.since_failures();
+        let are_enough = successes.len() >= MIN_SUCCESSES && (outage.is_empty() || has_recovered(outage.iter().chain(&successes)));
+        let (name, route) = (pod.family().1, failing.route.as_deref().unwrap_or_default());
+        match successes.last().filter(|_| are_enough) {
+            Some(last) => Outcome::Works(last.line, say!(requests, n = successes.len(), route, name)),
+            None => Outcome::Unproved(say!(lacks_requests, route, name)),
+        }
+    }
+
+    pub(in crate::diagnose::recovery) fn has_clean_log(&self, pod: &ObjectRef, earlier: &LogText, line: Span) -> Outcome {
+        if let Some(gone) = self.vanished(pod) {
+            return gone;
+        }
+        let error =
+            facts_in(self.then, earlier).min_by_key(|fact| fact.span.line.abs_diff(line.line).min(fact.last_span.line.abs_diff(line.line)));
+        let series = error.and_then(|fact| self.then.provenance.series(fact.span)).cloned().unwrap_or_default();
+        let is_same = |fact: &&LogFact| {
+            error.is_some_and(|own| {
+                own.signature == fact.signature && (!own.signature.is_empty() || template_of(&own.message) == template_of(&fact.message))
+            })
+        };
+        let mut proof = None;
+        for (writer, log) in self.logs_of(pod) {
+            if log.program.is_some() && earlier.program.is_some() && log.program != earlier.program {
+                continue;
+            }
+            if facts_in(self.now, log).filter(is_same).any(|fact| !has_ended(self.now, fact)) {
+                return Outcome::Fails;
+            }
+            let Some(activity) = self.now.provenance.activity.get(&log.span) else { continue };
+            let served = flows_of(self.now, writer).filter_map(|flow| flow.requests.back());
+            let served = served.filter(|last| !last.has_failed() && log.contains_line(last.line) && !is_before(last.time, series.last));
+            let last = activity.last.as_ref().filter(|last| !is_before(Some(last.value), series.last));
+            // The lines with which a new container starts are no work.
+            let restarts = |cluster: &Cluster| Some(cluster.pods.get(pod)?.restarts.as_ref()?.value.count);
+            let is_same_run =
+                writer == pod && pod.kind == Kind::Pod && restarts(self.then) == restarts(self.now) && !self.is_recreated(pod);
+            let work =
+                served.map(|last| last.line).max().or(last.and(activity.routine)).or(last.map(|last| last.span).filter(|_| is_same_run));
+            let has_enough = activity.lines >= series.gap_lines.saturating_mul(MISSED_REPEATS).max(MIN_PROGRESS_LINES);
+            let silent_secs = last.and_then(|last| last.value.since(series.last?));
+            let is_silent = silent_secs > Some(series.gap_secs.saturating_mul(MISSED_REPEATS.into()).max(RECENT_SECS / 2));
+            let last_error = facts_in(self.now, log).filter(is_same).map(|fact| fact.last_span).max();
+            proof = proof.or(work.filter(|line| (has_enough || is_silent) && Some(*line) > last_error));
+        }
+        let name = pod.family().1;
+        proof.map_or_else(|| Outcome::Unproved(say!(lacks_log, name)), |line| Outcome::Works(line, say!(clean_log, name)))
+    }
+
+    /// Whether a newer output has any log of this pod's workload.
+    pub(in crate::diagnose::recovery) fn has_log(&self, pod: &ObjectRef) -> bool {
+        !self.logs_of(pod).is_empty()
+    }
+
+    /// Whether such a log has anything but probes and errors.
+    pub(in crate::diagnose::recovery) fn has_active_log(&self, pod: &ObjectRef) -> bool {
+        self.logs_of(pod).iter().any(|(_, log)| self.now.provenance.activity.get(&log.span).is_some_and(|activity| activity.lines > 0))
+    }
+
+    fn vanished(&self, pod: &ObjectRef) -> Option<Outcome> {
+        Some(self.absence(pod)).filter(|outcome| matches!(outcome, Outcome::Gone(_)) && self.pods(pod).is_empty())
+    }
+
+    /// Whether a pod with a fixed name is younger than before.
+    fn is_recreated(&self, pod: &ObjectRef) -> bool {
+        let age = |cluster: &Cluster| Some(cluster.pods.get(pod)?.age_secs.as_ref()?.value);
+        age(self.now) < age(self.then)
+    }
+}
+
+fn facts_in<'a>(cluster: &'a Cluster, log: &'a LogText) -> impl Iterator<Item = &'a LogFact> {
+    cluster.logs_named(log.name.as_deref().unwrap_or_default()).filter(|fact| log.contains_line(fact.last_span))
+}
+
+/// Whether the times show that a line is older than the last failure, as in a longer tail of the same log.
+fn is_before(time: Option<Clock>, failure: Option<Clock>) -> bool {
+    let Some((time, failure)) = time.zip(failure) else { return false };
+    // Without a date, a much earlier time may be of the next day.
+    failure.since(time).is_some_and(|secs| secs > 0 && (secs < RECENT_SECS || matches!(time, Clock::Exact(_))))
+}
+
+/// Whether a line reports more than progress or success.
+pub(super) fn is_complaint(fact: &LogFact) -> bool {
+    entry(&fact.signature).map_or(fact.is_error(), |known| known.harm != Harm::None)
+}

@@ -1,0 +1,59 @@
+//! Whether the user has only restarted pods since an incident was seen.
+
+use crate::base::command_line::CommandLine;
+use crate::base::span::Span;
+use crate::base::strings::without_ordinal;
+use crate::diagnose::prelude::*;
+use crate::model::provenance::Origin;
+use crate::model::spec::may_be_same_namespace;
+
+/// The restarts after the last command that may have changed anything else.
+pub(super) struct Restarts<'a> {
+    last_change: Option<Span>,
+    commands: Vec<&'a Origin>,
+}
+
+impl<'a> Restarts<'a> {
+    pub(super) fn new(cluster: &'a Cluster) -> Self {
+        let mut restarts = Self { last_change: None, commands: Vec::new() };
+        // No output shows the effect of the changes at the end.
+        let origins = cluster.provenance.origins.iter().rev().skip_while(|origin| is_change(origin));
+        for origin in origins.filter(|origin| !origin.command.is_empty() && !origin.typed.is_dry_run()) {
+            if is_restart(&origin.typed) {
+                restarts.commands.push(origin);
+            } else if is_change(origin) {
+                restarts.last_change = Some(origin.start);
+                break;
+            }
+        }
+        restarts
+    }
+
+    /// The output of a command that has restarted one of these objects, if nothing else was changed after this line.
+    pub(super) fn only_restart(&self, since: Span, objects: &[&ObjectRef]) -> Option<Span> {
+        let mut later = self.commands.iter().filter(|origin| origin.start > since && self.last_change < Some(since));
+        later.find(|origin| objects.iter().any(|id| may_restart(&origin.typed, id))).map(|origin| origin.start)
+    }
+}
+
+fn is_restart(command: &CommandLine) -> bool {
+    let first = command.operands.first().and_then(|operand| operand.split('/').next()).unwrap_or_default();
+    (command.verb == "rollout" && first == "restart") || (command.verb == "delete" && Kind::parse(first) == Kind::Pod)
+}
+
+fn is_change(origin: &Origin) -> bool {
+    let typed = &origin.typed;
+    if !typed.is_kubectl() {
+        return Command::parse(&origin.command).is_mutating();
+    }
+    // The user may have typed an alias.
+    command!("kubectl {verb} {first}", verb = typed.verb, first = typed.operands.first().map_or("", String::as_str)).is_mutating()
+}
+
+/// Without names, a command restarts all workloads of its kind or selector.
+fn may_restart(command: &CommandLine, id: &ObjectRef) -> bool {
+    let words = command.operands.iter().skip(usize::from(command.verb == "rollout")).flat_map(|operand| operand.split('/'));
+    let mut names = words.skip(1).map(|name| ObjectRef::pod(None, name)).peekable();
+    let is_own = |named: ObjectRef| named.family().1 == id.family().1 || without_ordinal(&id.name) == Some(named.name.as_str());
+    may_be_same_namespace(command.option("namespace"), id.namespace.as_deref()) && (names.peek().is_none() || names.any(is_own))
+}

@@ -1,0 +1,207 @@
+//! Adds the earlier incidents to a finished diagnosis: an open one as it was, and any other as a note with its story.
+
+use std::collections::BTreeMap;
+
+use crate::base::i18n::Phrase;
+use crate::base::time::age;
+use crate::diagnose::commands::withdraw_commands;
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::dismissal::{Dismissal, Dismissed};
+use crate::diagnose::finding::{Evidence, Finding, Step};
+use crate::diagnose::glance;
+use crate::diagnose::marks::Marks;
+use crate::diagnose::prelude::*;
+use crate::diagnose::recovery::check::check;
+use crate::diagnose::recovery::decision::{Reviewed, Tested};
+use crate::diagnose::recovery::proof::Outcome;
+use crate::diagnose::recovery::{NOTE_ID, PastIncident, State};
+use crate::diagnose::texts::recovery_story as texts;
+use crate::diagnose::verdict::Verdict;
+use crate::model::identity::runs_pods;
+
+/// An incident can cover thousands of workloads.
+const MAX_SENTENCES: usize = 4;
+
+pub(in crate::diagnose) fn add_earlier(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &[Reviewed<'_>], dismissals: &[Dismissal]) {
+    let mut notes = Vec::new();
+    for incident in reviewed {
+        match incident.state {
+            None => reopen(diagnosis, incident, dismissals),
+            Some(state) => notes.extend(note(cluster, incident, state).map(|note| (incident.allows_all_clear(&note), state, note))),
+        }
+    }
+    notes.retain(|(.., note)| !is_dismissed(diagnosis, note, dismissals));
+    notes.order_by_key(|(allows_all_clear, state, _)| (*allows_all_clear, *state == State::Gone));
+    let is_quiet = diagnosis.incidents.is_empty();
+    match notes.first_mut() {
+        Some((false, _, note)) if is_quiet && matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled)) => {
+            (diagnosis.limit, diagnosis.doubt) = (Some(Limit::Unsettled), Some(note.title.clone()));
+        }
+        Some((true, State::Resolved, note)) if Verdict::from_diagnosis(diagnosis) == Verdict::Healthy && diagnosis.doubt.is_none() => {
+            note.title = say!(resolved, what = note.past_incident().map(|past| past.headline.clone()).unwrap_or_default()).phrase();
+            diagnosis.doubt = Some(note.title.clone());
+        }
+        _ => {}
+    }
+    diagnosis.findings.extend(notes.into_iter().map(|(.., note)| note));
+}
+
+fn is_dismissed(diagnosis: &mut Diagnosis, finding: &Finding, dismissals: &[Dismissal]) -> bool {
+    let by = dismissals.iter().find(|dismissal| dismissal.covers(finding));
+    diagnosis.dismissed.extend(by.map(|by| Dismissed { finding: finding.clone(), by: by.clone() }));
+    by.is_some()
+}
+
+impl<'a> Reviewed<'a> {
+    fn tests(&self) -> impl Iterator<Item = &Tested<'a>> {
+        self.cause.iter().chain(&self.requests)
+    }
+
+    /// Deleting a claim or a route is often the repair, but a workload or node that has vanished serves nobody.
+    fn allows_all_clear(&self, note: &Finding) -> bool {
+        let is_over = match self.state {
+            Some(State::Gone) => !runs_pods(&note.subject.kind) && note.subject.kind != Kind::Node,
+            state => state == Some(State::Resolved),
+        };
+        is_over && self.requests.iter().all(|(_, outcome)| outcome.works())
+    }
+
+    fn missing(&self) -> Vec<Phrase> {
+        let mut sentences = Vec::new();
+        for (_, outcome) in self.tests() {
+            if let Outcome::Unproved(what) = outcome
+                && sentences.len() < MAX_SENTENCES
+                && !sentences.contains(&what.phrase())
+            {
+                sentences.push(what.phrase());
+            }
+        }
+        sentences
+    }
+
+    fn remaining_check(&self, root: &Finding) -> Vec<Step> {
+        let open = self.tests().filter(|(_, outcome)| matches!(outcome, Outcome::Unproved(_) | Outcome::Fails));
+        let steps = check(&self.earlier.state.cluster, root, open.map(|(failure, _)| failure));
+        if steps.is_empty() && self.state == Some(State::Unconfirmed) { root.check().to_vec() } else { steps }
+    }
+
+    /// A finding about the pod that has replaced its subject. Its commands name the old pod, so they are dropped.
+    fn moved(&self, finding: &Finding) -> Finding {
+        let mut finding = finding.clone();
+        if let Some(successor) = self.successors.get(&finding.subject) {
+            finding.subject = successor.clone();
+            finding.next.clear();
+        }
+        finding
+    }
+}
+
+fn reopen(diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>, dismissals: &[Dismissal]) {
+    let earlier = &reviewed.earlier;
+    let mut findings: Vec<Finding> = earlier.members().map(|member| reviewed.moved(member)).collect();
+    let Some(root) = findings.first_mut().filter(|root| !is_dismissed(diagnosis, root, dismissals)) else { return };
+    let mut incident = earlier.incident.clone();
+    let mut remark = reviewed.missing().first().map(Worded::wording).unwrap_or_default();
+    if let Some(line) = reviewed.restart {
+        remark = say!(only_restarted).then(&remark);
+        root.evidence.add(line, say!(note_restart).phrase());
+        incident.settle.clear();
+        root.next.clear();
+        // The restart has added a revision, so that a plain rollback would now return to the broken one.
+        withdraw_commands(&mut root.fix, &|command| {
+            is_relative_undo(command) || reviewed.successors.keys().any(|old| command.words().any(|word| word == old.name))
+        });
+    }
+    root.why = root.why.wording().then(&remark).phrase();
+    if let Some(essentials) = root.essentials_mut() {
+        essentials.facts = essentials.facts.wording().then(&remark).phrase();
+        essentials.awaits_check = reviewed.restart.is_some();
+    }
+    let places: BTreeMap<usize, usize> = earlier.incident.findings().zip(diagnosis.findings.len()..).collect();
+    let effects = incident.effects.iter_mut().flat_map(|effect| [&mut effect.finding, &mut effect.cause]);
+    for at in effects.chain([&mut incident.root]) {
+        *at = places.get(at).copied().unwrap_or_default();
+    }
+    diagnosis.causes.extend(places.iter().filter(|(old, _)| earlier.diagnosis.causes.binary_search(old).is_ok()).map(|(_, new)| new));
+    diagnosis.findings.extend(findings);
+    if diagnosis.incidents.is_empty() {
+        (diagnosis.doubt, diagnosis.last_change) = (None, None);
+    }
+    let place = diagnosis.incidents.partition_point(|other| other.severity >= incident.severity);
+    diagnosis.incidents.insert(place, incident);
+}
+
+fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Finding> {
+    let earlier = &reviewed.earlier;
+    let (root, what) = (earlier.members().next()?, &earlier.incident.headline);
+    let (mut proofs, mut lines) = (Vec::new(), Vec::new());
+    for (_, outcome) in reviewed.tests() {
+        let (span, sentence) = match outcome {
+            Outcome::Works(line, sentence) => (*line, sentence.phrase()),
+            Outcome::Gone(line) if state == State::Gone => (*line, say!(why_gone).phrase()),
+            _ => continue,
+        };
+        if proofs.len() < MAX_SENTENCES && lines.iter().all(|known: &Evidence| known.span != span) {
+            proofs.push(sentence);
+            lines.push(Evidence { span, note: say!(note_newer).phrase() });
+        }
+    }
+    let cause_line = lines.len();
+    let best = root.essentials().and_then(|own| root.evidence.iter().nth(own.proofs.first()?.0));
+    let mut lines = lines.iter().chain(best).chain(root.evidence.iter());
+    let mut evidence = lines.next().map(|first| Proof::new(first.span, first.note.clone()))?;
+    lines.for_each(|line| evidence.add(line.span, line.note.clone()));
+    let results = || earlier.members().zip(&reviewed.members);
+    let unchecked = results().skip(1).filter(|(effect, works)| works.is_none() && effect.severity > Severity::Info);
+    let is_over = |at: usize, works: &Option<bool>| state == State::Resolved && (at == 0 || *works == Some(true));
+    let past = PastIncident {
+        state,
+        rule: root.rule.clone(),
+        headline: what.clone(),
+        happened: happened(cluster, reviewed, root),
+        proofs,
+        missing: reviewed.missing(),
+        cause_line,
+        not_checked: unchecked.take(MAX_SENTENCES).map(|(effect, _)| effect.title.clone()).collect(),
+        members: results()
+            .enumerate()
+            .map(|(at, (member, works))| (member.rule.clone(), member.subject.clone(), is_over(at, works)))
+            .collect(),
+    };
+    let (title, fix) = match state {
+        State::Unconfirmed => (say!(unconfirmed, what), say!(fix_check)),
+        State::Gone => (say!(gone, what), say!(fix_gone)),
+        State::Resolved if past.missing.is_empty() => (say!(over, what), say!(fix_none)),
+        State::Resolved => (say!(requests_unchecked, what), say!(fix_check)),
+    };
+    evidence.marks = Some(Box::new(Marks { past: Some(past), ..Marks::default() }));
+    Some(Finding {
+        rule: NOTE_ID.to_owned(),
+        severity: Severity::Info,
+        also: Vec::new(),
+        title: title.phrase(),
+        fix: fix.phrase(),
+        next: reviewed.remaining_check(root),
+        evidence,
+        ..reviewed.moved(root)
+    })
+}
+
+fn happened(cluster: &Cluster, reviewed: &Reviewed<'_>, root: &Finding) -> Vec<Phrase> {
+    let earlier = &reviewed.earlier;
+    let mut sentences: Vec<Phrase> =
+        root.essentials().map(|own| own.facts.clone()).into_iter().filter(|facts| !facts.en.is_empty()).collect();
+    sentences.extend(glance::impact(&earlier.diagnosis, &earlier.incident).first().map(|impact| say!(impact, impact).phrase()));
+    match glance::age_and_start(&earlier.state.cluster, &earlier.diagnosis, &earlier.incident) {
+        Some((_, Some(first))) => sentences.push(say!(first_sign, time = first.utc()).phrase()),
+        Some((secs @ 1.., None)) => sentences.push(say!(lasted, time = age(secs)).phrase()),
+        _ => {}
+    }
+    let confirmed = cluster.now.as_ref().filter(|now| reviewed.state == Some(State::Resolved) && earlier.state.precedes(now.span));
+    sentences.extend(confirmed.map(|now| say!(confirmed, time = now.value.utc()).phrase()));
+    sentences
+}
+
+fn is_relative_undo(command: &Command) -> bool {
+    command.words().any(|word| word == "undo") && !command.words().any(|word| word.starts_with("--to-revision"))
+}

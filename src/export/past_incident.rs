@@ -1,0 +1,39 @@
+//! The sections of an incident that is no longer open, for the page, the terminal, Markdown and the copied summary.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::recovery::{PastIncident, State};
+use crate::text;
+
+pub(crate) struct Section<'a> {
+    pub label: Text,
+    pub sentences: &'a [Phrase],
+    pub lines: Vec<&'a Evidence>,
+    /// Whether each sentence says that something works.
+    pub is_proof: bool,
+}
+
+/// The sections that have something to say. What is still missing comes first.
+pub(crate) fn sections<'a>(note: &'a Finding, past: &'a PastIncident) -> Vec<Section<'a>> {
+    let section = |label, sentences| Section { label, sentences, lines: Vec::new(), is_proof: false };
+    let proof = if past.state == State::Resolved {
+        text!("How we know that it is over", "判断故障已结束的依据")
+    } else {
+        text!("What the newer output shows", "较新的输出显示")
+    };
+    let mut all = vec![
+        section(text!("Still missing", "尚缺少"), past.missing.as_slice()),
+        Section {
+            lines: note.evidence.iter().skip(past.cause_line).take(1).collect(),
+            ..section(text!("What happened", "故障经过"), &past.happened)
+        },
+        Section {
+            lines: note.evidence.iter().take(past.cause_line).collect(),
+            is_proof: past.state != State::Gone,
+            ..section(proof, &past.proofs)
+        },
+        section(text!("Effects that were not checked again", "尚未复查的影响"), &past.not_checked),
+    ];
+    all.retain(|section| !section.sentences.is_empty() || !section.lines.is_empty());
+    all
+}

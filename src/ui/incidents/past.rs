@@ -1,0 +1,71 @@
+//! The story of an incident that is no longer open: what happened, what shows that it is over, and the check that is still needed.
+
+use yew::prelude::*;
+
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::recovery::PastIncident;
+use crate::export::past_incident::{Section, sections};
+use crate::export::words::{CHECK_REPAIR, EARLIER};
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::strings::DETAILS;
+use crate::ui::incidents::verdict::ask_all;
+use crate::ui::widgets::evidence::{evidence_list, quoted};
+use crate::ui::widgets::prose::prose;
+
+const LINES_SHOWN: usize = 6;
+/// Further stories are only counted.
+const MAX_STORIES: usize = 20;
+
+/// What is still missing, and the commands that would show it.
+pub(super) fn open_check(app: &App, note: &Finding, past: &PastIncident) -> Html {
+    html! {
+        <>
+            { for past.missing.iter().map(|sentence| html! { <p class="verdict-facts">{ prose(&app.p(sentence)) }</p> }) }
+            if !note.next.is_empty() { <div class="verdict-next is-check"><h4>{ app.t(CHECK_REPAIR) }</h4>{ ask_all(app, &note.next) }</div> }
+        </>
+    }
+}
+
+pub(super) fn story(app: &App, note: &Finding, past: &PastIncident) -> Html {
+    let section = |section: Section<'_>| {
+        html! {
+            <>
+                <h4>{ app.t(section.label) }</h4>
+                { for section.sentences.iter().map(|sentence| html! {
+                    <p class={classes!(section.is_proof.then_some("past-proof"))}>
+                        if section.is_proof { { icon(Glyph::Ok) } }<span>{ prose(&app.p(sentence)) }</span>
+                    </p>
+                }) }
+                if !section.is_proof { { for section.lines.iter().map(|line| quoted(app, line)) } }
+            </>
+        }
+    };
+    let lines: Vec<Evidence> = note.evidence.iter().cloned().collect();
+    html! {
+        <section class="past">
+            { for sections(note, past).into_iter().skip(usize::from(!past.missing.is_empty())).map(section) }
+            <details class="fold">
+                <summary>{ app.t(DETAILS) }</summary>
+                <p>{ prose(&app.p(&note.why)) }</p>
+                { evidence_list(app, &lines, LINES_SHOWN, true) }
+            </details>
+        </section>
+    }
+}
+
+/// The stories that the headline is not about, folded.
+pub(super) fn further_stories(app: &App, diagnosis: &Diagnosis) -> Html {
+    let count = diagnosis.further_past_incidents().count();
+    html! {
+        if count > 0 {
+            <details class="fold earlier">
+                <summary>{ app.t(EARLIER) }<span class="count">{ count }</span></summary>
+                { for diagnosis.further_past_incidents().take(MAX_STORIES).map(|(note, past)| html! {
+                    <><h3>{ prose(&app.p(&note.title)) }</h3>{ open_check(app, note, past) }{ story(app, note, past) }</>
+                }) }
+            </details>
+        }
+    }
+}
