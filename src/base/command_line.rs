@@ -43,6 +43,8 @@ pub(crate) struct CommandLine {
     pub ssh_host: Option<String>,
     /// Whether the launcher is the user's own alias, which may select any cluster.
     pub has_personal_alias: bool,
+    /// Whether it runs as root, who has another kubeconfig.
+    pub has_sudo: bool,
     /// The error with which kubectl would refuse the options.
     pub usage_error: Option<String>,
 }
@@ -131,6 +133,7 @@ impl CommandLine {
     /// Returns the words from the program on.
     fn read_wrappers<'a>(&mut self, words: &'a [&'a str]) -> &'a [&'a str] {
         let (wrappers, rest) = words.split_at(count_wrappers(words.iter().copied()));
+        self.has_sudo |= wrappers.contains(&"sudo");
         for word in wrappers {
             if let Some(file) = word.trim_start_matches("$env:").strip_prefix("KUBECONFIG=") {
                 self.options.push(("kubeconfig".into(), file.to_owned()));

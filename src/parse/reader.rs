@@ -224,7 +224,7 @@ impl Reader<'_> {
             if speaks_of_trouble(text) {
                 self.sink.begin(look.span(0), &self.context);
                 sentence::trouble(look, self.sink);
-            } else if self.just_typed && !self.context.typed.command.is_kubectl() {
+            } else if self.just_typed && !self.context.typed.command.is_kubectl() && !is_talk(text) {
                 // The output of any program can show that its command no longer fails.
                 self.sink.begin(look.span(0), &self.context);
             }

@@ -106,6 +106,10 @@ impl Present<'_> {
         }
         let needs = Needs::new(then, earlier.members(), usize::MAX);
         let (mut cause, requests) = (self.test(needs.cause), self.test(needs.requests));
+        // The last attempt counts, whatever its error.
+        if matches!(cause[..], [(Failure::Command(_) | Failure::Access(_), Outcome::Fails)]) {
+            return None;
+        }
         let requests = requests.into_iter().min_by_key(|(_, outcome)| (!matches!(outcome, Outcome::Fails), !outcome.works()));
         let members: Vec<_> = earlier.members().map(|member| result(&self.test(failures_of(then, member, usize::MAX)))).collect();
         // A program that logs nothing while it works has done that work if the requests succeed.
@@ -168,7 +172,7 @@ impl Present<'_> {
             || self.changed.contains(&root.subject.family())
             || root.objects().take(MAX_OBJECTS).any(|id| later.has_new_healthy_pod(id))
             || reviewed.earlier.members().flat_map(|member| member.objects().take(MAX_OBJECTS)).any(has_recovered)
-            || reviewed.cause.iter().any(was_read_again)
+            || (reviewed.cause.iter().any(was_read_again) && !reviewed.members.contains(&Some(false)))
     }
 
     /// Whether an open incident says more than the current findings, because its lines were replaced or have aged.

@@ -22,6 +22,9 @@ use crate::model::traffic::{Flow, failures as count_failures};
 /// The kubelet's first pause before a restart. It doubles with each further one.
 const FIRST_BACK_OFF_SECS: i64 = 10;
 
+/// Other programs that send a request and print its result.
+const CLIENTS: [&str; 7] = ["curl", "wget", "nc", "nslookup", "dig", "helm", "etcdctl"];
+
 type Test<'a> = Box<dyn Fn(&Later<'_>) -> Outcome + 'a>;
 
 #[derive(Clone)]
@@ -38,8 +41,8 @@ pub(crate) enum Failure<'a> {
     Object(ObjectRef),
     /// The user's command.
     Command(&'a Origin),
-    /// Every command of kubectl.
-    Access,
+    /// This command of kubectl, as any other would.
+    Access(&'a Origin),
 }
 
 impl Failure<'_> {
@@ -53,8 +56,8 @@ impl Failure<'_> {
             Self::Logged(pod, log, line) => (vec![Pods(pod), Log(pod)], Box::new(|later| later.has_clean_log(pod, log, *line))),
             Self::Object(id) if runs_pods(&id.kind) => (vec![Pods(id), Object(id)], Box::new(|later| later.has_sound_object(id))),
             Self::Object(id) => (vec![Object(id)], Box::new(|later| later.has_sound_object(id))),
-            Self::Command(origin) => (vec![Rerun(origin)], Box::new(|later| later.has_successful_run(Some(origin)))),
-            Self::Access => (vec![Access], Box::new(|later| later.has_successful_run(None))),
+            Self::Command(origin) => (vec![Rerun(origin)], Box::new(|later| later.has_successful_run(origin, true))),
+            Self::Access(origin) => (vec![Access], Box::new(|later| later.has_successful_run(origin, false))),
         }
     }
 
@@ -96,19 +99,24 @@ pub(crate) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: us
     let is_error = cluster.messages.iter().any(|message| message.span.has_line(line));
     match (logged, cluster.provenance.origin(line)) {
         (Some((pod, log)), _) => vec![Failure::Logged(pod, log, line)],
-        _ if is_error && (finding.has_tag(Tag::BlocksKubectl) || finding.has_tag(Tag::BlocksApi)) => vec![Failure::Access],
-        (_, Some(origin)) if !origin.command.is_empty() && (is_error || is_answer(origin)) => vec![Failure::Command(origin)],
+        (_, Some(origin)) if is_error && (finding.has_tag(Tag::BlocksKubectl) || finding.has_tag(Tag::BlocksApi)) => {
+            vec![Failure::Access(origin)]
+        }
+        (_, Some(origin)) if !origin.command.is_empty() && ((is_error && origin.typed.is_kubectl()) || is_answer(origin)) => {
+            vec![Failure::Command(origin)]
+        }
         _ if subject.kind == Kind::Cluster || subject.is_stand_in() => Vec::new(),
         _ => vec![Failure::Object(subject.clone())],
     }
 }
 
-/// Whether a command's output is its own result, and no list, log or file.
+/// Whether a command's output is its own short result. An installer's output without an error may only have been cut.
 fn is_answer(origin: &Origin) -> bool {
     let command = &origin.typed;
-    let only_prints =
-        matches!(command.verb.as_str(), "get" | "describe" | "events" | "top" | "logs" | "cluster-info") || command.program == "cat";
-    command.has("raw") || !only_prints
+    if !command.is_kubectl() {
+        return CLIENTS.contains(&command.program.as_str());
+    }
+    command.has("raw") || !matches!(command.verb.as_str(), "get" | "describe" | "events" | "top" | "logs" | "cluster-info")
 }
 
 pub(super) fn is_shown(cluster: &Cluster, id: &ObjectRef) -> bool {
@@ -209,7 +217,9 @@ impl<'a> Needs<'a> {
             let is_own = effect.subject.family() == root.subject.family();
             for failure in failures_of(cluster, effect, limit) {
                 match failure {
-                    Failure::Requests(..) if !(is_own && is_logged) => needs.requests.push(failure),
+                    Failure::Requests(ref pod, _) if !(is_logged && is_own && pod.family() == root.subject.family()) => {
+                        needs.requests.push(failure);
+                    }
                     Failure::Requests(..) | Failure::Start(_) | Failure::Crash(_) if is_own => of_effects.push(failure),
                     Failure::Object(ref id) if cluster.health(id) != Health::Harmed => {}
                     _ if is_untestable && of_effects.is_empty() => of_effects.push(failure),

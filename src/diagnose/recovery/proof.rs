@@ -95,7 +95,8 @@ impl<'a> Later<'a> {
             let is_leaving = pod.is_over() && !pod.has_finished() && !self.then.pods.get(&pod.id).is_some_and(Pod::is_over);
             let is_replaced = pod.has_finished() && youngest.is_some() && youngest <= age_of(pod);
             if !is_leaving && !is_replaced {
-                let fails = self.sighting(&pod.id).is_some() && pod.state() != PodState::Creating;
+                let is_starting = !self.then.pods.contains_key(&pod.id) && !pod.has_restarted() && !pod.state().is_failing();
+                let fails = self.sighting(&pod.id).is_some() && !is_starting && pod.state() != PodState::Creating;
                 return Err(if fails { Outcome::Fails } else { Outcome::Unproved(say!(lacks_pods, name = id.family().1)) });
             }
         }
@@ -178,10 +179,10 @@ impl<'a> Later<'a> {
     }
 
     /// Tests the last run of a command, or of any kubectl command that needs the API server.
-    pub(super) fn has_successful_run(&self, failed: Option<&Origin>) -> Outcome {
-        match self.runs.get_or_init(|| self.last_runs()).get(&failed.map(|origin| origin.typed.canonical())) {
-            Some((run, true)) if failed.is_none_or(|origin| origin.host == run.host) => {
-                Outcome::Works(run.start, if failed.is_some() { say!(succeeds) } else { say!(answers) })
+    pub(super) fn has_successful_run(&self, failed: &Origin, must_be_same: bool) -> Outcome {
+        match self.runs.get_or_init(|| self.last_runs()).get(&must_be_same.then(|| failed.typed.canonical())) {
+            Some((run, true)) if failed.host == run.host && failed.typed.has_sudo == run.typed.has_sudo => {
+                Outcome::Works(run.start, if must_be_same { say!(succeeds) } else { say!(answers) })
             }
             Some((_, false)) => Outcome::Fails,
             _ => Outcome::Unproved(say!(lacks_run)),

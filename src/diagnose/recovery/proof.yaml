@@ -5,7 +5,7 @@ en:
   sound: '{kind} {name} no longer shows the fault.'
   succeeds: The same command now succeeds.
   answers: The API server now answers kubectl.
-  requests: The last {n} requests for {route} succeeded in the log of {name}.
+  requests: '{n} later requests for {route} succeeded in the log of {name}.'
   clean_log: The newer log of {name} shows work without the error.
   lacks_pods: No newer output shows that all pods of {name} are ready.
   lacks_object: No newer output shows {kind} {name} in full.
@@ -21,7 +21,7 @@ zh:
   sound: '{kind} {name} 已不再显示该故障。'
   succeeds: 同一条命令现在执行成功。
   answers: API Server 现在能响应 kubectl。
-  requests: '{name} 的日志中，最近 {n} 个对 {route} 的请求均已成功。'
+  requests: '{name} 的日志中，此后有 {n} 个对 {route} 的请求成功。'
   clean_log: '{name} 较新的日志显示其正常工作，且没有该错误。'
   lacks_pods: 没有较新的输出表明 {name} 的所有 Pod 均已就绪。
   lacks_object: 没有较新的输出完整显示 {kind} {name}。

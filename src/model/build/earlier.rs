@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::pod_status::PodState;
 use crate::model::build::chronology::{Chronology, MAX_COMPARED, are_in_one_folder};
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed, same};
@@ -104,9 +105,16 @@ impl<'a> Search<'a> {
             {
                 self.add(last, lists);
             }
-            let is_failing = |sighting: &&Observed| sighting.what.is_healthy() == Some(false);
+            let is_leaving = |sighting: &Observed| matches!(&sighting.what, Observation::Pod(pod) if pod.state() == PodState::Terminating);
+            let is_failing = |sighting: &&Observed| sighting.what.is_healthy() == Some(false) && !is_leaving(sighting);
             if let Some(last) = live().filter(is_failing).map(|sighting| sighting.part).max() {
-                self.add(last, &live().filter(|sighting| sighting.what.is_healthy() == Some(true)).map(|sighting| sighting.part).collect());
+                self.add(
+                    last,
+                    &live()
+                        .filter(|sighting| sighting.what.is_healthy() == Some(true) || is_leaving(sighting))
+                        .map(|sighting| sighting.part)
+                        .collect(),
+                );
             }
             for (one, other) in live().zip(live().skip(1)).filter(|(one, other)| have_other_fields(&one.what, &other.what)) {
                 self.add(one.part, &BTreeSet::from([other.part]));

@@ -57,8 +57,8 @@ impl Superseded {
         let lists_of_pods: BTreeSet<u32> = lists.get(&Kind::Pod).into_iter().flatten().map(|(_, (part, _))| *part).collect();
         for sightings in seen.chunk_by(same) {
             // Nothing can replace a pod that only the newest list shows, and reading 150,000 of them takes time.
-            if let [Observed { what: Observation::Pod(_), part, .. }] = sightings
-                && logged.is_empty()
+            if let [Observed { what: Observation::Pod(pod), part, .. }] = sightings
+                && !logged.contains(pod.id.name.as_str())
                 && filtered.is_empty()
                 && lists_of_pods.iter().all(|list| list == part)
             {

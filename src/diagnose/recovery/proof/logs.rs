@@ -15,7 +15,7 @@ use crate::diagnose::recovery::failure::{is_shown, writer_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::log_fact::{LogFact, LogText};
-use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, has_recovered};
+use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
 impl<'a> Later<'a> {
     /// The newer logs of a pod or of its replacements. A sibling that worked before says nothing while the pod is still there.
@@ -49,7 +49,8 @@ impl<'a> Later<'a> {
         if let Some(gone) = self.vanished(pod) {
             return gone;
         }
-        let was_slow = !failing.slow_end().is_empty();
+        let outage = failing.since_failures();
+        let was_slow = !failing.slow_end().is_empty() && !failing.requests.back().is_some_and(Answered::has_failed) && outage.is_empty();
         let is_bad = |request: &Answered| request.has_failed() || (was_slow && request.is_slow());
         let last_failure = failing.requests.iter().rfind(|request| is_bad(request)).and_then(|request| request.time);
         // The address of a backend changes with its pod.
@@ -63,13 +64,16 @@ impl<'a> Later<'a> {
             let requests = flows_of(self.now, writer).filter(is_same).flat_map(|flow| &flow.requests);
             let mut requests: Vec<Answered> = requests.filter(|request| log.contains_line(request.line)).copied().collect();
             requests.order_by_key(|request| request.number);
-            if requests.last().is_some_and(is_bad) {
+            // A stray error after many successes is no relapse.
+            let mut runs = requests.rsplit(is_bad);
+            let (last_run, run_before) = (runs.next().unwrap_or_default(), runs.next().unwrap_or_default());
+            let is_stray = !outage.is_empty() && run_before.len() >= 2 * TREND && has_recovered(outage.iter().chain(run_before));
+            if requests.last().is_some_and(is_bad) && !is_stray {
                 return Outcome::Fails;
             }
             successes
-                .extend(requests.rsplit(is_bad).next().unwrap_or_default().iter().filter(|request| !is_before(request.time, last_failure)));
+                .extend(run_before.iter().filter(|_| is_stray).chain(last_run).filter(|request| !is_before(request.time, last_failure)));
         }
-        let outage = failing.since_failures();
         let are_enough = successes.len() >= MIN_SUCCESSES && (outage.is_empty() || has_recovered(outage.iter().chain(&successes)));
         let (name, route) = (pod.family().1, failing.route.as_deref().unwrap_or_default());
         match successes.last().filter(|_| are_enough) {
@@ -96,7 +100,8 @@ impl<'a> Later<'a> {
                 continue;
             }
             if facts_in(self.now, log).filter(is_same).any(|fact| !has_ended(self.now, fact)) {
-                return Outcome::Fails;
+                proof = None;
+                break;
             }
             let Some(activity) = self.now.provenance.activity.get(&log.span) else { continue };
             let served = flows_of(self.now, writer).filter_map(|flow| flow.requests.back());
