@@ -91,7 +91,7 @@ impl Present<'_> {
         let is_ready_again =
             |id: &ObjectRef| self.later.then.pods.get(id).is_some_and(|pod| pod.has_restarted() && self.later.has_longer_run(pod).works());
         let quotes_newer_log = alarm.evidence.iter().any(|line| (self.later.has)(line.span) && self.input.log_around(line.span).is_some());
-        !quotes_newer_log && alarm.objects().take(1).all(is_ready_again)
+        !quotes_newer_log && (alarm.messages.is_empty() || self.is_known(alarm)) && is_ready_again(&alarm.subject)
     }
 
     fn test<'a>(&self, failures: Vec<Failure<'a>>) -> Vec<Tested<'a>> {
@@ -149,7 +149,8 @@ impl Present<'_> {
         let has_vanished = cause.iter().any(is_gone) && cause.iter().all(|tested| is_gone(tested) || tested.1.works());
         let is_seen_in_other_form = self.about(root).any(|(_, alarm)| self.is_seen_again(alarm));
         // The same pod between two crashes.
-        let is_same_pod = is_found && cause.iter().any(|tested| matches!(tested, (Failure::Crash(pod), Outcome::Unproved(_)) if self.input.pods.get(&pod.id).is_some_and(Pod::has_restarted)));
+        let has_restarted = |pod: &Pod| self.input.pods.get(&pod.id).is_some_and(Pod::has_restarted);
+        let is_same_pod = is_found && cause.iter().any(|(failure, _)| matches!(failure, Failure::Crash(pod) if has_restarted(pod)));
         match result(cause) {
             Some(false) => None,
             Some(true) if !is_doubtful => Some(State::Resolved),
@@ -165,7 +166,10 @@ impl Present<'_> {
         let later = &self.later;
         let has_recovered =
             |id: &ObjectRef| id.kind == Kind::Pod && later.then.health(id) == Health::Harmed && later.has_ready_pods(id).works();
-        let was_read_again = |(failure, _): &Tested<'_>| matches!(failure, Failure::Logged(pod, ..) | Failure::Requests(pod, _) if later.has_active_log(pod));
+        let was_read_again = |(failure, _): &Tested<'_>| match failure {
+            Failure::Logged(pod, ..) | Failure::Requests(pod, _) => later.has_active_log(pod),
+            _ => false,
+        };
         let is_printed_sound =
             root.subject.kind != Kind::Pod && later.sighting(&root.subject).is_some() && self.same_as(root).next().is_none();
         is_printed_sound

@@ -24,6 +24,8 @@ pub(in crate::diagnose) struct Review<'a> {
 #[derive(Default)]
 struct Corrections {
     obsolete: BTreeSet<usize>,
+    /// Those that belong to an open incident, and stay even if a repair concerns their objects.
+    standing: BTreeSet<usize>,
     old_messages: Vec<usize>,
     /// The subject that an incident has had so far. Its lines may now come in another order.
     subjects: BTreeMap<usize, ObjectRef>,
@@ -65,10 +67,10 @@ impl<'a> Review<'a> {
     /// Reviews the incidents of one state.
     fn add(&mut self, present: &Present<'_>, incidents: &[EarlierIncident<'a>], corrections: &mut Corrections) {
         let Present { input, later, .. } = present;
-        let (mut concerned, mut standing) = (BTreeSet::new(), BTreeSet::new());
+        let mut concerned = BTreeSet::new();
         for incident in incidents {
             let Some(reviewed) = present.decide(incident) else {
-                standing.extend(incident.members().flat_map(|member| present.same_as(member)).map(|(at, _)| at));
+                corrections.standing.extend(incident.members().flat_map(|member| present.same_as(member)).map(|(at, _)| at));
                 incident.members().take(1).for_each(|root| keep_root(present, root, corrections));
                 continue;
             };
@@ -77,7 +79,7 @@ impl<'a> Review<'a> {
                 let of_last_run = present.about(member).filter(|(_, alarm)| present.is_about_last_run(alarm));
                 match (reviewed.state, works) {
                     (None, _) => corrections.obsolete.extend(same),
-                    (_, Some(false)) => standing.extend(same),
+                    (_, Some(false)) => corrections.standing.extend(same),
                     (_, Some(true)) => corrections.obsolete.extend(of_last_run.map(|(at, _)| at)),
                     (_, None) => {}
                 }
@@ -89,7 +91,7 @@ impl<'a> Review<'a> {
             self.incidents.push(reviewed);
         }
         for (at, alarm) in concerned.iter().filter_map(|family| present.alarms.get(family)).flatten() {
-            if !standing.contains(at) && !present.is_seen_again(alarm) {
+            if !present.is_seen_again(alarm) {
                 corrections.obsolete.insert(*at);
             }
         }
@@ -123,13 +125,13 @@ fn keep_root(present: &Present<'_>, root: &Finding, corrections: &mut Correction
 
 /// Removes candidates, and closes their messages and the other old ones, unless a remaining alarm quotes them.
 fn correct(input: &mut Input<'_>, candidates: &mut Vec<Candidate>, corrections: Corrections) {
-    let Corrections { obsolete, old_messages: mut messages, mut subjects } = corrections;
+    let Corrections { obsolete, standing, old_messages: mut messages, mut subjects } = corrections;
     for (at, mut candidate) in std::mem::take(candidates).into_iter().enumerate() {
         if let Some(subject) = subjects.remove(&at) {
             candidate.also.retain(|id| *id != subject);
             candidate.also.push(std::mem::replace(&mut candidate.subject, subject));
         }
-        if obsolete.contains(&at) {
+        if obsolete.contains(&at) && !standing.contains(&at) {
             messages.extend(candidate.messages);
         } else {
             candidates.push(candidate);
