@@ -145,12 +145,14 @@ pub fn copy_summary(app: &App) -> Html {
     }
 }
 
-/// The fix and one command. Beside a command that makes the change, the check of the repair is folded.
+/// The fix and one command. The check of the repair is folded beside a command that makes the change, or if it has several commands.
 fn next(app: &App, answer: &ShortAnswer<'_>) -> Html {
     let is_question = answer.step.is_some_and(|(why, _)| why == Purpose::Next);
+    let awaits_check = answer.root.essentials().is_some_and(|essentials| essentials.awaits_check);
+    let is_check_folded = !awaits_check && (answer.has_change || answer.root.check().len() > 1);
     let command = |(why, step): (Purpose, &Step)| {
         let asked = if why == Purpose::CheckRepair { ask_all(app, answer.root.check()) } else { ask(app, step) };
-        if answer.has_change && why == Purpose::CheckRepair || why == Purpose::DoubleCheck {
+        if (is_check_folded && why == Purpose::CheckRepair) || why == Purpose::DoubleCheck {
             html! { <details class="verdict-checks"><summary>{ app.t(purpose(why)) }</summary>{ asked }</details> }
         } else {
             let class = classes!("verdict-next", (why == Purpose::CheckRepair).then_some("is-check"));
