@@ -29,8 +29,8 @@ async function assertAccessible(page) {
 
 // The list of pods as kubectl prints it once etcd is back on the third node.
 const repaired = texts['get-pods-kube-system.txt']
-  .replace(/^(kube-apiserver-xos-hnbk692u +)0\/1 +CrashLoopBackOff +65301 \(118s ago\)/m, '$11/1     Running            65302 (9m ago)   ')
-  .replace(/^(?=kube-apiserver-xos-00002)/m, 'etcd-xos-hnbk692u                                1/1     Running            0                  10m\n');
+  .replace(/^(kube-apiserver-xos-hnbk692u +)0\/1 +CrashLoopBackOff +65301 \(118s ago\)/m, '$11/1     Running            65302 (19m ago)  ')
+  .replace(/^(?=kube-apiserver-xos-00002)/m, 'etcd-xos-hnbk692u                                1/1     Running            0                  20m\n');
 
 test('a later output is compared with the first: changes, evidence, both sides, and ending the comparison', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1600, height: 900 } });

@@ -244,7 +244,7 @@ test('each further output adds a line to the trail, and a command that was run i
   await paste(page, running);
   await trail.first().getByText('recovered').waitFor();
   assert.equal(await trail.count(), 2);
-  assert.doesNotMatch(await page.locator('.verdict h3').innerText(), /crash-looping/);
+  assert.match(await page.locator('.verdict h3').innerText(), /^Resolved: cart is crash-looping/);
 });
 
 test('a word that is longer than the line fills the line, and does not break at its hyphen', async (t) => {

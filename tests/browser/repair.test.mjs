@@ -15,7 +15,7 @@ function outputOf(command) {
       .split(/^\$ /m)
       .find((output) => output.split('\n')[0].includes(words))
       .replace(/.*\n/, '');
-  const app = command.match(/ -l app=(\S+)/)?.[1];
+  const app = command.match(/ -l 'app=(\S+)'/)?.[1];
   if (!app)
     return command
       .split(' ')[2]
@@ -33,7 +33,7 @@ function quoted(label) {
 }
 
 test('the guide leads from the fix to a resolved incident', async (t) => {
-  const { page } = await openPage(t);
+  const { page } = await openPage(t, { prepare: (context) => context.grantPermissions(['clipboard-read', 'clipboard-write']) });
   await choose(page, { 'outputs.txt': fault });
   await page.locator('.verdict').getByText(quoted('makes changes')).waitFor();
   await page.locator('.verdict').getByText(quoted('Check the repair')).click();
@@ -56,4 +56,5 @@ test('the guide leads from the fix to a resolved incident', async (t) => {
   assert.match(await page.locator('.past').innerText(), /requests for \S+ succeeded/);
   await page.getByRole('button', { name: quoted('Copy summary') }).click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^Resolved: .*What happened.*How we know that it is over/s);
 });
