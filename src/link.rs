@@ -124,7 +124,7 @@ pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOpt
 /// Deterministic pseudonyms for the names in all clusters of a report.
 pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
     let mut names = Names::default();
-    for cluster in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.states()) {
+    for cluster in report.states() {
         let more = Names::of(cluster);
         names.nodes.extend(more.nodes);
         names.hosts.extend(more.hosts);

@@ -125,6 +125,11 @@ impl Report {
         all
     }
 
+    /// The current and the earlier states of all clusters.
+    pub(crate) fn states(&self) -> impl Iterator<Item = &Cluster> {
+        self.clusters().into_iter().flat_map(|(cluster, _)| cluster.states())
+    }
+
     /// Selects a cluster by its index in [`Self::clusters`], or the first if the index is out of range.
     pub fn select_cluster(&mut self, at: usize) {
         let at = if at <= self.others.len() { at } else { 0 };

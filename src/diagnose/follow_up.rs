@@ -77,7 +77,7 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
     // The proof for each finding of the incidents that are no longer open, if the new texts have it.
     let mut past = BTreeMap::new();
     for (note, incident) in after.past_incidents() {
-        let proof = note.evidence.iter().take(incident.cause_line).find(|line| new(&line.span));
+        let proof = note.evidence.iter().take(incident.proofs.len()).find(|line| new(&line.span));
         past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, subject.family()), proof.filter(|_| *is_over))));
     }
     let open: BTreeSet<_> = after.findings.iter().map(|finding| (&finding.rule, finding.subject.family())).collect();

@@ -55,12 +55,10 @@ pub(crate) struct PastIncident {
     pub headline: Phrase,
     /// The cause, the change, the impact and the times.
     pub happened: Vec<Phrase>,
-    /// What shows that it is over. The lines come first in the note's evidence.
+    /// What shows that it is over. Each has one line in the note's evidence, before those of the cause.
     pub proofs: Vec<Phrase>,
     /// What the text does not show yet.
     pub missing: Vec<Phrase>,
-    /// The place of the cause's first line in the note's evidence.
-    pub cause_line: usize,
     /// The titles of the effects that no newer output covers.
     pub not_checked: Vec<Phrase>,
     /// The rule and subject of each of its findings, with whether that is proved to be over.

@@ -24,11 +24,11 @@ pub(crate) fn sections<'a>(note: &'a Finding, past: &'a PastIncident) -> Vec<Sec
     let mut all = vec![
         section(text!("Still missing", "尚缺少"), past.missing.as_slice()),
         Section {
-            lines: note.evidence.iter().skip(past.cause_line).take(1).collect(),
+            lines: note.evidence.iter().skip(past.proofs.len()).take(1).collect(),
             ..section(text!("What happened", "故障经过"), &past.happened)
         },
         Section {
-            lines: note.evidence.iter().take(past.cause_line).collect(),
+            lines: note.evidence.iter().take(past.proofs.len()).collect(),
             is_proof: past.state != State::Gone,
             ..section(proof, &past.proofs)
         },

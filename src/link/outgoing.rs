@@ -23,7 +23,7 @@ impl<'a> Outgoing<'a> {
     pub fn reduced(session: &'a Session, report: &'a Report) -> Self {
         let reduction = Reduction::new(report, session.first);
         let mut report = Cow::Borrowed(report);
-        if report.clusters().iter().flat_map(|(cluster, _)| cluster.states()).any(|state| reduction.affects(state)) {
+        if report.states().any(|state| reduction.affects(state)) {
             let own = report.to_mut();
             for cluster in own.others.iter_mut().map(|(cluster, _)| cluster).chain([&mut own.cluster]) {
                 cluster.rewrite(&|line, text| reduction.message(reduction.place(line), text));

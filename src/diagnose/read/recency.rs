@@ -47,9 +47,14 @@ pub(crate) fn is_deletion_recent(cluster: &Cluster, it: &Other) -> bool {
 }
 
 /// A run must outlast the failed one this many times, because the time until a crash varies.
-pub(crate) const RECOVERY_FACTOR: i64 = 3;
+const RECOVERY_FACTOR: i64 = 3;
 /// A shorter run proves nothing, however quickly the last one failed: a probe needs this long to kill a container.
-pub(crate) const MIN_RECOVERY_SECS: i64 = 120;
+const MIN_RECOVERY_SECS: i64 = 120;
+
+/// How long a run must last to have clearly outlived a failed one.
+pub(crate) fn secs_to_outlive(failed_run_secs: i64) -> i64 {
+    failed_run_secs.saturating_mul(RECOVERY_FACTOR).max(MIN_RECOVERY_SECS)
+}
 
 /// For how many seconds a restarted pod has been running, if it is ready and that is far longer than its last failed run.
 pub(crate) fn recovered_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
@@ -57,7 +62,7 @@ pub(crate) fn recovered_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
     let up_secs = |it: &Container| {
         let failed_run = it.last_run_secs()?;
         let up = now - it.started.as_ref()?.value.0;
-        (up >= failed_run.saturating_mul(RECOVERY_FACTOR).max(MIN_RECOVERY_SECS)).then_some(up)
+        (up >= secs_to_outlive(failed_run)).then_some(up)
     };
     let restarted = pod.containers.iter().filter(|it| (!it.init || it.sidecar) && it.restarts.as_ref().is_some_and(|it| it.value > 0));
     // `None` is the least, so one container without proof decides.

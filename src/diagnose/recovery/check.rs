@@ -3,7 +3,7 @@
 use crate::base::strings::MASK;
 use crate::diagnose::command::fit_all;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::families::wiring::can_be_described;
+use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{Failure, Needs};
@@ -46,7 +46,7 @@ pub(super) fn check<'f, 'a: 'f>(cluster: &Cluster, root: &Finding, failures: imp
     let mut steps: Vec<Step> = Vec::new();
     for output in failures.take(MAX_OBJECTS).flat_map(|failure| failure.row().0) {
         let suggestions = match output {
-            Output::Pods(pod) => vec![list_pods(pod)],
+            Output::Pods(pod) => vec![list(&ObjectRef { kind: Kind::Pod, ..pod.clone() }, say!(shows_pods))],
             Output::Object(id) => std::iter::once(id).chain(quoted_neighbours(cluster, root, id)).filter_map(print).collect(),
             Output::Log(pod) => vec![read_log(cluster, pod)],
             Output::Access => vec![command!("kubectl get pods").suggest(say!(shows_access))],
@@ -63,21 +63,18 @@ pub(super) fn check<'f, 'a: 'f>(cluster: &Cluster, root: &Finding, failures: imp
     steps
 }
 
-fn list_pods(pod: &ObjectRef) -> Suggestion {
-    command!("kubectl get pods{of}", of = namespace_flag(pod)).suggest(say!(shows_pods))
-}
-
 fn print(id: &ObjectRef) -> Option<Suggestion> {
     let (of, kind) = (namespace_flag(id), id.kind.plural().to_ascii_lowercase());
+    let purpose = say!(shows_object, kind = id.kind.name(), name = id.name);
     let command = match id.kind {
         _ if id.kind == Kind::Pod || !can_be_described(id) => return None,
         // A repair deletes a Job, and may delete a claim.
-        Kind::Job | Kind::PersistentVolumeClaim | Kind::Secret => command!("kubectl get {kind}{of}", kind, of),
+        Kind::Job | Kind::PersistentVolumeClaim | Kind::Secret => return Some(list(id, purpose)),
         Kind::Node => Command::describe("node", id),
         Kind::Service => command!("kubectl get services,endpoints{of} {name} -o yaml", of, name = id.name),
         _ => command!("kubectl get {kind}{of} {name} -o yaml", kind, of, name = id.name),
     };
-    Some(command.suggest(say!(shows_object, kind = id.kind.name(), name = id.name)))
+    Some(command.suggest(purpose))
 }
 
 /// The objects that it refers to and that the root quotes. A broken reference can be fixed at either end.

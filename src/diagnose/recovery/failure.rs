@@ -6,7 +6,7 @@ use crate::base::span::Span;
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::recency::{MIN_RECOVERY_SECS, RECOVERY_FACTOR, ended_ago};
+use crate::diagnose::read::recency::{ended_ago, secs_to_outlive};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::check::Output;
@@ -111,7 +111,7 @@ pub(crate) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: us
 }
 
 /// Whether a command's output is its own short result. An installer's output without an error may only have been cut.
-fn is_answer(origin: &Origin) -> bool {
+pub(crate) fn is_answer(origin: &Origin) -> bool {
     let command = &origin.typed;
     if !command.is_kubectl() {
         return CLIENTS.contains(&command.program.as_str());
@@ -175,18 +175,14 @@ pub(super) fn back_off_secs(restart: u64) -> i64 {
 
 /// How long a crashed pod, or its replacement, must run to have clearly outlived its earlier runs.
 pub(super) fn needed_run_secs(pod: &Pod) -> i64 {
-    let needed = match pod.containers.iter().filter_map(Container::last_run_secs).max() {
-        Some(secs) => secs.saturating_mul(RECOVERY_FACTOR),
-        // A table gives only an upper bound. The kubelet forgets its back-off after twice the longest pause, so a loop has shorter runs.
-        None => {
-            let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count).min(10_000);
-            let paused: i64 = (1..=restarts + 1).map(back_off_secs).sum();
-            let average = pod.age_secs.as_ref().map_or(0, |age| (age.value - paused) / (restarts.cast_signed() + 1));
-            let is_looping = pod_reason(pod) == "CrashLoopBackOff";
-            average.saturating_mul(RECOVERY_FACTOR).min(if is_looping { 2 * BACK_OFF_CAP_SECS } else { HOUR_SECS })
-        }
-    };
-    needed.max(MIN_RECOVERY_SECS)
+    if let Some(secs) = pod.containers.iter().filter_map(Container::last_run_secs).max() {
+        return secs_to_outlive(secs);
+    }
+    // A table gives only an upper bound. The kubelet forgets its back-off after twice the longest pause, so a loop has shorter runs.
+    let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count).min(10_000);
+    let paused: i64 = (1..=restarts + 1).map(back_off_secs).sum();
+    let average = pod.age_secs.as_ref().map_or(0, |age| (age.value - paused) / (restarts.cast_signed() + 1));
+    secs_to_outlive(average).min(if pod.state() == PodState::CrashLooping { 2 * BACK_OFF_CAP_SECS } else { HOUR_SECS })
 }
 
 /// What must be shown to work for an incident.
@@ -207,11 +203,8 @@ impl<'a> Needs<'a> {
         // An object that the text does not show, such as a missing claim, may never exist.
         needs.cause.retain(|failure| !matches!(failure, Failure::Object(id) if id.kind != Kind::Pod && !is_shown(cluster, id)));
         // If only events blame an object that looks well, printing it again shows nothing. Its first effect is tested instead.
-        let is_of_events = root.evidence.marks.as_ref().is_some_and(|marks| marks.first_seen_secs.is_some() && marks.log_line.is_none());
-        let is_untestable = needs
-            .cause
-            .iter()
-            .all(|failure| is_of_events && matches!(failure, Failure::Object(id) if cluster.health(id) != Health::Harmed));
+        let looks_well = |failure: &Failure<'_>| matches!(failure, Failure::Object(id) if cluster.health(id) != Health::Harmed);
+        let is_untestable = needs.cause.is_empty() || (needs.cause.iter().all(looks_well) && rests_on_events(cluster, root));
         let mut of_effects = Vec::new();
         for effect in members.take(limit).filter(|effect| effect.severity > Severity::Info) {
             let is_own = effect.subject.family() == root.subject.family();
@@ -236,4 +229,10 @@ impl<'a> Needs<'a> {
         }
         needs
     }
+}
+
+/// A controller may also log what it has reported in an event.
+fn rests_on_events(cluster: &Cluster, finding: &Finding) -> bool {
+    let Some((marks, first)) = finding.evidence.marks.as_ref().zip(finding.evidence.iter().next()) else { return false };
+    marks.first_seen_secs.is_some() && (marks.log_line.is_none() || cluster.events.iter().any(|event| event.span.has_line(first.span)))
 }

@@ -146,7 +146,6 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
             lines.push(Evidence { span, note: say!(note_newer).phrase() });
         }
     }
-    let cause_line = lines.len();
     let best = root.essentials().and_then(|own| root.evidence.iter().nth(own.proofs.first()?.0));
     let mut lines = lines.iter().chain(best).chain(root.evidence.iter());
     let mut evidence = lines.next().map(|first| Proof::new(first.span, first.note.clone()))?;
@@ -161,7 +160,6 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
         happened: happened(cluster, reviewed, root),
         proofs,
         missing: reviewed.missing(),
-        cause_line,
         not_checked: unchecked.take(MAX_SENTENCES).map(|(effect, _)| effect.title.clone()).collect(),
         members: results()
             .enumerate()

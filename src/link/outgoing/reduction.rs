@@ -6,6 +6,8 @@ use std::ops::Range;
 
 use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::recovery::failure::is_answer;
 use crate::link::outgoing::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
 use crate::model::comparison::stated_differences;
@@ -18,6 +20,9 @@ use crate::report::Report;
 /// The index of a source in its report, and the number of a line.
 pub(super) type Place = (u32, u32);
 
+/// Stands for the response to a command that has succeeded.
+const RESPONSE: &str = "(response omitted)";
+
 #[derive(Default)]
 pub(super) struct Reduction {
     /// The number of the first source.
@@ -28,6 +33,8 @@ pub(super) struct Reduction {
     messages: BTreeSet<Place>,
     /// The messages of Kubernetes' own programs. Their ids name containers, members and volumes, which commands need.
     of_cluster: BTreeSet<Place>,
+    /// The responses that prove a repair. Only their presence matters, and they may be any page of an application.
+    responses: BTreeSet<Place>,
     /// What looks private, but names an object or is a part of a known message.
     public: BTreeSet<String>,
     /// The private words in objects. They are replaced on every line, because an annotation or a log may repeat them.
@@ -45,9 +52,12 @@ impl Reduction {
             let free = source.blocks.iter().filter(|block| matches!(block.format.as_str(), "log" | "unknown"));
             reduction.free_blocks.extend(free.map(|block| ((index, block.lines.0), block.lines.1)));
         }
-        for cluster in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.states()) {
+        for cluster in report.states() {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
+        }
+        for (cluster, diagnosis) in report.clusters() {
+            reduction.learn_responses(cluster, diagnosis);
         }
         reduction
     }
@@ -69,6 +79,9 @@ impl Reduction {
 
     /// A whole line of the input.
     pub(super) fn line<'a>(&self, place: Place, text: &'a str) -> Cow<'a, str> {
+        if self.responses.contains(&place) {
+            return RESPONSE.into();
+        }
         if self.is_free(place)
             && !self.messages.contains(&place)
             && let Some((request, message)) = self.requests.reduced(text, &self.public)
@@ -101,6 +114,17 @@ impl Reduction {
         }
         edits.retain(|(range, _)| !self.public.contains(part(text, range.clone())));
         edits
+    }
+
+    fn learn_responses(&mut self, cluster: &Cluster, diagnosis: &Diagnosis) {
+        for (note, past) in diagnosis.past_incidents() {
+            for proof in note.evidence.iter().take(past.proofs.len()) {
+                let place = self.place(proof.span);
+                if self.is_free(place) && cluster.provenance.origin(proof.span).is_some_and(is_answer) {
+                    self.responses.insert(place);
+                }
+            }
+        }
     }
 
     fn learn_public(&mut self, cluster: &Cluster) {
