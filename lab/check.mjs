@@ -1,5 +1,5 @@
 // Runs the check that Porthole printed for a fault, and adds its output to the text of that fault.
-import { causes } from './scenarios.mjs';
+import { causes, workloadOf } from './scenarios.mjs';
 
 /** @import { Cluster, Diagnosis } from './cluster.mjs' */
 
@@ -23,6 +23,7 @@ export async function runCheck(cluster, fault, between = '') {
 export function stateAfter(fault, checked) {
   const [first] = causes(fault.report);
   if (!first) return undefined;
-  const earlier = checked.report.earlier.find((incident) => incident.rule === first.rule);
-  return earlier?.state ?? (causes(checked.report).length > 0 ? 'open' : 'forgotten');
+  if (causes(checked.report).some((cause) => workloadOf(cause) === workloadOf(first))) return 'open';
+  const earlier = checked.report.earlier.find((incident) => incident.rule === first.rule && workloadOf(incident) === workloadOf(first));
+  return earlier?.state ?? 'forgotten';
 }

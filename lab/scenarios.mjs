@@ -26,7 +26,7 @@ import { readdirSync, readFileSync } from 'node:fs';
  * @property {string} headline
  * @property {Finding[]} findings
  * @property {{ root: string, severity: string, check: string[] }[]} incidents
- * @property {{ state: string, rule: string }[]} earlier
+ * @property {{ state: string, rule: string, subject: Finding['subject'] }[]} earlier
  * @property {{ next: string[] }[]} unexplained
  * @property {{ command?: string }[]} not_judged
  */
@@ -81,7 +81,7 @@ export function causes(report) {
 
 /**
  * The name of a finding's subject, without the suffixes that controllers add. No workload of the lab has a hyphen in its name.
- * @param {Finding} finding
+ * @param {Pick<Finding, 'subject'>} finding
  */
 export function workloadOf({ subject }) {
   return ['Pod', 'ReplicaSet', 'Job'].includes(subject.kind) ? subject.name.split('-')[0] : subject.name;

@@ -197,6 +197,9 @@ impl Session {
             cluster.provenance.unread_lines = unread_lines;
             if !cluster.provenance.earlier.is_empty() {
                 cluster.provenance.doubtful_outputs = self.doubtful_outputs(&sources);
+                for state in &mut cluster.provenance.earlier {
+                    state.cluster.provenance.doubtful_outputs.clone_from(&cluster.provenance.doubtful_outputs);
+                }
             }
             cluster.provenance.pods_of_sender = pods_of_sender;
             if !cluster.provenance.is_kustomization {

@@ -137,12 +137,16 @@ impl<'a> Both<'a> {
 
     /// Whether the newer text, which lacks a finding, shows that it is over. For a setting, it must have the same kind of output.
     fn is_over(&self, finding: &'a Finding) -> bool {
-        let mut failures = failures_of(self.older.cluster, finding, usize::MAX);
-        failures.retain(|failure| !matches!(failure, Failure::Object(_)));
-        if failures.is_empty() {
-            return self.is.could_show(finding, self.older);
+        let mut is_proved = false;
+        for failure in failures_of(self.older.cluster, finding, usize::MAX) {
+            match (failure.test(&self.later), failure) {
+                (Outcome::Fails, _) => return false,
+                (_, Failure::Object(_)) => {}
+                (Outcome::Unproved(_), _) => return false,
+                (Outcome::Works(..) | Outcome::Gone(_), _) => is_proved = true,
+            }
         }
-        failures.iter().all(|failure| matches!(failure.test(&self.later), Outcome::Works(..) | Outcome::Gone(_)))
+        is_proved || self.is.could_show(finding, self.older)
     }
 
     fn new_point(&self, finding: &'a Finding) -> Point {

@@ -28,7 +28,7 @@ pub(super) struct Ranked<'a, 'c> {
 #[derive(Default)]
 pub(super) struct Outdated {
     pub objects: BTreeSet<ObjectRef>,
-    /// The last request of each such log.
+    /// The last request of each such log, and the lines that its incident has quoted.
     pub requests: BTreeSet<Span>,
 }
 

@@ -105,7 +105,7 @@ pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
 fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let is_dismissed = ranked.dismissed.iter().any(|(finding, _)| finding.has_tag(Tag::FailsRequests));
     let (pod, requests) = failing_ends(ranked.input)
-        .find(|(_, requests)| !requests.last().is_some_and(|last| ranked.outdated.requests.contains(&last.line)))
+        .find(|(_, requests)| !requests.iter().any(|request| ranked.outdated.requests.contains(&request.line)))
         .filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
     Some(Doubt::Own(say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
 }

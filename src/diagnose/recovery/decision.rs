@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::diagnose::recovery::restart::Restarts;
@@ -62,11 +63,18 @@ impl Present<'_> {
     /// Whether a newer output shows the fault of an alarm, and is not merely quoted beside the old ones.
     pub(super) fn is_seen_again(&self, alarm: &Candidate) -> bool {
         let is_newer = &self.later.has;
+        if let Some(outage) = outage_of(&self.input.outages, &alarm.subject).filter(|_| alarm.has_tag(Tag::FailsRequests)) {
+            return self.has_newer_requests(outage);
+        }
         alarm.evidence.iter().take(1).any(|line| is_newer(line.span))
             || alarm.quotes(self.input).any(|message| message.is_open() && is_newer(message.statement.span))
             || alarm
                 .objects()
                 .any(|id| id.kind == Kind::Pod && self.input.health(id) == Health::Harmed && self.later.sighting(id).is_some())
+    }
+
+    pub(super) fn has_newer_requests(&self, outage: &Outage<'_>) -> bool {
+        outage.by_pod.values().filter_map(|requests| requests.last()).any(|last| (self.later.has)(last.line))
     }
 
     pub(super) fn is_known(&self, alarm: &Candidate) -> bool {

@@ -83,6 +83,8 @@ impl<'a> Review<'a> {
                     (_, Some(true)) => corrections.obsolete.extend(of_last_run.map(|(at, _)| at)),
                     (_, None) => {}
                 }
+                // A proxy logs the requests to a Service, and is none of the incident's objects.
+                self.outdated.requests.extend(member.evidence.iter().map(|line| line.span));
                 for id in member.objects() {
                     concerned.extend(later.then.graph.services_behind(later.then, id).into_iter().chain([id]).map(ObjectRef::family));
                 }
@@ -90,8 +92,10 @@ impl<'a> Review<'a> {
             concerned.extend(incident.incident.affected.iter().map(ObjectRef::family));
             self.incidents.push(reviewed);
         }
+        // Only the failed requests in an old log make such an error look harmful.
+        let are_outages_old = !input.outages.is_empty() && input.outages.iter().all(|outage| !present.has_newer_requests(outage));
         for (at, alarm) in concerned.iter().filter_map(|family| present.alarms.get(family)).flatten() {
-            if !present.is_seen_again(alarm) {
+            if !present.is_seen_again(alarm) || (are_outages_old && was_background(present, alarm)) {
                 corrections.obsolete.insert(*at);
             }
         }
@@ -116,11 +120,17 @@ fn keep_root(present: &Present<'_>, root: &Finding, corrections: &mut Correction
         if alarm.id == root.rule && is_other_part && alarm.subject != root.subject {
             corrections.subjects.insert(at, root.subject.clone());
         }
-        let was_logged = || present.later.then.logs_named(&alarm.subject.name).any(|fact| fact.signature == alarm.id);
-        if is_count && !present.is_known(alarm) && present.input.health(&alarm.subject) == Health::Healthy && was_logged() {
+        if is_count && was_background(present, alarm) {
             corrections.obsolete.insert(at);
         }
     }
+}
+
+/// Whether a ready pod logged the same error in the earlier state, where it was no fault.
+fn was_background(present: &Present<'_>, alarm: &Candidate) -> bool {
+    !present.is_known(alarm)
+        && present.input.health(&alarm.subject) == Health::Healthy
+        && present.later.then.logs_named(&alarm.subject.name).any(|fact| fact.signature == alarm.id)
 }
 
 /// Removes candidates, and closes their messages and the other old ones, unless a remaining alarm quotes them.

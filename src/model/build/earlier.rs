@@ -1,18 +1,19 @@
 //! Where a transcript moves on: the outputs that replace something that may have failed. The state before them is kept too.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
 use crate::model::build::chronology::{Chronology, MAX_COMPARED, are_in_one_folder};
-use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
+use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Form;
-use crate::model::traffic::Answered;
+use crate::model::traffic::{Answered, Traffic};
 
 /// Each state costs a diagnosis. A longer transcript keeps its first state and its last ones.
 const MAX_STATES: usize = 3;
@@ -40,13 +41,25 @@ impl Turn {
 }
 
 /// The turns of a cluster, the oldest first. `seen` is sorted.
-pub(super) fn turns(seen: &[Observed], logs: &Logs, specs: &Specs, superseded: &Superseded, chronology: &Chronology<'_>) -> Vec<Turn> {
+pub(super) fn turns(
+    seen: &[Observed],
+    logs: &[(u32, LogText)],
+    traffic: &[(u32, Traffic)],
+    specs: &Specs,
+    superseded: &Superseded,
+    chronology: &Chronology<'_>,
+) -> Vec<Turn> {
     let Some(cluster) = seen.first().and_then(|first| chronology.parts.get(first.part)).map(|part| part.cluster) else { return Vec::new() };
-    let mut search = Search { chronology, cluster, found: BTreeSet::new() };
+    let mut search = Search { chronology, cluster, errors: errors_by_output(seen, traffic), found: BTreeSet::new() };
     search.objects(seen, specs, superseded);
     search.errors(seen, logs);
     let mut turns: Vec<Turn> = Vec::new();
-    for turn in search.found {
+    let repeats = LazyCell::new(|| repeating_outputs(seen, specs));
+    for mut turn in search.found {
+        // A check may begin with objects that have not changed.
+        while turn.new > turn.old + 1 && repeats.contains(&(turn.new - 1)) && chronology.is_newer(turn.new - 1, turn.old) {
+            turn.new -= 1;
+        }
         // The outputs of one check replace several things.
         if !turns.last().is_some_and(|last| last.is_before(turn.new, chronology) && !last.is_before(turn.old, chronology)) {
             turns.push(turn);
@@ -63,7 +76,18 @@ pub(super) fn turns(seen: &[Observed], logs: &Logs, specs: &Specs, superseded: &
 struct Search<'a> {
     chronology: &'a Chronology<'a>,
     cluster: usize,
+    errors: BTreeMap<u32, BTreeSet<Error<'a>>>,
     found: BTreeSet<Turn>,
+}
+
+/// A sign of failure in an output, other than the state of an object.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Error<'a> {
+    /// The catalogue's id for a log line, which is empty if it has none.
+    Logged(&'a str),
+    /// A route that failed or became slow.
+    Route(Option<&'a str>),
+    Other,
 }
 
 impl<'a> Search<'a> {
@@ -76,11 +100,17 @@ impl<'a> Search<'a> {
         let Some(older) = self.part(old) else { return };
         let near = others.range(old + 1..).take(MAX_COMPARED).chain(others.range(..old).take(MAX_COMPARED));
         for new in near.copied() {
-            if self.part(new).is_some_and(|newer| !is_one_moment(older, newer)) && self.chronology.is_newer(new, old) {
+            let Some(newer) = self.part(new) else { continue };
+            let adds_detail = is_one_moment(older, newer) || (is_longer_tail(older, newer) && self.repeats_errors(old, new));
+            if !adds_detail && self.chronology.is_newer(new, old) {
                 self.found.insert(Turn { new: self.start_of_collection(old, new).unwrap_or(new), old });
                 return;
             }
         }
+    }
+
+    fn repeats_errors(&self, old: u32, new: u32) -> bool {
+        self.errors.get(&old).zip(self.errors.get(&new)).is_some_and(|(old, new)| old.is_subset(new))
     }
 
     /// A collection is one moment. It begins with `kubectl version`, which its lists follow.
@@ -124,20 +154,12 @@ impl<'a> Search<'a> {
     }
 
     /// Outputs with errors, after which the user has repeated their command, read that workload's log, or listed the pods again.
-    fn errors(&mut self, seen: &[Observed], logs: &Logs) {
-        let (mut failing, mut lists_of_pods) = (BTreeSet::new(), BTreeSet::new());
+    fn errors(&mut self, seen: &[Observed], logs: &[(u32, LogText)]) {
+        let failing: BTreeSet<u32> = self.errors.keys().copied().collect();
+        let mut lists_of_pods = BTreeSet::new();
         for observed in seen {
-            match &observed.what {
-                Observation::Listing(list) if list.kind == Kind::Pod && list.complete => lists_of_pods.insert(observed.part),
-                Observation::Log(_) | Observation::Message(_) => failing.insert(observed.part),
-                Observation::Event(event) if event.kind != "Normal" => failing.insert(observed.part),
-                Observation::Check(check) if !check.passed => failing.insert(observed.part),
-                _ => continue,
-            };
-        }
-        for (part, log) in &logs.traffic {
-            if log.flows.values().any(|flow| flow.requests.iter().any(Answered::has_failed) || flow.slowdown().is_some()) {
-                failing.insert(*part);
+            if matches!(&observed.what, Observation::Listing(list) if list.kind == Kind::Pod && list.complete) {
+                lists_of_pods.insert(observed.part);
             }
         }
         let mut repeats: BTreeMap<String, BTreeSet<u32>> = BTreeMap::new();
@@ -145,7 +167,7 @@ impl<'a> Search<'a> {
             repeats.entry(part.context.typed.command.canonical()).or_default().insert(number);
         }
         let mut readings: BTreeMap<ObjectRef, BTreeSet<u32>> = BTreeMap::new();
-        for (part, log) in &logs.texts {
+        for (part, log) in logs {
             if let Some(name) = &log.name {
                 let pod = ObjectRef::pod(log.namespace.as_deref(), name);
                 readings.entry(ObjectRef::pod(log.namespace.as_deref(), pod.family().1)).or_default().insert(*part);
@@ -168,7 +190,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Whether a second output only adds detail: both are of one dump, bundle or collection, or they are different logs, or the second is a longer one.
+/// Whether a second output only adds detail: both are of one dump, bundle or collection, or they are different logs.
 fn is_one_moment(old: &Part, new: &Part) -> bool {
     let (own, its) = (&old.context, &new.context);
     let is_of_bundle = are_in_one_folder(old, new) && !its.command_seen;
@@ -188,11 +210,53 @@ fn is_one_moment(old: &Part, new: &Part) -> bool {
         return true;
     }
     let Some((pod, next)) = old.logged_pod().zip(new.logged_pod()).filter(|(_, next)| !next.contains('/')) else { return false };
-    let [tail, next_tail] = [own, its].map(|context| context.typed.command.option("tail").and_then(|lines| lines.parse::<u32>().ok()));
-    pod != next
-        || own.asked.container != its.asked.container
-        || [own, its].iter().any(|context| context.typed.command.has("previous"))
-        || (tail.is_some() && tail < next_tail)
+    pod != next || own.asked.container != its.asked.container || [own, its].iter().any(|context| context.typed.command.has("previous"))
+}
+
+fn is_longer_tail(old: &Part, new: &Part) -> bool {
+    let [tail, next_tail] = [old, new].map(|part| part.context.typed.command.option("tail").and_then(|lines| lines.parse::<u32>().ok()));
+    old.logged_pod().is_some() && old.logged_pod() == new.logged_pod() && tail.is_some() && tail < next_tail
+}
+
+fn errors_by_output<'a>(seen: &'a [Observed], traffic: &'a [(u32, Traffic)]) -> BTreeMap<u32, BTreeSet<Error<'a>>> {
+    let mut errors: BTreeMap<u32, BTreeSet<Error<'a>>> = BTreeMap::new();
+    for observed in seen {
+        let error = match &observed.what {
+            Observation::Log(fact) => Error::Logged(&fact.signature),
+            Observation::Message(_) => Error::Other,
+            Observation::Event(event) if event.kind != "Normal" => Error::Other,
+            Observation::Check(check) if !check.passed => Error::Other,
+            _ => continue,
+        };
+        errors.entry(observed.part).or_default().insert(error);
+    }
+    for (part, log) in traffic {
+        for flow in log.flows.values().filter(|flow| flow.requests.iter().any(Answered::has_failed) || flow.slowdown().is_some()) {
+            errors.entry(*part).or_default().insert(Error::Route(flow.route.as_deref()));
+        }
+    }
+    errors
+}
+
+/// The outputs that have only objects which an output before them has shown in as much detail.
+fn repeating_outputs(seen: &[Observed], specs: &Specs) -> BTreeSet<u32> {
+    let (mut repeating, mut adding) = (BTreeSet::new(), BTreeSet::new());
+    for sightings in seen.chunk_by(same) {
+        let mut first_in_form = BTreeMap::new();
+        for sighting in sightings {
+            let first = first_in_form.entry(specs.form_of(&sighting.what)).or_insert(sighting.part);
+            *first = sighting.part.min(*first);
+        }
+        for sighting in sightings.iter().filter(|sighting| !matches!(sighting.what, Observation::Listing(_))) {
+            let is_known = first_in_form.range(specs.form_of(&sighting.what)..).any(|(_, first)| *first < sighting.part);
+            if is_known && matches!(sighting.what, Observation::Other(_)) {
+                repeating.insert(sighting.part);
+            } else {
+                adding.insert(sighting.part);
+            }
+        }
+    }
+    &repeating - &adding
 }
 
 /// Whether two sightings of an object give different values for a field, apart from its age.

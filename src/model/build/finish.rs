@@ -31,6 +31,7 @@ use crate::model::pod::Pod;
 use crate::model::provenance::{Cautions, EarlierState, Provenance, Series};
 use crate::model::recognise::recognise_pod;
 use crate::model::spec::Spec;
+use crate::model::traffic::Traffic;
 use crate::model::unit::units;
 use crate::parse::unit_report::UnitReport;
 
@@ -58,16 +59,16 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             of.push(it);
         }
     }
-    let mut specs = builder.specs;
+    let mut stock = Stock { specs: builder.specs, traffic: std::mem::take(&mut logs.traffic) };
     let mut clusters = Vec::new();
     let input = Input { logs, series, duplicates, units: builder.units, cautions: builder.cautions };
     for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
         let seen = sorted(seen, &parts);
         let chronology = Chronology::new(&seen, &parts, builder.successive, input.cautions.last_switch);
-        let superseded = Superseded::find(at, &seen, &chronology, &specs, &input.logs.texts);
-        let turns = turns(&seen, &input.logs, &specs, &superseded, &chronology);
-        let earlier = turns.into_iter().map(|turn| input.state_before(turn, at, &seen, &chronology, specs.clone())).collect();
-        let mut cluster = input.cluster((at, name), seen, &chronology, &superseded, &mut specs);
+        let superseded = Superseded::find(at, &seen, &chronology, &stock.specs, &input.logs.texts);
+        let turns = turns(&seen, &input.logs.texts, &stock.traffic, &stock.specs, &superseded, &chronology);
+        let earlier = turns.into_iter().map(|turn| input.state_before(turn, at, &seen, &chronology, stock.clone())).collect();
+        let mut cluster = input.cluster((at, name), seen, &chronology, &superseded, &mut stock);
         cluster.provenance.earlier = earlier;
         clusters.push(cluster);
     }
@@ -86,9 +87,16 @@ struct Input {
     cautions: Cautions,
 }
 
+/// What is too large to copy for an input of one moment. Each cluster takes its share.
+#[derive(Clone)]
+struct Stock {
+    specs: Specs,
+    traffic: Vec<(u32, Traffic)>,
+}
+
 impl Input {
     /// Builds a cluster as if the outputs from a turn on belonged to another.
-    fn state_before(&self, turn: Turn, at: usize, seen: &[Observed], chronology: &Chronology<'_>, mut specs: Specs) -> EarlierState {
+    fn state_before(&self, turn: Turn, at: usize, seen: &[Observed], chronology: &Chronology<'_>, mut stock: Stock) -> EarlierState {
         let mut parts = chronology.parts.clone();
         let mut outputs = BTreeMap::new();
         for (number, part) in (0..).zip(&mut parts.all) {
@@ -101,8 +109,8 @@ impl Input {
         let seen: Vec<Observed> =
             seen.iter().filter(|observed| parts.get(observed.part).is_some_and(|part| part.cluster == at)).cloned().collect();
         let chronology = chronology.with_parts(&parts);
-        let superseded = Superseded::find(at, &seen, &chronology, &specs, &self.logs.texts);
-        EarlierState { cluster: self.cluster((at, None), seen, &chronology, &superseded, &mut specs), outputs }
+        let superseded = Superseded::find(at, &seen, &chronology, &stock.specs, &self.logs.texts);
+        EarlierState { cluster: self.cluster((at, None), seen, &chronology, &superseded, &mut stock), outputs }
     }
 
     fn cluster(
@@ -111,7 +119,7 @@ impl Input {
         mut seen: Vec<Observed>,
         chronology: &Chronology<'_>,
         superseded: &Superseded,
-        specs: &mut Specs,
+        Stock { specs, traffic }: &mut Stock,
     ) -> Cluster {
         let (parts, logs) = (chronology.parts, &self.logs);
         seen.retain(|observed| !superseded.has(observed, chronology));
@@ -119,13 +127,13 @@ impl Input {
             !superseded.parts.contains(&part)
                 && parts.get(part).is_some_and(|it| it.cluster == at && !self.duplicates.contains(&it.first.source.0))
         };
-        let traffic = logs.traffic.iter().filter(|(part, log)| is_own(*part) && !superseded.has_log(*part, &log.pod));
+        let traffic = traffic.extract_if(.., |(part, log)| is_own(*part) && !superseded.has_log(*part, &log.pod));
         let provenance = Provenance {
             origins: origins(parts, at),
             series: self.series.clone(),
             versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
             units: units(of_parts(&self.units, &is_own).cloned().collect()),
-            traffic: traffic.map(|(_, log)| log.clone()).collect(),
+            traffic: traffic.map(|(_, log)| log).collect(),
             stalls: of_parts(&logs.stalls, &is_own).cloned().collect(),
             directories: of_parts(&logs.directories, &is_own).cloned().collect(),
             revisions: take_revisions(specs, parts, at),

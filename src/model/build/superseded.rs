@@ -247,12 +247,10 @@ fn newest_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Lists<
 fn omitting_list<'a>(id: &ObjectRef, sightings: &[Observed], lists: &Lists<'a>, chronology: &Chronology<'_>) -> Option<(u32, &'a Listing)> {
     let part_of = |number: u32| chronology.parts.get(number);
     // The tables below one command may be pieces of its output, or outputs whose own commands were not copied.
-    let run_of =
-        |number: u32| part_of(number).filter(|part| part.context.command_seen).map(|part| (part.first.source, part.context.typed.line));
     let is_after = |list: u32, sighting: &Observed| {
         list != sighting.part
             && chronology.is_newer(list, sighting.part)
-            && (run_of(list).is_none() || run_of(list) != run_of(sighting.part))
+            && !part_of(list).zip(part_of(sighting.part)).is_some_and(|(own, its)| own.context.command_seen && own.is_of_same_run(its))
     };
     let own = id.namespace.clone().map_or(Reach::Unknown, Reach::Namespace);
     let has_place = id.namespace.is_some() || id.kind.namespaced() == Some(false);
@@ -260,7 +258,8 @@ fn omitting_list<'a>(id: &ObjectRef, sightings: &[Observed], lists: &Lists<'a>, 
         [has_place.then_some(&Reach::All), Some(&own)].into_iter().flatten().filter_map(|reach| lists.get(&id.kind)?.get(reach).copied());
     candidates.into_iter().find(|(part, list)| {
         // An output without its command may be of any namespace.
-        let is_same_place = |sighting: &Observed| has_place || !list.command_seen || run_of(sighting.part).is_some();
+        let is_same_place =
+            |sighting: &Observed| has_place || !list.command_seen || part_of(sighting.part).is_some_and(|part| part.context.command_seen);
         !id.is_stand_in() && sightings.iter().all(|sighting| is_after(*part, sighting) && is_same_place(sighting))
     })
 }

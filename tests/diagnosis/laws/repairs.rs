@@ -56,6 +56,16 @@ fn only_successes_on_the_same_route_end_an_outage() {
 }
 
 #[test]
+fn a_longer_tail_of_only_probes_ends_no_outage() {
+    let with = |log: String, options: &str| log.replacen('\n', &format!(" {options}\n"), 1);
+    let outage = ready(OLD, "8d") + &with(requests(OLD, 0, "/lift", 500, "curl/8"), "--tail=50");
+    for options in ["--tail=20", "--tail=300", "--tail=300 --since=1m"] {
+        let probes = with(requests(OLD, 3, "/healthz", 200, "kube-probe/1.33"), options);
+        assert_eq!(diagnose(&[&format!("{outage}{probes}")]).incidents.len(), 1, "{options}");
+    }
+}
+
+#[test]
 fn a_repair_creates_no_incident_from_older_outputs() {
     let older = [
         "$ kubectl get deploy -n quay\nNAME   READY   UP-TO-DATE   AVAILABLE   AGE\ndock   0/1     1            0           8d\n",

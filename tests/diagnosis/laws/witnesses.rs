@@ -73,3 +73,23 @@ fn the_order_of_pods_in_a_prefixed_log_changes_nothing() {
         assert_eq!(Verdict::from_diagnosis(&diagnose(&[&text])), Verdict::Unexplained, "{log}");
     }
 }
+
+#[test]
+fn the_older_log_of_a_proxy_does_not_keep_a_repaired_outage_open() {
+    let pods = cluster("Running", "30d").replace("0/1", "1/1");
+    let backend = |last: usize| {
+        let mut log = String::from("$ kubectl logs -n quay crane-7f9c6d5b48-m4n8z\n");
+        for second in 0..last {
+            let fails = (10..30).contains(&second);
+            if fails {
+                log += &format!("2026-11-09T10:00:{second}Z ERROR the berth plan has no column for cranes\n");
+            }
+            log += &request(second, if fails { 500 } else { 200 }, "");
+        }
+        log
+    };
+    let fault = pods + &access_log(PROXY, "410 0.002 [quay-crane-80] [] - - - - 5c1d").replace("503", "500") + &backend(30);
+    assert_eq!(diagnose(&[&fault]).incidents.len(), 1);
+    let headline = diagnose(&[&(fault + &backend(55))]).headline().title.en;
+    assert!(headline.starts_with("Resolved: "), "{headline}");
+}
