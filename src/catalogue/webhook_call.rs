@@ -14,6 +14,10 @@ pub(crate) struct FailedCall<'a> {
 impl<'a> FailedCall<'a> {
     /// Reads an event, a line of a log or an error of kubectl.
     pub(crate) fn read(message: &'a str) -> Option<Self> {
+        // Each webhook rule reads all messages, and `contains` is much quicker than a search for the place.
+        if !message.contains("webhook") {
+            return None;
+        }
         let (_, rest) = message.split_once("ailed calling webhook")?;
         let error = rest.trim_start_matches([' ', ',', ':']);
         let quoted = error.split(['"', '\\']).find(|it| it.contains('.') && !it.contains([' ', '/']));

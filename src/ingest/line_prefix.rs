@@ -9,6 +9,8 @@
 //! Logs have timestamps of their own, which must stay. So a prefix is removed only if a known output begins right after it and other
 //! lines have the same prefix.
 
+use std::sync::LazyLock;
+
 use memchr::memmem::Finder;
 
 /// Beginnings of known outputs. GitHub and Azure mark the steps of a job with `##[`.
@@ -41,13 +43,13 @@ pub struct LinePrefix(String);
 impl LinePrefix {
     /// Detects the prefix of a text from its lines; blank ones are ignored.
     pub fn detect(text: &str, lines: &[&str]) -> Option<Self> {
+        static FINDERS: LazyLock<[Finder<'_>; BEGINNINGS.len()]> = LazyLock::new(|| BEGINNINGS.map(Finder::new));
         let differing = |line: &str| line.starts_with(['+', '-', ' ', '@']);
         if lines.len() > 2 && lines.iter().any(|line| line.starts_with('+')) && percentage(lines, differing) > 94 {
             return Some(Self(DIFF_PREFIX.to_owned()));
         }
         // Narrow the list first: a text contains few of them, and each is searched for on every line.
-        let finders = BEGINNINGS.into_iter().map(Finder::new);
-        let beginnings: Vec<Finder<'_>> = finders.filter(|finder| finder.find(text.as_bytes()).is_some()).collect();
+        let beginnings: Vec<&Finder<'_>> = FINDERS.iter().filter(|finder| finder.find(text.as_bytes()).is_some()).collect();
         lines.iter().enumerate().find_map(|(at, line)| {
             let margin = Self::before_output(line, &beginnings).or_else(|| Self::before_json(line, lines.get(at + 1)?))?;
             let next = lines.get(at + 1).is_some_and(|next| margin.strip(next).is_some());
@@ -57,7 +59,7 @@ impl LinePrefix {
     }
 
     /// The text before a known output on a line.
-    fn before_output(line: &str, beginnings: &[Finder<'_>]) -> Option<Self> {
+    fn before_output(line: &str, beginnings: &[&Finder<'_>]) -> Option<Self> {
         let at = beginnings.iter().filter_map(|finder| finder.find(line.as_bytes())).min()?;
         let (margin, output) = line.split_at_checked(at)?;
         let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= MAX_PREFIX_LEN;

@@ -68,7 +68,8 @@ pub(crate) fn repair(text: &str) -> (ViewerPrefix, Option<String>) {
 
 /// Repairs each description and each YAML or JSON object. Tables and logs are left to their parsers, which know their columns.
 fn repair_objects(text: &str, frame: &ViewerPrefix) -> Option<String> {
-    let mut lines: Vec<Line<'_>> = scan::lines(text).map(|line| Line::new(line, frame)).collect();
+    let mut lines = Vec::with_capacity(bytecount::count(text.as_bytes(), b'\n') + 1);
+    lines.extend(scan::lines(text).map(|line| Line::new(line, frame)));
     let mut rest = lines.as_mut_slice();
     while let Some((form, range)) = next_section(rest) {
         let (before, after) = rest.split_at_mut_checked(range.end)?;

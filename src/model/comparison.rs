@@ -48,6 +48,8 @@ pub(crate) struct Comparer<'a, 'r> {
     of_revision: BTreeMap<PodRevision, &'a Spec>,
     /// A ready pod of each workload.
     ready: BTreeMap<ObjectRef, (&'a Pod, &'a Spec)>,
+    /// Whether the templates of two objects need to be compared.
+    is_wanted: fn(&Spec, &Spec) -> bool,
 }
 
 impl<'a, 'r> Comparer<'a, 'r> {
@@ -60,7 +62,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
                 ready.insert(whole_of(cluster, &pod.id), (pod, spec));
             }
         }
-        Self { cluster, rollouts, of_revision, ready }
+        Self { cluster, rollouts, of_revision, ready, is_wanted: |_, _| true }
     }
 
     /// A recent rollout says the same as a sibling or a revision would, so they are then left out.
@@ -78,7 +80,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
                 holder if stored.is_some() => Baseline::OwnTemplate(&declared.map_or(holder, |current| current.holder).id),
                 holder => Baseline::CurrentTemplate(&holder.id),
             };
-            found.extend(with_intention(baseline, template, own));
+            found.extend(self.with_intention(baseline, template, own));
         }
         if self.rollouts.of(&workload).is_none() {
             found.extend(self.with_revision(&workload, stored).or_else(|| self.with_sibling(&workload, own?)));
@@ -92,7 +94,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
         let has_own_claims = workload.kind == Kind::StatefulSet;
         let is_shared =
             |difference: &Difference<'_>| is_of_template(difference) && !(has_own_claims && difference.field.ends_with("claimName"));
-        comparison(Baseline::Sibling(sibling), Template::of(spec)?, own, &is_shared)
+        self.comparison(Baseline::Sibling(sibling), Template::of(spec)?, own, &is_shared)
     }
 
     /// With the revision that has ready pods. Where no dates show how long ago it worked, with the previous one.
@@ -102,53 +104,57 @@ impl<'a, 'r> Comparer<'a, 'r> {
                 (&spec.id.namespace, &spec.id.name).cmp(&(&workload.namespace, &workload.name))
             });
             let [(number, old), (_, new)] = printed.last_chunk()?;
-            return comparison(Baseline::Revision(*number), Template::of(old)?, Template::of(new)?, &|_| true);
+            return self.comparison(Baseline::Revision(*number), Template::of(old)?, Template::of(new)?, &|_| true);
         };
         let history = self.rollouts.revisions_of(workload);
         let at = history.iter().position(|(_, set)| set.id == own.holder.id)?;
         let serving = history.iter().rfind(|(_, set)| set.id != own.holder.id && ready_pods(set) > Some(0));
         let (number, old) = serving.or_else(|| history.get(at.checked_sub(1)?).filter(|(_, set)| created(set).is_none()))?;
-        comparison(Baseline::Revision(*number), template_of(self.cluster, old)?, own, &|_| true)
+        self.comparison(Baseline::Revision(*number), template_of(self.cluster, old)?, own, &|_| true)
     }
 
     fn with_manifest(&self, live: Template<'a>) -> Option<Comparison<'a>> {
         let (intended, _) = self.cluster.provenance.intended.as_deref().filter(|(_, changed)| changed.contains(&live.holder.id))?;
         let manifest = intended.graph.spec(&live.holder.id)?;
-        with_intention(Baseline::Manifest(&manifest.id), Template::of(manifest)?, live)
+        self.with_intention(Baseline::Manifest(&manifest.id), Template::of(manifest)?, live)
     }
-}
 
-/// Defaults and injected containers only add to a template. Of the additions, only a few change where or how its containers run.
-fn with_intention<'a>(baseline: Baseline<'a>, template: Template<'a>, actual: Template<'a>) -> Option<Comparison<'a>> {
-    let is_changed = |difference: &Difference<'_>| {
-        let is_own = difference.container.is_empty() || template.has_container(difference.container);
-        let is_telling = TELLING_ADDITIONS.iter().any(|start| difference.field.starts_with(start));
-        // The API server copies a limit to a missing request.
-        let is_default = difference.field.strip_prefix("resources.requests.").is_some_and(|resource| template.has_limit(resource));
-        // A link may withhold a value on one side only.
-        let is_comparable = difference
-            .before
-            .iter()
-            .zip(&difference.after)
-            .all(|(old, new)| old.value.ends_with(WITHHELD) == new.value.ends_with(WITHHELD));
-        is_comparable && is_of_template(difference) && (!difference.before.is_empty() || is_own && is_telling && !is_default)
-    };
-    comparison(baseline, template, actual, &is_changed)
+    /// Defaults and injected containers only add to a template. Of the additions, only a few change where or how its containers run.
+    fn with_intention(&self, baseline: Baseline<'a>, template: Template<'a>, actual: Template<'a>) -> Option<Comparison<'a>> {
+        let is_changed = |difference: &Difference<'_>| {
+            let is_own = difference.container.is_empty() || template.has_container(difference.container);
+            let is_telling = TELLING_ADDITIONS.iter().any(|start| difference.field.starts_with(start));
+            // The API server copies a limit to a missing request.
+            let is_default = difference.field.strip_prefix("resources.requests.").is_some_and(|resource| template.has_limit(resource));
+            // A link may withhold a value on one side only.
+            let is_comparable = difference
+                .before
+                .iter()
+                .zip(&difference.after)
+                .all(|(old, new)| old.value.ends_with(WITHHELD) == new.value.ends_with(WITHHELD));
+            is_comparable && is_of_template(difference) && (!difference.before.is_empty() || is_own && is_telling && !is_default)
+        };
+        self.comparison(baseline, template, actual, &is_changed)
+    }
+
+    fn comparison(
+        &self,
+        baseline: Baseline<'a>,
+        template: Template<'a>,
+        actual: Template<'a>,
+        counts: &dyn Fn(&Difference<'a>) -> bool,
+    ) -> Option<Comparison<'a>> {
+        if !(self.is_wanted)(template.holder, actual.holder) {
+            return None;
+        }
+        let mut differences = differences(template, actual);
+        differences.retain(counts);
+        (!differences.is_empty()).then_some(Comparison { baseline, template, differences })
+    }
 }
 
 fn is_of_template(difference: &Difference<'_>) -> bool {
     !difference.container.is_empty() || difference.field.split('.').next().is_some_and(|key| SHARED_FIELDS.contains(&key))
-}
-
-fn comparison<'a>(
-    baseline: Baseline<'a>,
-    template: Template<'a>,
-    actual: Template<'a>,
-    counts: &dyn Fn(&Difference<'a>) -> bool,
-) -> Option<Comparison<'a>> {
-    let mut differences = differences(template, actual);
-    differences.retain(counts);
-    (!differences.is_empty()).then_some(Comparison { baseline, template, differences })
 }
 
 /// Whether a pod shows a fault of its own, by its state or in its log.
@@ -156,14 +162,27 @@ pub(crate) fn is_suspect(cluster: &Cluster, pod: &Pod) -> bool {
     pod.is_well() == Some(false) || cluster.logs_named(&pod.id.name).any(|fact| fact.is_error())
 }
 
-/// Every difference that a report may state. Masking and sharing need to know them.
+/// Every difference that a report may state. Sharing needs to know them.
 pub(crate) fn stated_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
+    differences_between(cluster, |_, _| true)
+}
+
+/// Those that have two masked values or more. Nearly every pod has the masked values of its template, and is not compared with it.
+pub(crate) fn masked_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
+    let have_other_values =
+        |one: &Spec, other: &Spec| one.masked.iter().map(|(_, value)| value).ne(other.masked.iter().map(|(_, value)| value));
+    let mut all = differences_between(cluster, have_other_values);
+    all.retain(|difference| difference.masked.len() > 1);
+    all
+}
+
+fn differences_between(cluster: &Cluster, is_wanted: fn(&Spec, &Spec) -> bool) -> Vec<Difference<'_>> {
     let rollouts = Rollouts::new(cluster);
     let mut all = Vec::new();
     let mut seen = BTreeSet::new();
     let mut suspects = cluster.pods.values().filter(|pod| is_suspect(cluster, pod)).peekable();
     if suspects.peek().is_some() {
-        let comparer = Comparer::new(cluster, &rollouts);
+        let comparer = Comparer { is_wanted, ..Comparer::new(cluster, &rollouts) };
         for pod in suspects.filter(|pod| pod.revision().is_none_or(|revision| seen.insert(revision))) {
             all.extend(comparer.compare(pod).into_iter().flat_map(|comparison| comparison.differences));
         }

@@ -58,7 +58,7 @@ pub(super) fn private_parts(name: &str, value: &str) -> Option<Parts> {
     if value.split(' ').any(is_memory_option) {
         return Some(other_options(value));
     }
-    let has_words = value.split(", ").any(|it| it.contains(char::is_whitespace));
+    let has_words = value.contains(char::is_whitespace) && value.split(", ").any(|it| it.contains(char::is_whitespace));
     if has_words {
         return None;
     }
@@ -137,6 +137,9 @@ fn kind_of_login(login: &str) -> Secret {
 
 /// Whether a word without a scheme is an address. Only the name of the variable distinguishes `cart:7070` from `alice:1234`.
 fn is_plain_address(name: &str, word: &str) -> bool {
+    if !word.contains(':') && !names_host(name) {
+        return false;
+    }
     let Some((host, port)) = host_and_port(word) else { return false };
     if USERS.contains(&host) {
         return false;

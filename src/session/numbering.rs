@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::model::cluster::Cluster;
-use crate::model::comparison::stated_differences;
+use crate::model::comparison::masked_differences;
 use crate::model::spec::Fingerprint;
 use crate::session::Session;
 
@@ -13,7 +13,7 @@ impl Session {
             return;
         }
         let mut by_field: BTreeMap<String, BTreeMap<Fingerprint, u16>> = BTreeMap::new();
-        for difference in stated_differences(cluster).into_iter().filter(|difference| difference.masked.len() > 1) {
+        for difference in masked_differences(cluster) {
             let numbers = by_field.entry(difference.field).or_default();
             for (span, fingerprint) in difference.masked {
                 let next = u16::try_from(numbers.len() + 1).unwrap_or_default();

@@ -141,6 +141,10 @@ pub(super) fn is_personal_alias(name: &str, arguments: &[&str]) -> bool {
 
 /// Whether these words begin with a client and one of its verbs. That distinguishes a command from a sentence about kubectl.
 pub(crate) fn begins_with_client<'a>(words: impl Iterator<Item = &'a str> + Clone) -> bool {
+    // Most lines of a log begin with a time, an address or a brace.
+    if words.clone().next().is_none_or(|first| first.starts_with(|c: char| c.is_ascii_digit() || c == '{')) {
+        return false;
+    }
     let mut words = words.clone().skip(count_wrappers(words));
     words.next().is_some_and(is_tool)
         && next_operand(&mut words).is_some_and(|verb| (VERBS.contains(&verb) && !NOUNS.contains(&verb)) || OTHER_VERBS.contains(&verb))

@@ -41,6 +41,10 @@ fn term(text: &str) -> IResult<&str, Duration> {
 
 /// Reads a sum of terms. `None` if anything else is in the text, or the sum overflows.
 pub(crate) fn parse_duration(text: &str) -> Option<Duration> {
+    // Each number and address of an access log is tried here.
+    if !text.ends_with(char::is_alphabetic) {
+        return None;
+    }
     let sum = fold_many1(term, || Some(Duration::ZERO), |sum, term| sum?.checked_add(term));
     all_consuming(sum).parse(text).ok()?.1
 }

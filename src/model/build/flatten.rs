@@ -1,5 +1,7 @@
 //! An API object → its fields by path: `spec.replicas`, `spec.template.spec.containers.0.image`.
 
+use std::fmt::Write as _;
+
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
@@ -69,8 +71,7 @@ fn below(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool,
         Sort::List => {
             for (at, child) in value.children().enumerate().take(MAX_FIELDS.saturating_sub(fields.len())) {
                 let length = path.len();
-                path.push('.');
-                path.push_str(&at.to_string());
+                let _ = write!(path, ".{at}");
                 below(places, child, path, hidden, fields);
                 path.truncate(length);
             }

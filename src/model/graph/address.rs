@@ -18,6 +18,9 @@ const PROBES: [&str; 6] = ["nc", "ncat", "telnet", "nslookup", "ping", "dig"];
 impl<'a> Address<'a> {
     /// Reads `host:port` or a URL. A word without a port is an address only if its context says so: see [`Self::host`].
     pub(crate) fn parse(word: &'a str) -> Option<Self> {
+        if !word.contains(':') {
+            return None;
+        }
         let (scheme, rest) = word.split_once("://").unwrap_or(("", word));
         let authority = rest.trim_start_matches('/').split(['/', '?', '#', ';']).next()?;
         let authority = authority.rsplit('@').next()?.trim_start_matches("tcp(").trim_end_matches([')', '.', ':']);

@@ -41,7 +41,7 @@ fn service_name<'a>(variable: &str, value: &'a str) -> Option<&'a str> {
     }
     let last_word = variable.rsplit(['_', '.', '-']).next()?;
     let is_address = value.contains('.') || ADDRESS_WORDS.iter().any(|word| last_word.eq_ignore_ascii_case(word));
-    let host = Address::parse(value).or_else(|| Address::host(value).filter(|_| is_address))?.host;
+    let host = Address::parse(value).or_else(|| if is_address { Address::host(value) } else { None })?.host;
     let name = host.split_once(".svc.").map_or(host.trim_end_matches(".svc"), |(name, _)| name);
     (!redact::is_secret_variable(variable)).then_some(name)
 }

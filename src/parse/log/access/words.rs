@@ -14,7 +14,7 @@ const MAX_WORDS_TO_STATUS: usize = 3;
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
     let parts = split_at_quotes(line);
-    let (mut words, mut unquoted) = (Vec::with_capacity(MAX_WORDS), Vec::with_capacity(MAX_WORDS));
+    let (mut words, mut unquoted) = (Vec::with_capacity(MAX_WORDS), Vec::with_capacity(MAX_WORDS / 2));
     for (at, part) in parts.iter().enumerate() {
         let first = words.len();
         words.extend(words_of(part));
