@@ -106,6 +106,7 @@ impl<'a> Input<'a> {
         let noise = Noise::find(cluster);
         let outages = outages_without(cluster, &noise);
         standing::ready::weigh(cluster, &outages, &rollouts, &mut all);
+        standing::api_server::resolve_errors_of_restart(cluster, &mut all);
         standing::complaints::reopen(cluster, &mut all);
         Self {
             cluster,

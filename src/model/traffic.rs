@@ -28,6 +28,8 @@ pub(crate) struct Traffic {
     pub first_line: Span,
     pub total: usize,
     pub server_errors: usize,
+    /// The failed requests at its end, whatever their routes.
+    pub failed_run: usize,
     pub last: Option<Answered>,
     pub flows: BTreeMap<(u64, u64), Flow>,
 }
@@ -86,7 +88,7 @@ impl Answered {
 
 impl Traffic {
     pub(crate) const fn new(pod: ObjectRef, first_line: Span) -> Self {
-        Self { pod, first_line, total: 0, server_errors: 0, last: None, flows: BTreeMap::new() }
+        Self { pod, first_line, total: 0, server_errors: 0, failed_run: 0, last: None, flows: BTreeMap::new() }
     }
 
     pub(crate) fn push(&mut self, request: Request<'_>, time: Option<Clock>, line: Span) {
@@ -97,6 +99,7 @@ impl Traffic {
         let answered = Answered { status, number: self.total, client, millis, time, line, announced, earlier_success: None };
         self.total += 1;
         self.server_errors += usize::from(status >= 500);
+        self.failed_run = if answered.has_failed() { self.failed_run + 1 } else { 0 };
         let follows_success = self.last.replace(answered).is_some_and(|previous| !previous.has_failed());
         // Scanners look for hidden files, and the client of a stream always ends it by leaving.
         if answered.is_client_error() || status >= 500 && route.contains("/.") || status == 499 && follows_success {

@@ -226,6 +226,7 @@ fn an_old_service_that_nothing_uses_is_a_note_in_a_dump() {
         (Some(("/Service/0/metadata/creationTimestamp", json!("2026-09-08T06:50:00Z"))), Fault),
         (Some(("/Service/0/metadata/creationTimestamp", json!("2026-09-08T01:00:00Z"))), NothingJudged),
         (Some(("/Service/0/spec/selector", json!({"app": "crane", "tier": "back"}))), Fault),
+        (Some(("/Service/0/spec/selector", json!({"app": "crane", "name": "tally"}))), NothingJudged),
         (Some(("/Pod/0/spec/containers/0/env", json!([{"name": "TALLY_URL", "value": "http://tally:80"}]))), Fault),
         (Some(("/Event", event("tally-5d8f7c6b94-x2x4z", "Stopping container main"))), Fault),
         (Some(("/ReplicaSet", json!([revision]))), Fault),
@@ -249,4 +250,113 @@ fn a_task_with_only_a_phase_is_dated_by_its_end() {
         let files = [file("cluster/pods.txt", PODS), file("cluster/task.yaml", &task), file("cluster/tide.yaml", clock)];
         assert_eq!(incidents(&files).len(), expected, "{ended}");
     }
+}
+
+#[test]
+fn a_route_to_a_missing_port_is_a_fault_in_a_dump() {
+    for (port, verdict) in [(80, Healthy), (81, Fault)] {
+        let route = object("Ingress", "gate", &json!({"defaultBackend": {"service": {"name": "crane", "port": {"number": port}}}}));
+        let mut routes = json!([route]);
+        routes[0]["apiVersion"] = json!("networking.k8s.io/v1");
+        routes[0]["status"] = json!({"loadBalancer": {"ingress": [{"ip": "192.0.2.8"}]}});
+        let headline = crate::support::read(with_idle_service("cluster-info dump -n quay", &[("/Ingress", routes)])).diagnosis.headline();
+        assert_eq!(headline.verdict, verdict, "{headline:?}");
+    }
+}
+
+/// A dump of one ready pod with this log. The newest time in its objects is 07:00.
+fn with_log(edits: &[(&str, Value)], log: &str) -> porthole::diagnose::diagnosis::Diagnosis {
+    let objects = with_idle_service("cluster-info dump -n quay", &[edits, &[("/Service", json!([]))]].concat());
+    let marker = |word: &str| format!("==== {word} logs for container crane of pod quay/crane ====\n");
+    crate::support::read(format!("{objects}{}{log}{}", marker("START"), marker("END"))).diagnosis
+}
+
+#[test]
+fn a_log_that_ends_in_404_on_routes_that_worked_gets_no_all_clear() {
+    for (last_routes, is_healthy) in [(["/lift", "/", "/berth"], false), (["/admin", "/", "/shell"], true)] {
+        let mut log = String::new();
+        for second in 0..42 {
+            let (routes, status) = if second < 12 { (["/lift", "/", "/berth"], 200) } else { (last_routes, 404) };
+            log += &format!("10.42.1.1 - - [08/Sep/2026:07:00:{second:02} +0000] \"GET {} HTTP/1.1\" {status} 19\n", routes[second % 3]);
+        }
+        let diagnosis = with_log(&[], &log);
+        assert!(diagnosis.incidents.is_empty() && (diagnosis.headline().verdict == Healthy) == is_healthy, "{:?}", diagnosis.headline());
+    }
+}
+
+#[test]
+fn restarts_that_the_init_container_shares_are_no_crash_loop() {
+    let mut event = object("Event", "back-off", &Value::Null);
+    event["involvedObject"] = json!({"kind": "Pod", "namespace": "quay", "name": "crane"});
+    (event["type"], event["reason"], event["message"]) =
+        (json!("Warning"), json!("BackOff"), json!("Back-off restarting failed container"));
+    (event["count"], event["lastTimestamp"]) = (json!(1), json!("2026-09-08T06:59:45Z"));
+    for (sandboxes, expected) in [(3, 0), (0, 1)] {
+        let init = json!({"name": "prepare", "ready": true, "restartCount": sandboxes, "state": {"terminated": {"exitCode": 0, "reason": "Completed"}}});
+        let main = json!({"name": "crane", "ready": true, "restartCount": 4, "state": {"running": {"startedAt": "2026-09-08T07:00:00Z"}}});
+        let edits = [
+            (
+                "/Pod/0/spec",
+                json!({"initContainers": [{"name": "prepare", "image": "crane"}], "containers": [{"name": "crane", "image": "crane"}]}),
+            ),
+            ("/Pod/0/metadata/creationTimestamp", json!("2026-09-01T07:00:00Z")),
+            ("/Pod/0/status", json!({"phase": "Running", "initContainerStatuses": [init], "containerStatuses": [main]})),
+            ("/Event", json!([event])),
+        ];
+        assert_eq!(with_log(&edits, "listening\n").incidents.len(), expected, "{sandboxes}");
+    }
+}
+
+#[test]
+fn refused_calls_are_over_once_the_api_server_has_returned() {
+    let refusal = |minute: u32| {
+        format!(
+            "2026-09-08T06:{minute:02}:00Z ERROR Get \"https://10.96.0.1:443/api/v1/pods\": dial tcp 10.96.0.1:443: connect: connection refused\n"
+        )
+    };
+    let log: String = (0..=52).step_by(4).map(refusal).collect();
+    for (since, expected) in [("06:53", 0), ("05:00", 1), ("06:59", 1)] {
+        let mut server =
+            object("Pod", "kube-apiserver-cp-1", &json!({"containers": [{"name": "kube-apiserver", "image": "kube-apiserver"}]}));
+        server["metadata"]["namespace"] = json!("kube-system");
+        server["status"] = json!({
+            "phase": "Running",
+            "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": format!("2026-09-08T{since}:00Z")}],
+            "containerStatuses": [{"name": "kube-apiserver", "ready": true, "restartCount": 0, "state": {"running": {}}}],
+        });
+        assert_eq!(with_log(&[("/", json!([server]))], &log).incidents.len(), expected, "{since}");
+    }
+}
+
+#[test]
+fn an_undated_cause_between_the_last_success_and_the_first_failure_explains_the_outage() {
+    for (place, is_cause) in [(10, true), (2, false)] {
+        let request = |n: u32| {
+            format!("10.42.1.{n} - - [08/Sep/2026:07:00:{n:02} +0000] \"GET /lift HTTP/1.1\" {} 19\n", if n < 10 { 200 } else { 500 })
+        };
+        let mut lines: Vec<String> = (0..40).map(request).collect();
+        lines.insert(place, "nats: authorization violation on connection [5]\n".to_owned());
+        let title = with_log(&[], &lines.concat()).headline().title.en;
+        assert_eq!(title.contains("authentication"), is_cause, "{title}");
+    }
+}
+
+#[test]
+fn a_rare_known_error_from_before_an_outage_gives_way_to_the_frequent_one() {
+    let mut log = String::new();
+    for second in (0..240).step_by(4) {
+        let time = format!("2026-09-08T07:{:02}:{:02}Z", second / 60, second % 60);
+        if second % 24 == 0 {
+            log += &format!("{time} ERROR could not refresh the tides: 429 Too Many Requests\n");
+        }
+        if second >= 60 {
+            log += &format!("{time} ERROR the berth plan has no column for cranes\n");
+        }
+        if second % 16 == 12 {
+            log += &format!("{time} 10.42.1.1 \"GET /lift HTTP/1.1\" {} 19\n", if second < 60 { 200 } else { 500 });
+        }
+    }
+    let diagnosis = with_log(&[], &log);
+    let root = &diagnosis.findings[diagnosis.incidents[0].root];
+    assert!(diagnosis.incidents.len() == 1 && root.why.en.contains("berth plan"), "{root:?}");
 }

@@ -137,3 +137,30 @@ status:
         assert!(root(&diagnosis).why.en.contains(expected), "{code} since {started}: {}", root(&diagnosis).why.en);
     }
 }
+
+#[test]
+fn a_broken_service_that_is_printed_again_after_a_restart_stays_the_cause() {
+    let fault = recording("port-name.fault");
+    let services =
+        fault.split("\n$ ").find(|output| output.lines().next().is_some_and(|command| command.contains(" get services "))).unwrap();
+    let before = diagnose(fault.clone());
+    let namespace = root(&before).subject.namespace.clone().unwrap();
+    let mut text =
+        format!("{fault}$ kubectl rollout restart deployments -n {namespace}\ndeployment.apps/pricing restarted\n$ {services}\n");
+    text += &format!(
+        "$ kubectl --context=kubernetes-admin@kubernetes get pods -n {namespace}\nNAME                       READY   STATUS    RESTARTS   AGE\n"
+    );
+    for workload in ["booking", "buyer", "gateway", "pricing", "store"] {
+        text += &format!("{:27}1/1     Running   0          2m11s\n", format!("{workload}-7f9c6d5b48-m4n8z"));
+    }
+    assert_eq!(root(&diagnose(text)).rule, root(&before).rule);
+}
+
+#[test]
+fn a_dump_gives_the_cause_and_severity_of_a_collection() {
+    for name in ["selector", "port-protocol", "kubelet-stopped", "scheduler-removed"] {
+        let [collected, dumped] = ["fault", "dump"].map(|moment| diagnose(recording(&format!("{name}.{moment}"))));
+        assert_eq!(root(&dumped).rule, root(&collected).rule, "{name}");
+        assert_eq!(dumped.incidents[0].severity, collected.incidents[0].severity, "{name}");
+    }
+}

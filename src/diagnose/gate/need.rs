@@ -86,11 +86,11 @@ impl<'a> Needs<'a> {
             }
             names
         });
-        let pairs = Selector::new(&selection.field).pairs;
-        matches!(selection.broken(), Some(Break::NearMiss(_) | Break::OtherNamespace(_)))
-            || pairs.iter().any(|pair| {
-                NAME_LABELS.contains(&pair.key.as_str()) && names.contains(&(service.namespace(), pair.text().unwrap_or_default()))
-            })
+        let mut pairs = Selector::new(&selection.field).pairs;
+        pairs.retain(|pair| NAME_LABELS.contains(&pair.key.as_str()));
+        let names_application =
+            !pairs.is_empty() && pairs.iter().all(|pair| names.contains(&(service.namespace(), pair.text().unwrap_or_default())));
+        names_application || matches!(selection.broken(), Some(Break::NearMiss(_) | Break::OtherNamespace(_)))
     }
 
     /// An object without a date may be new.

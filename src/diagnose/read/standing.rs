@@ -1,5 +1,6 @@
 //! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
 
+pub(super) mod api_server;
 pub(crate) mod calls;
 pub(super) mod complaints;
 mod contradiction;
@@ -35,7 +36,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
 use crate::model::query::workload::{replica_set, workload_name};
-use crate::model::replaced::family_of;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 use crate::model::status::END_TIMES;
 use crate::model::status::conditions::is_summary;
@@ -276,7 +276,10 @@ fn state_of(cluster: &Cluster, id: &ObjectRef) -> State {
 
 fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| !pod.has_finished()) else { return false };
-    let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count);
+    // An init container that has not failed runs again only in a new sandbox, as after a reboot. Those restarts are no crashes.
+    let inits = pod.containers.iter().filter(|container| container.init && !container.sidecar && container.last_reason.is_none());
+    let sandboxes = inits.filter_map(|init| init.restarts.as_ref()).map(|count| count.value).min().unwrap_or_default();
+    let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count).saturating_sub(sandboxes);
     // Without the time of the last restart, more than one an hour shows that it is recent.
     let hours = pod.age_secs.as_ref().map_or(0, |age| u64::try_from(age.value / OLD_SECS).unwrap_or_default());
     restarts >= MIN_REPEATS
@@ -293,7 +296,7 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
         pod.id.kind == gone.kind
             && pod.id.namespace.as_deref() == namespace
-            && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone))
+            && (workload_name(pod) == workload || pod.id.family() == gone.family())
             && is_same_revision
     };
     let is_earlier_stage = |pod: &Pod| pod.state().is_starting() && cluster.events_about(gone).any(|it| it.reason == "Started");

@@ -1,7 +1,7 @@
 //! An Ingress, a route or a webhook names a port that its Service does not have.
 
 use crate::diagnose::families::broken_names::{meant_port, printed_ports};
-use crate::diagnose::families::wiring::{describe, described, is_unchosen};
+use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_route_port_missing as texts;
 use crate::model::graph::{Break, Link as Reference, Relation};
@@ -36,7 +36,7 @@ fn finding(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
         .and(meant.or(ports.first().copied())?.number.span, say!(note_port_service))
         .with_edit(value.and_then(|it| Edit::set(route, field, it)));
     Some(
-        Candidate::with_severity(if is_unchosen(cluster, route) { Severity::Info } else { Severity::Warning }, title)
+        Candidate::warning(title)
             .confidence(if may_work { Confidence::Likely } else { Confidence::Certain })
             .about(&route.id)
             .also(vec![service.id.clone()])

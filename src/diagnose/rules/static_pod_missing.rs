@@ -42,15 +42,16 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Candidate> {
         _ if is_last => say!(why_list_shows_controller),
         _ => say!(why_component_still),
     };
-    // An API server has answered, whatever the list says. Without its command, the list may be an excerpt.
-    let severity = if is_last && role != Role::ApiServer && list.command_seen { Severity::Critical } else { Severity::Warning };
+    // An API server has answered, whatever the list says. Outside a dump, a list without its command may be an excerpt.
+    let is_whole = list.command_seen || cluster.scope.dumps.iter().any(|dump| dump.source == list.span.source);
+    let severity = if is_last && role != Role::ApiServer && is_whole { Severity::Critical } else { Severity::Warning };
     let is_rke2 = cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2");
     let manifests = if is_rke2 { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
     let evidence =
         Proof::new(pod_line(one), say!(note_another_static)).and(pod_line(other), Wording::Empty).and(list.span, say!(note_list_no, name));
     Some(
         Candidate::with_severity(severity, say!(title, name, node))
-            .confidence(if list.command_seen { Confidence::Likely } else { Confidence::Possible })
+            .confidence(if is_whole { Confidence::Likely } else { Confidence::Possible })
             .about(&ObjectRef::pod(Some("kube-system"), format!("{name}-{node}")))
             .why(why)
             .fix(say!(fix, manifests, name, node))

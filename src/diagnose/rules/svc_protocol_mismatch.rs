@@ -1,6 +1,6 @@
 //! A Service and its pods declare different protocols for a port.
 
-use crate::diagnose::families::wiring::{describe, described, is_unchosen};
+use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_protocol_mismatch as texts;
 use crate::model::spec::ServicePort;
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Service, Site::Pod],
     check: |input| {
-        let services = input.graph.of_kind("Service").iter().filter(|it| !it.is_partial && !it.is_headless() && !is_unchosen(input, it));
+        let services = input.graph.of_kind("Service").iter().filter(|it| !it.is_partial && !it.is_headless());
         services.filter_map(|service| service.service_ports().into_iter().find_map(|port| finding(input, service, port))).collect()
     },
     ..Rule::DEFAULT

@@ -146,6 +146,9 @@ impl Timeline<'_> {
         if event.reason == "Unhealthy" && (later.iter().any(|other| is_new_probe_result(other, event)) || is_unwatched()) {
             return Some(Resolution::Superseded);
         }
+        if state == State::Harmed && has_node_worked_since(later) {
+            return Some(Resolution::Succeeded);
+        }
         // The events of a pod are about several containers and steps, so one does not replace another.
         if object.is_none_or(|id| matches!(id.kind, Kind::Pod | Kind::Node)) || event.kind == "Normal" {
             return None;
@@ -201,6 +204,12 @@ fn still_waits(cluster: &Cluster, event: &Event) -> bool {
     let has_failed_to_start = |reason: &str| !PodState::of(reason).has_run() && !matches!(reason, "Completed" | "");
     matches!(event.reason.as_str(), "Failed" | "BackOff" | "ErrImageNeverPull" | "InspectFailed")
         && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
+}
+
+/// Whether a node became ready after an event, and failed again only much later. A flapping node's earlier events still explain it.
+fn has_node_worked_since(later: &[&Event]) -> bool {
+    let last = |reason: &str| later.iter().filter(|event| event.reason == reason).filter_map(|event| event.age_secs).min();
+    last("NodeReady").zip(last("NodeNotReady")).is_some_and(|(ready, failed)| ready - failed > RECENT_SECS)
 }
 
 fn still_mounts(event: &Event, later: &[&Event]) -> bool {

@@ -21,7 +21,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;
 use crate::model::rollout::Rollouts;
-use crate::model::traffic::{Answered, failures};
+use crate::model::traffic::{Answered, TREND, failures};
 
 /// An error within this many seconds of the first failed request belongs to the outage.
 const ONSET_SECS: u64 = 15;
@@ -78,7 +78,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
                 recurring.push((message, fact, workload));
             }
         } else if let Some(outage) = outage {
-            let is_first = is_cause_at(message, fact, outage.onset());
+            let is_first = is_cause(message) && begins_outage(outage, object, fact);
             let is_beside = accompanies(outage, object, fact);
             occasional.push((message, fact, workload, is_first, is_beside));
         } else if (course != Course::Over || fact.last.is_some())
@@ -100,6 +100,11 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     }
     add_callees(cluster, &mut failing);
     for (message, fact, workload) in recurring {
+        let common = commonest.get(&(&fact.namespace, &fact.name)).filter(|_| message.harm.is_none() && !outages.is_empty());
+        if common.is_some_and(|common| is_rare_beside(fact, common) && began_before(fact.first, common.first)) {
+            message.standing = Standing::Resolved(Resolution::Background);
+            continue;
+        }
         let mut services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
         let is_error = message.statement.level >= Level::Error || is_known_failure(message);
         let is_harmless = message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info));
@@ -136,6 +141,10 @@ fn commonest_errors<'a>(facts: impl Iterator<Item = &'a LogFact>) -> BTreeMap<(&
 /// Whether an error is much rarer than another in the same log, and was still logged after that began. A cause that is logged once comes first.
 fn is_rare_beside(error: &LogFact, common: &LogFact) -> bool {
     error.program == common.program && error.last_span > common.span && error.count.saturating_mul(RARER - 1) <= common.count
+}
+
+fn began_before(logged: Option<Stamp>, onset: Option<Stamp>) -> bool {
+    logged.zip(onset).is_some_and(|(logged, onset)| logged.0.saturating_add_unsigned(ONSET_SECS) < onset.0)
 }
 
 /// Whether an error is logged beside the last failed requests of its pod, and about as often.
@@ -197,8 +206,12 @@ fn is_cause(message: &Message<'_>) -> bool {
 }
 
 /// A client may log the reason only once, and afterwards only that it has no connection.
-fn is_cause_at(message: &Message<'_>, fact: &LogFact, onset: Option<Stamp>) -> bool {
-    is_cause(message) && fact.first.zip(onset).is_some_and(|(first, onset)| first.0.abs_diff(onset.0) <= ONSET_SECS)
+fn begins_outage(outage: &Outage<'_>, pod: &ObjectRef, error: &LogFact) -> bool {
+    if let Some((logged, onset)) = error.first.zip(outage.onset()) {
+        return logged.0.abs_diff(onset.0) <= ONSET_SECS;
+    }
+    let Some(failure) = outage.by_pod.get(pod).and_then(|requests| requests.first()) else { return false };
+    failure.earlier_success.is_some_and(|(success, _)| (success..failure.line).contains(&error.span))
 }
 
 fn sign_at_start(cluster: &Cluster, rollouts: &Rollouts<'_>, fact: &LogFact, workload: &ObjectRef) -> Option<Sign> {
@@ -216,12 +229,7 @@ fn is_known_failure(message: &Message<'_>) -> bool {
 
 /// Whether an error of a backend goes with the failures that its proxy logs. One is enough, because a tail holds few stack traces.
 fn is_answer_to(cluster: &Cluster, outage: &Outage<'_>, pod: &ObjectRef, error: &LogFact) -> bool {
-    let is_earlier = error
-        .first
-        .zip(outage.onset())
-        .into_iter()
-        .chain(error.last.zip(outage.since()))
-        .any(|(logged, began)| logged.0.saturating_add_unsigned(ONSET_SECS) < began.0);
+    let is_earlier = began_before(error.first, outage.onset()) || began_before(error.last, outage.since());
     // If the backend logs its requests too, the nearest failure shows which route the error belongs to.
     let mut failures = Vec::new();
     for flow in flows_of(cluster, pod).filter(|flow| flow.route.is_some()) {
@@ -229,6 +237,11 @@ fn is_answer_to(cluster: &Cluster, outage: &Outage<'_>, pod: &ObjectRef, error: 
         failures.extend(failed.map(|request| (request.line.line.abs_diff(error.last_span.line), flow.route.as_deref())));
     }
     let is_of_route = failures.into_iter().min().is_none_or(|(_, route)| route == outage.route);
+    // The backend's log may have been read later than the proxy's.
+    let has_worked_since = flows_of(cluster, pod).filter(|flow| flow.route.as_deref() == outage.route).any(|flow| {
+        let successes = flow.requests.iter().rev().take_while(|request| !request.has_failed() && request.line > error.last_span);
+        outage.route.is_some() && successes.count() >= TREND
+    });
     // With other statuses, the proxy usually got no answer.
-    error.is_error() && outage.last_failure.status == 500 && !is_earlier && is_of_route
+    error.is_error() && outage.last_failure.status == 500 && !is_earlier && is_of_route && !has_worked_since
 }

@@ -137,8 +137,13 @@ pub(crate) fn failing_ends(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRe
     serving(cluster).filter_map(|(pod, traffic)| {
         let last = traffic.last.filter(|last| last.has_failed() && is_present(cluster, traffic, last, false))?;
         let count = if last.is_client_error() { MIN_CLIENT_ERRORS } else { MIN_SERVER_ERRORS };
-        let is_end = |run: &Vec<Answered>| failures(run) == count && run.first().is_some_and(|first| first.number + count == traffic.total);
-        Some((pod, traffic.flows.values().map(|flow| flow.last(count)).find(is_end)?))
+        // A flow has client errors only on a route that has worked, so a scanner's run does not count.
+        let is_in_run = |request: &Answered| request.number + traffic.failed_run >= traffic.total;
+        let ends = traffic.flows.values().map(|flow| flow.last(count).into_iter().filter(is_in_run).collect::<Vec<_>>());
+        let mut end = ends.max_by_key(Vec::len).filter(|end| traffic.failed_run >= count && end.len() >= count.min(TREND))?;
+        end.push(last);
+        end.dedup_by_key(|request| request.number);
+        Some((pod, end))
     })
 }
 
