@@ -1,5 +1,6 @@
 //! Tracks successive pastes, so that each one can answer the questions that the previous diagnosis left open.
 
+use crate::base::command_line::clients::begins_with_client;
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
@@ -51,8 +52,9 @@ pub fn as_output_of(command: &str, text: &str) -> String {
     let first_line = text.lines().map(str::trim).find(|line| !line.is_empty()).unwrap_or_default();
     let program = command.split_whitespace().next().unwrap_or_default();
     let after_prompt = ["$ ", "# ", "% ", "> "].into_iter().filter_map(|prompt| first_line.split_once(prompt)).map(|(_, typed)| typed);
-    let mut first_words = after_prompt.chain([first_line]).filter_map(|typed| typed.split_whitespace().next());
-    let has_command = first_words.any(|word| ["$", "kubectl", "sudo", program].contains(&word));
+    let has_command = after_prompt.chain([first_line]).map(str::split_whitespace).any(|mut words| {
+        begins_with_client(words.clone()) || words.next().is_some_and(|word| ["$", "kubectl", "sudo", program].contains(&word))
+    });
     let is_placeholder =
         |word: &str| word.starts_with('<') || (word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_'));
     if has_command || command.split([' ', '=', '/', ':', ';']).any(is_placeholder) {

@@ -119,7 +119,7 @@ fn can_run(cluster: &Cluster, command: &Command) -> bool {
     if verb == Some("top") {
         return !pod.is_some_and(Pod::has_ended);
     }
-    pod.is_none_or(|pod| matches!(pod_status(pod), "" | "Running" | "NotReady") || pod_status(pod).starts_with("Terminating"))
+    pod.is_none_or(|pod| pod_status(pod).is_empty() || matches!(pod.state(), PodState::Running | PodState::Terminating))
 }
 
 /// The pager of `journalctl` and `systemctl` cuts long lines and marks them with `>`. The reason of an error is at its end.

@@ -17,7 +17,7 @@ pub(super) const RULE: Rule =
 /// Whether it was killed recently enough to matter: a pod that has worked for a while since is left out.
 fn affected(cluster: &Cluster, pod: &Pod) -> bool {
     let killed = pod_reason(pod) == "OOMKilled" || pod.containers.iter().any(out_of_memory) || earlier_kill(cluster, pod).is_some();
-    let ended = matches!(pod_reason(pod), "Completed" | "Succeeded" | "Terminating");
+    let ended = matches!(pod.state(), PodState::Completed | PodState::Terminating);
     killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| !is_old(ago)))
 }
 

@@ -134,7 +134,7 @@ fn finding(group: &Group<'_>) -> Option<Candidate> {
     let Meaning { title, why, .. } = meaning(pod)?;
     let (title, mut why) = (title.wording(), why.wording());
     // None of its containers has run.
-    let starts = ["ContainerCreating", "PodInitializing"].iter().any(|it| state.starts_with(it));
+    let starts = pod.state() == PodState::Creating && !state.starts_with("Init:");
     // These two would only repeat the title.
     let words = |who: Wording| match state {
         "Failed" | "Unknown" => say!(who_title, who, title),

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::base::pod_status::PodState;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::of_stateful_set;
@@ -32,7 +33,7 @@ pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
 
 /// Whether a pod is stuck in Terminating or Unknown.
 fn is_stuck(pod: &Pod) -> bool {
-    ["Terminating", "Unknown"].iter().any(|it| pod_status(pod).starts_with(it))
+    matches!(pod.state(), PodState::Terminating | PodState::Lost)
 }
 
 /// The state of a node, from its STATUS.

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::command_line::CommandLine;
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::base::time::age;
@@ -239,10 +240,12 @@ impl Exercise {
     fn keys_of(&self, finding: Option<&Finding>) -> Vec<(u32, u32)> {
         let depth = |(text, line): &(u32, u32)| {
             let command = self.kubectl.command_of(*text, *line).unwrap_or_default();
-            match () {
-                () if command.contains(" logs ") => 0,
-                () if command.contains(" describe ") || command.contains(" events") => 1,
-                () => 2,
+            let typed = CommandLine::parse(&command);
+            match typed.verb.as_str() {
+                "logs" => 0,
+                "describe" | "events" => 1,
+                _ if typed.operands.first().is_some_and(|resource| Kind::parse(resource) == Kind::Event) => 1,
+                _ => 2,
             }
         };
         let mut all: Vec<(u32, u32)> =

@@ -1,5 +1,6 @@
 //! The headline, the open incident and the next commands.
 
+use crate::base::command_line::CommandLine;
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::finding::{Severity, Step};
@@ -69,9 +70,9 @@ impl AppState {
     /// Whether a paste without a command line looks like the output of `command`.
     fn fits(&self, input: u32, command: &str) -> bool {
         let (Some(at), Some(analysis)) = (self.inputs.iter().position(|it| it.id == input), &self.analysis) else { return false };
-        let format = match command.split_whitespace().nth(1) {
-            Some("describe") => "describe",
-            Some("logs") => "log",
+        let format = match CommandLine::parse(command).verb.as_str() {
+            "describe" => "describe",
+            "logs" => "log",
             _ => "",
         };
         let mut blocks = analysis.brief.sources.iter().filter(|it| it.input == at).flat_map(|it| &it.blocks);

@@ -141,7 +141,8 @@ pub fn previous_log(input: &Input<'_>) -> Option<Case> {
 /// Which command shows why a pod does not start?
 pub fn why_not_started(input: &Input<'_>) -> Option<Case> {
     let waits = |pod: &Pod| {
-        matches!(pod_status(pod), "Pending" | "ImagePullBackOff" | "ErrImagePull" | "ContainerCreating" | "CreateContainerConfigError")
+        pod.state().is_waiting()
+            && !pod_status(pod).starts_with("Init:")
             && pod.ready.as_ref().is_some_and(|it| it.value.ready == 0 && it.value.total == 1)
             && restarts(pod) == 0
     };
