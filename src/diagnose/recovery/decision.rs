@@ -125,12 +125,12 @@ impl Present<'_> {
         cause
             .retain(|tested| !(is_served && matches!(tested, (Failure::Logged(pod, ..), Outcome::Unproved(_)) if self.later.has_log(pod))));
         let subjects: Vec<&ObjectRef> = earlier.members().map(|member| &member.subject).collect();
-        let last_line = root.evidence.iter().map(|line| line.span).max()?;
+        let lines = root.evidence.iter().map(|line| line.span).min()?..=root.evidence.iter().map(|line| line.span).max()?;
         let mut successors = BTreeMap::new();
         for pod in subjects.iter().filter(|id| then.pods.contains_key(**id) && !self.input.pods.contains_key(**id)) {
             successors.extend(self.later.pods(pod).first().map(|next| ((*pod).clone(), next.id.clone())));
         }
-        let restart = self.restarts.only_restart(last_line, &subjects);
+        let restart = self.restarts.only_restart(lines, &subjects);
         let mut reviewed = Reviewed { earlier: earlier.clone(), state: None, cause, requests, members, restart, successors };
         reviewed.state = self.state(&reviewed, root, is_served);
         if reviewed.state.is_none() && !self.must_be_kept(&reviewed, root) {

@@ -1,5 +1,7 @@
 //! Whether the user has only restarted pods since an incident was seen.
 
+use std::ops::RangeInclusive;
+
 use crate::base::command_line::CommandLine;
 use crate::base::span::Span;
 use crate::base::strings::without_ordinal;
@@ -29,9 +31,10 @@ impl<'a> Restarts<'a> {
         restarts
     }
 
-    /// The output of a command that has restarted one of these objects, if nothing else was changed after this line.
-    pub(super) fn only_restart(&self, since: Span, objects: &[&ObjectRef]) -> Option<Span> {
-        let mut later = self.commands.iter().filter(|origin| origin.start > since && self.last_change < Some(since));
+    /// The output of a command that has restarted one of these objects, if nothing else was changed after these lines.
+    /// The last of them can follow the restart, because a check prints an unchanged object again.
+    pub(super) fn only_restart(&self, lines: RangeInclusive<Span>, objects: &[&ObjectRef]) -> Option<Span> {
+        let mut later = self.commands.iter().filter(|origin| origin.start > *lines.start() && self.last_change < Some(*lines.end()));
         later.find(|origin| objects.iter().any(|id| may_restart(&origin.typed, id))).map(|origin| origin.start)
     }
 }

@@ -1,6 +1,5 @@
 //! Where a transcript moves on: the outputs that replace something that may have failed. The state before them is kept too.
 
-use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
@@ -54,12 +53,7 @@ pub(super) fn turns(
     search.objects(seen, specs, superseded);
     search.errors(seen, logs);
     let mut turns: Vec<Turn> = Vec::new();
-    let repeats = LazyCell::new(|| repeating_outputs(seen, specs));
-    for mut turn in search.found {
-        // A check may begin with objects that have not changed.
-        while turn.new > turn.old + 1 && repeats.contains(&(turn.new - 1)) && chronology.is_newer(turn.new - 1, turn.old) {
-            turn.new -= 1;
-        }
+    for turn in search.found {
         // The outputs of one check replace several things.
         if !turns.last().is_some_and(|last| last.is_before(turn.new, chronology) && !last.is_before(turn.old, chronology)) {
             turns.push(turn);
@@ -236,27 +230,6 @@ fn errors_by_output<'a>(seen: &'a [Observed], traffic: &'a [(u32, Traffic)]) -> 
         }
     }
     errors
-}
-
-/// The outputs that have only objects which an output before them has shown in as much detail.
-fn repeating_outputs(seen: &[Observed], specs: &Specs) -> BTreeSet<u32> {
-    let (mut repeating, mut adding) = (BTreeSet::new(), BTreeSet::new());
-    for sightings in seen.chunk_by(same) {
-        let mut first_in_form = BTreeMap::new();
-        for sighting in sightings {
-            let first = first_in_form.entry(specs.form_of(&sighting.what)).or_insert(sighting.part);
-            *first = sighting.part.min(*first);
-        }
-        for sighting in sightings.iter().filter(|sighting| !matches!(sighting.what, Observation::Listing(_))) {
-            let is_known = first_in_form.range(specs.form_of(&sighting.what)..).any(|(_, first)| *first < sighting.part);
-            if is_known && matches!(sighting.what, Observation::Other(_)) {
-                repeating.insert(sighting.part);
-            } else {
-                adding.insert(sighting.part);
-            }
-        }
-    }
-    &repeating - &adding
 }
 
 /// Whether two sightings of an object give different values for a field, apart from its age.
