@@ -221,10 +221,11 @@ impl Reader<'_> {
         let alone = || Some(&(&sentence::FORMAT as &dyn Format)).filter(|format| format.matches(look, &self.context));
         let Some(format) = FORMATS.iter().find(|format| format.matches(look, &self.context)).or_else(leads).or_else(alone) else {
             self.unrecognised(look);
+            let command = &self.context.typed.command;
             if speaks_of_trouble(text) {
                 self.sink.begin(look.span(0), &self.context);
                 sentence::trouble(look, self.sink);
-            } else if self.just_typed && !self.context.typed.command.is_kubectl() && !is_talk(text) {
+            } else if self.just_typed && (!command.is_kubectl() || command.verb == "exec") && !is_talk(text) {
                 // The output of any program can show that its command no longer fails.
                 self.sink.begin(look.span(0), &self.context);
             }

@@ -26,7 +26,7 @@ pub(in crate::diagnose) fn add_earlier(cluster: &Cluster, diagnosis: &mut Diagno
     let mut notes = Vec::new();
     for incident in reviewed {
         match incident.state {
-            None => reopen(diagnosis, incident, dismissals),
+            None => reopen(cluster, diagnosis, incident, dismissals),
             Some(state) => notes.extend(note(cluster, incident, state).map(|note| (incident.allows_all_clear(&note), state, note))),
         }
     }
@@ -96,14 +96,18 @@ impl<'a> Reviewed<'a> {
     }
 }
 
-fn reopen(diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>, dismissals: &[Dismissal]) {
+fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>, dismissals: &[Dismissal]) {
     let earlier = &reviewed.earlier;
     let mut findings: Vec<Finding> = earlier.members().map(|member| reviewed.moved(member)).collect();
+    for finding in &mut findings {
+        finding.also.retain(|id| cluster.pods.contains_key(id) || !earlier.state.cluster.pods.contains_key(id));
+    }
     let Some(root) = findings.first_mut().filter(|root| !is_dismissed(diagnosis, root, dismissals)) else { return };
     let mut incident = earlier.incident.clone();
     let mut remark = reviewed.missing().first().map(Worded::wording).unwrap_or_default();
     if let Some(line) = reviewed.restart {
-        remark = say!(only_restarted).then(&remark);
+        let was_printed_again = root.evidence.iter().any(|quoted| quoted.span > line);
+        remark = if was_printed_again { say!(only_restarted) } else { say!(only_restarted).then(&remark) };
         root.evidence.add(line, say!(note_restart).phrase());
         incident.settle.clear();
         root.next.clear();

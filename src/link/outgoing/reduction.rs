@@ -33,8 +33,8 @@ pub(super) struct Reduction {
     messages: BTreeSet<Place>,
     /// The messages of Kubernetes' own programs. Their ids name containers, members and volumes, which commands need.
     of_cluster: BTreeSet<Place>,
-    /// The responses that prove a repair. Only their presence matters, and they may be any page of an application.
-    responses: BTreeSet<Place>,
+    /// The responses among `free_blocks` that prove a repair. Only their presence matters, and they may be any page of an application.
+    responses: BTreeMap<Place, u32>,
     /// What looks private, but names an object or is a part of a known message.
     public: BTreeSet<String>,
     /// The private words in objects. They are replaced on every line, because an annotation or a log may repeat them.
@@ -79,7 +79,7 @@ impl Reduction {
 
     /// A whole line of the input.
     pub(super) fn line<'a>(&self, place: Place, text: &'a str) -> Cow<'a, str> {
-        if self.responses.contains(&place) {
+        if is_in(&self.responses, place) {
             return RESPONSE.into();
         }
         if self.is_free(place)
@@ -101,9 +101,8 @@ impl Reduction {
         self.words.apply(text)
     }
 
-    fn is_free(&self, place @ (source, line): Place) -> bool {
-        let block = self.free_blocks.range((source, 0)..=place).next_back();
-        block.is_some_and(|(_, last)| line <= *last) && !self.of_cluster.contains(&place)
+    fn is_free(&self, place: Place) -> bool {
+        is_in(&self.free_blocks, place) && !self.of_cluster.contains(&place)
     }
 
     fn edits(&self, text: &str) -> Vec<(Range<usize>, Cow<'static, str>)> {
@@ -120,8 +119,8 @@ impl Reduction {
         for (note, past) in diagnosis.past_incidents() {
             for proof in note.evidence.iter().take(past.proofs.len()) {
                 let place = self.place(proof.span);
-                if self.is_free(place) && cluster.provenance.origin(proof.span).is_some_and(is_answer) {
-                    self.responses.insert(place);
+                if cluster.provenance.origin(proof.span).is_some_and(is_answer) {
+                    self.responses.extend(self.free_blocks.get_key_value(&place));
                 }
             }
         }
@@ -200,6 +199,10 @@ impl Reduction {
     fn numbered_mask(&self, value: &str) -> String {
         format!("{MASK}{}", self.values.of(value))
     }
+}
+
+fn is_in(blocks: &BTreeMap<Place, u32>, place @ (source, line): Place) -> bool {
+    blocks.range((source, 0)..=place).next_back().is_some_and(|(_, last)| line <= *last)
 }
 
 fn part(text: &str, range: Range<usize>) -> &str {
