@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::pod_status::PodState;
+use crate::base::strings::without_minute;
 use crate::base::time::HOUR_SECS;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
@@ -69,7 +70,7 @@ impl Cluster {
 
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
     pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
-        let family = pod.id.family().1;
+        let family = family_of(&pod.id);
         if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || family == pod.id.name {
             return false;
         }
@@ -93,8 +94,14 @@ impl Cluster {
             let by_name = if id.name.starts_with(family) { Ordering::Equal } else { id.name.as_str().cmp(family) };
             id.namespace.cmp(&pod.id.namespace).then(by_name)
         };
-        self.pods.part(&place).any(|(id, other)| other.is_well() == Some(true) && replaces(other) && id.family().1 == family)
+        self.pods.part(&place).any(|(id, other)| other.is_well() == Some(true) && replaces(other) && family_of(id) == family)
     }
+}
+
+/// The name of a pod's workload. The runs of a `CronJob` differ in the minute of their schedule.
+pub(crate) fn family_of(id: &ObjectRef) -> &str {
+    let (_, name) = id.workload();
+    without_minute(name).filter(|_| name != id.name).unwrap_or(name)
 }
 
 /// What the runs of one pipeline or schedule have in common.

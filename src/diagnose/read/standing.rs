@@ -36,6 +36,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
 use crate::model::query::workload::{replica_set, workload_name};
+use crate::model::replaced::family_of;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 use crate::model::status::END_TIMES;
 use crate::model::status::conditions::is_summary;
@@ -296,7 +297,7 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
         pod.id.kind == gone.kind
             && pod.id.namespace.as_deref() == namespace
-            && (workload_name(pod) == workload || pod.id.family() == gone.family())
+            && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone))
             && is_same_revision
     };
     let is_earlier_stage = |pod: &Pod| pod.state().is_starting() && cluster.events_about(gone).any(|it| it.reason == "Started");
