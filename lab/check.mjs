@@ -23,7 +23,7 @@ export async function runCheck(cluster, fault, between = '') {
 export function stateAfter(fault, checked) {
   const [first] = causes(fault.report);
   if (!first) return undefined;
-  if (causes(checked.report).some((cause) => workloadOf(cause) === workloadOf(first))) return 'open';
   const earlier = checked.report.earlier.find((incident) => incident.rule === first.rule && workloadOf(incident) === workloadOf(first));
-  return earlier?.state ?? 'forgotten';
+  if (earlier) return earlier.state;
+  return causes(checked.report).some((cause) => workloadOf(cause) === workloadOf(first)) ? 'open' : 'forgotten';
 }
