@@ -8,6 +8,7 @@ use crate::ingest::window::Lookahead;
 use crate::parse::log::access::Request;
 use crate::parse::log::clock::date_time;
 use crate::parse::log::line::Body;
+use crate::parse::log::meaning::{left_out, repeated};
 use crate::parse::log::shapes::line;
 use crate::parse::outline::of_mount;
 
@@ -100,7 +101,12 @@ fn is_continuation(look: Lookahead<'_>, at: usize) -> bool {
     let hour = |at: usize| {
         look.text(at).as_bytes().first_chunk().filter(|it| matches!(it, [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T', _, _, b':']))
     };
-    hour(at).is_none_or(|it| hour(0) != Some(it)) && !look.text(at).trim().is_empty() && line(look.text(at)).is_none()
+    hour(at).is_none_or(|it| hour(0) != Some(it)) && !stands_alone(look.text(at))
+}
+
+/// Whether a line is empty, begins a record, or counts lines that were left out.
+fn stands_alone(text: &str) -> bool {
+    text.trim().is_empty() || line(text).is_some() || repeated(text).is_some() || left_out(text).is_some()
 }
 
 /// A logfmt line that a terminal or chat wrapped, joined again, with the number of lines: `level=error msg="…"`, then
@@ -112,7 +118,7 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
     while lines < MAX_WRAPPED_LINES.min(look.len()) {
         let next = look.text(lines);
         let open = whole.replace("\\\"", "").matches('"').count() % 2 == 1;
-        if next.trim().is_empty() || line(next).is_some() || !open && !field(next) {
+        if stands_alone(next) || !open && !field(next) {
             break;
         }
         whole.push(' ');
