@@ -67,20 +67,41 @@ impl Payload {
     /// Decodes a file, a saved page, or a link that was saved or pasted as text.
     pub fn of_file(bytes: &[u8]) -> Result<Self, Flaw> {
         let in_file = |flaw| if matches!(flaw, Flaw::Cut { .. }) { Flaw::Short(bytes.len()) } else { flaw };
+        match Container::read(bytes)? {
+            Container::Page("") => Err(Flaw::EmptyPage),
+            Container::Page(payload) => Self::of_link(payload).map_err(in_file),
+            Container::File { mark, body } => {
+                known(mark)?;
+                Self::open(body).map_err(in_file)
+            }
+            Container::Link(payload) => Self::of_link(&payload),
+        }
+    }
+}
+
+/// A payload that was taken out of its container, but not yet decoded.
+enum Container<'a> {
+    Page(&'a str),
+    File { mark: &'a str, body: &'a [u8] },
+    Link(String),
+}
+
+impl<'a> Container<'a> {
+    fn read(bytes: &'a [u8]) -> Result<Self, Flaw> {
         if let Some(payload) = embedded_payload(bytes) {
-            return if payload.is_empty() { Err(Flaw::EmptyPage) } else { Self::of_link(payload).map_err(in_file) };
+            return Ok(Self::Page(payload));
         }
         if let Some(rest) = bytes.strip_prefix(FILE) {
             let end = rest.iter().position(|byte| *byte == b'\n').ok_or(Flaw::Short(bytes.len()))?;
             let (mark, body) = rest.split_at(end);
-            known(std::str::from_utf8(mark).unwrap_or_default())?;
-            return Self::open(body.get(1..).unwrap_or_default()).map_err(in_file);
+            let mark = std::str::from_utf8(mark).map_err(|_error| Flaw::Foreign)?;
+            return Ok(Self::File { mark, body: body.get(1..).unwrap_or_default() });
         }
         let text = std::str::from_utf8(bytes).map_err(|_error| Flaw::Foreign)?;
         // A chat may have broken the link over several lines.
         let text: String = text.split_whitespace().collect();
         let (_, rest) = text.split_once(IN_LINK).ok_or(Flaw::Foreign)?;
-        Self::of_link(rest.split('&').next().unwrap_or_default())
+        Ok(Self::Link(rest.split('&').next().unwrap_or_default().to_owned()))
     }
 }
 
@@ -92,15 +113,14 @@ pub fn file_of_link(payload: &str) -> Vec<u8> {
 
 /// Extracts the payload of a file, a saved page, or a text that begins with a link, in the form of a link. Does not validate it.
 pub(crate) fn payload_of_file(bytes: &[u8]) -> Option<String> {
-    if let Some(payload) = embedded_payload(bytes) {
-        return Some(payload.to_owned());
+    if !is_parcel(bytes) {
+        return None;
     }
-    if let Some(rest) = bytes.strip_prefix(FILE) {
-        let (mark, body) = rest.split_at(rest.iter().position(|byte| *byte == b'\n')?);
-        return Some(format!("{}.{}", std::str::from_utf8(mark).ok()?, letters::encode(body.get(1..)?)));
-    }
-    let text: String = std::str::from_utf8(bytes).ok().filter(|_| is_parcel(bytes))?.split_whitespace().collect();
-    text.split_once(IN_LINK)?.1.split('&').next().map(str::to_owned)
+    Some(match Container::read(bytes).ok()? {
+        Container::Page(payload) => payload.to_owned(),
+        Container::File { mark, body } => format!("{mark}.{}", letters::encode(body)),
+        Container::Link(payload) => payload,
+    })
 }
 
 /// Extracts the payload of a drill from a file, a saved page, or a link that was saved or pasted as text. Does not validate it.
