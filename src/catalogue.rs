@@ -50,6 +50,9 @@ use crate::catalogue::syntax::Pattern;
 /// entries can match it too, because people quote programs.
 pub const PEOPLE: &str = "people";
 
+/// The pseudo-program for a reply of the user's own shell. No pod has written it, whichever command it follows.
+pub(crate) const OWN_SHELL: &str = "your shell";
+
 /// Longer than the words of a status, such as `CrashLoopBackOff`.
 const MIN_DISTINCT_WEIGHT: usize = 20;
 

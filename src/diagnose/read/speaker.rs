@@ -1,9 +1,8 @@
 //! Who wrote a message, inferred from its carrier.
 
-use crate::base::command_line::clients::is_missing_client;
 use crate::base::kind::Kind;
 use crate::catalogue::schema::Speaker;
-use crate::catalogue::{PEOPLE, container_start};
+use crate::catalogue::{OWN_SHELL, PEOPLE, container_start};
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::object_of_log;
 use crate::model::cluster::Cluster;
@@ -114,6 +113,9 @@ fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<
     if program == PEOPLE {
         return Some(Speaker::Person);
     }
+    if program == OWN_SHELL {
+        return Some(Speaker::Tool);
+    }
     if INSTALLERS.contains(&program) {
         return Some(Speaker::Installer);
     }
@@ -124,7 +126,6 @@ fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<
     match object_of_log(cluster, fact).map(|it| it.kind) {
         Some(Kind::Node) => Some(Speaker::Node),
         _ if fact.name.is_some() => Some(Speaker::Pod),
-        _ if is_missing_client(&fact.message) => Some(Speaker::Tool),
         _ => origin.and_then(of_command),
     }
 }

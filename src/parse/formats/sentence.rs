@@ -6,10 +6,11 @@
 
 use std::rc::Rc;
 
+use crate::base::command_line::clients::is_missing_client;
 use crate::base::span::Span;
 use crate::catalogue::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
 use crate::catalogue::entry::Harm;
-use crate::catalogue::{Circumstances, PEOPLE, find};
+use crate::catalogue::{Circumstances, OWN_SHELL, PEOPLE, find};
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
@@ -212,7 +213,13 @@ impl Reading for Sentences {
         self.rows += 1;
         let level = if !is_by_person && (reports_failure(&text) || signature.is_empty()) { Level::Error } else { Level::Unknown };
         let span = look.span(0).to(look.span(lines - 1));
-        let of = if is_by_person { LogOf { program: Some(PEOPLE), ..LogOf::default() } } else { described_object(&self.command) };
+        let of = if is_by_person {
+            LogOf { program: Some(PEOPLE), ..LogOf::default() }
+        } else if is_missing_client(&text) {
+            LogOf { program: Some(OWN_SHELL), ..LogOf::default() }
+        } else {
+            described_object(&self.command)
+        };
         sink.record(Record::Log(LogLine { of, signature, level, at: None, message: truncate(&text), span }));
         lines
     }

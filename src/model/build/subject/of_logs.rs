@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::command_line::clients::is_missing_client;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::pod_status::PodState;
 use crate::base::span::Span;
+use crate::catalogue::OWN_SHELL;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;
 use crate::model::build::subject::nameless::{Stage, fitting};
@@ -20,13 +20,14 @@ use crate::model::query::workload::group_name;
 use crate::model::spec::Selector;
 
 pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
-    let is_open = |name: Option<&str>| name.is_none_or(|name| name.contains(['/', '$']));
+    let is_open =
+        |log: &LogFact| log.name.as_deref().is_none_or(|name| name.contains(['/', '$'])) && log.program.as_deref() != Some(OWN_SHELL);
     let index_of =
         |line: Span| parts.all.partition_point(|part| (part.first.source, part.first.line) <= (line.source, line.line)).saturating_sub(1);
     let mut by_command = BTreeMap::new();
     let mut by_program = BTreeMap::new();
     let mut owners = Vec::new();
-    for (at, log) in cluster.logs.iter().enumerate().filter(|(_, log)| is_open(log.name.as_deref()) && !is_missing_client(&log.message)) {
+    for (at, log) in cluster.logs.iter().enumerate().filter(|(_, log)| is_open(log)) {
         let index = index_of(log.span);
         let Some((part, earlier)) = parts.all.get(..=index).and_then(<[Part]>::split_last) else { continue };
         if let Some(pod) = *by_command.entry(index).or_insert_with(|| selected_pod(cluster, part)) {
