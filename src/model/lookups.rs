@@ -167,7 +167,16 @@ impl Cluster {
         self.pods.part(&|id| id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix))).map(|(_, pod)| pod)
     }
 
-    /// The same for another kind.
+    /// Like [`Self::pods_starting`], among the noteworthy pods.
+    pub(crate) fn noteworthy_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        let place = |at: &usize| match self.pods.nth(*at) {
+            Some((id, _)) => id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix)),
+            None => Ordering::Less,
+        };
+        self.pods_at(equal_range(&self.told, place))
+    }
+
+    /// Like [`Self::pods_starting`], for another kind.
     pub(crate) fn others_starting<'a>(
         &'a self,
         kind: &Kind,

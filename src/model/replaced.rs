@@ -135,7 +135,7 @@ impl Cluster {
     }
 }
 
-fn age_of(pod: &Pod) -> Option<i64> {
+pub(super) fn age_of(pod: &Pod) -> Option<i64> {
     pod.age_secs.as_ref().map(|age| age.value)
 }
 

@@ -294,11 +294,9 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
     let old = Pod::new(gone.clone());
     let is_successor = |pod: &Pod| {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
-        pod.id.kind == gone.kind
-            && pod.id.namespace.as_deref() == namespace
-            && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone))
-            && is_same_revision
+        pod.id.kind == gone.kind && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone)) && is_same_revision
     };
     let is_earlier_stage = |pod: &Pod| pod.state().is_starting() && cluster.events_about(gone).any(|it| it.reason == "Started");
-    cluster.noteworthy_pods().any(|pod| is_successor(pod) && pod.is_well() == Some(false) && !is_earlier_stage(pod))
+    let mut namesakes = cluster.noteworthy_starting(namespace, family_of(gone));
+    namesakes.any(|pod| is_successor(pod) && pod.is_well() == Some(false) && !is_earlier_stage(pod))
 }

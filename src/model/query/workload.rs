@@ -10,6 +10,7 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_reason};
+use crate::model::replaced::age_of;
 
 /// Pods of one workload with the same STATUS.
 pub struct Group<'a> {
@@ -141,8 +142,7 @@ pub fn replica_set(pod: &Pod) -> Option<&str> {
 
 /// The youngest pod of the same ReplicaSet, if it is younger than this one. It shows when this one was replaced.
 pub fn youngest_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
-    let age = |it: &Pod| it.age_secs.as_ref().map(|age| age.value);
-    cluster.youngest_replica(pod.id.namespace.as_deref(), replica_set(pod)?).filter(|it| age(it) < age(pod))
+    cluster.youngest_replica(pod.id.namespace.as_deref(), replica_set(pod)?).filter(|it| age_of(it) < age_of(pod))
 }
 
 #[cfg(test)]
