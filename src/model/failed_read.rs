@@ -1,6 +1,9 @@
 //! The errors that only show that the user could not read something.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 
 /// Begins the line that the kubelet sends in place of a log that it cannot read.
@@ -30,9 +33,23 @@ pub(crate) fn pod_not_found(text: &str) -> Option<&str> {
     Some(text.split_once("pods \"")?.1.split_once("\" not found")?.0)
 }
 
+/// The resource in `cannot list resource "pods"`; empty if there is none.
+fn refused_resource(text: &str) -> &str {
+    text.split_once(" resource \"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default()
+}
+
 impl Cluster {
     pub(crate) fn failed_reads(&self) -> impl Iterator<Item = (&KubectlMessage, FailedRead<'_>)> {
         self.messages.iter().filter_map(|message| Some((message, self.failed_read(message)?)))
+    }
+
+    /// Whether only lists of all namespaces have failed, and the user has since listed each of their kinds in some namespace.
+    pub(crate) fn has_narrowed_failed_reads(&self) -> bool {
+        let last_lists: BTreeMap<&Kind, Span> = self.scope.listings.iter().map(|list| (&list.kind, list.span)).collect();
+        self.failed_reads().all(|(error, failure)| {
+            let kind = Kind::parse(refused_resource(&error.text));
+            failure == FailedRead::AllNamespaces && last_lists.get(&kind).is_some_and(|list| *list > error.span)
+        })
     }
 
     fn failed_read<'a>(&self, message: &'a KubectlMessage) -> Option<FailedRead<'a>> {
@@ -46,7 +63,7 @@ impl Cluster {
             let is_requested = typed.is_some_and(|typed| typed.operands.iter().any(|word| word.ends_with(name)));
             return (is_requested || self.pod_named(message.namespace.as_deref(), name).is_some()).then_some(FailedRead::PodNotFound(name));
         }
-        let resource = text.split_once(" resource \"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default();
+        let resource = refused_resource(text);
         let is_account = text.contains("User \"system:serviceaccount:");
         let is_component = !is_account && text.contains("User \"system:");
         // A program in a pod can run kubectl too, and log its errors.

@@ -7,7 +7,8 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::model::health::Health;
 
-/// Removes the alarms about failed reads, unless they are all that the text shows. `earlier` has a line of each earlier incident.
+/// Removes the alarms about failed reads, unless they still stop the user and the text shows no other fault.
+/// `earlier` has a line of each earlier incident.
 pub(in crate::diagnose) fn set_aside(input: &mut Input<'_>, candidates: &mut Vec<Candidate>, mut earlier: impl Iterator<Item = Span>) {
     let lines: BTreeSet<Span> = input.failed_reads().map(|(message, _)| message.span).collect();
     if lines.is_empty() {
@@ -16,6 +17,7 @@ pub(in crate::diagnose) fn set_aside(input: &mut Input<'_>, candidates: &mut Vec
     let is_failed_read = |candidate: &Candidate| candidate.evidence.iter().all(|line| lines.contains(&line.span));
     let has_fault = candidates.iter().any(|other| (other.is_alarm() || other.has_tag(Tag::Alert)) && !is_failed_read(other));
     if !has_fault
+        && !input.has_narrowed_failed_reads()
         && earlier.all(|line| lines.contains(&line))
         && !input.noteworthy_pods().any(|pod| input.health(&pod.id) == Health::Harmed)
     {
