@@ -38,16 +38,18 @@ impl<'a> Noise<'a> {
         let names = LazyCell::new(|| RouteNames::new(&cluster.graph));
         let mut noise = Self::default();
         for (pod, log) in serving(cluster) {
-            // If the whole backend fails, no route has had the chance to work.
-            for backend in log.backends().filter(|backend| backend.has_succeeded()) {
+            // If all recent requests to a backend have failed, no route has had the chance to work.
+            for backend in log.backends().filter(|backend| backend.requests.iter().any(|request| !request.has_failed())) {
                 let rare: Vec<&Flow> =
                     log.routes(backend).filter(|route| !route.has_succeeded() && route.total * RARE < backend.total).collect();
                 let together: usize = rare.iter().map(|route| route.total).sum();
-                if rare.is_empty() || together * MANY >= backend.total {
+                // A log with very many paths keeps only some routes, so their share is taken among those.
+                let total = backend.total.min(log.routes(backend).map(|route| route.total).sum());
+                if rare.is_empty() || together * MANY >= total {
                     continue;
                 }
                 // Many rare routes together can be an outage. If they are neither few nor that many, those that recur are noise.
-                let are_few = together * RARE < backend.total;
+                let are_few = together * RARE < total;
                 let (subject, _) = destination(cluster, pod, &backend.backend, &names);
                 let pods = pods_behind(cluster, subject);
                 for route in rare.into_iter().filter(|route| are_few || route.total >= TREND) {
@@ -108,4 +110,42 @@ fn has_reason(cluster: &Cluster, rollouts: &Rollouts<'_>, pod: &ObjectRef, route
     };
     rollouts.of(&whole_of(cluster, pod)).zip(began).is_some_and(|(rollout, began)| rollout.just_precedes(began))
         || cluster.logs_named(&pod.name).any(is_cause)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fmt::Write as _;
+
+    use crate::session::Session;
+
+    const REQUESTS: u32 = 10_000;
+
+    /// Whether a long log gives an incident. `request` tells whether a request has a path of its own, and whether it fails.
+    fn has_incident(request: impl Fn(u32) -> (bool, bool)) -> bool {
+        let mut text = String::from(
+            "$ kubectl get pods -n shop
+NAME     READY   STATUS    RESTARTS   AGE
+blog-0   1/1     Running   0          9d
+$ kubectl logs -n shop blog-0
+",
+        );
+        for number in 0..REQUESTS {
+            let (has_own_path, fails) = request(number);
+            let word: String = number.to_string().bytes().map(|digit| char::from(digit - b'0' + b'k')).collect();
+            let (path, status) = (if has_own_path { word.as_str() } else { "news" }, if fails { 503 } else { 200 });
+            writeln!(text, r#"10.42.0.9 - - [12/Nov/2026:12:59:00 +0000] "GET /{path} HTTP/1.1" {status} 157"#).unwrap();
+        }
+        let mut session = Session::default();
+        session.add("paste", text.into_bytes());
+        !session.analyze().diagnosis.incidents.is_empty()
+    }
+
+    #[test]
+    fn failures_on_distinct_paths_are_noise_only_while_they_are_few() {
+        assert!(has_incident(|number| (true, number >= REQUESTS / 2)), "the second half fails");
+        assert!(has_incident(|number| (true, number % 3 > 0)), "two of three fail");
+        assert!(has_incident(|number| (number >= REQUESTS - 150, number >= REQUESTS - 150)), "the end fails");
+        assert!(!has_incident(|number| (true, number % 100 == 0)), "one in a hundred fails");
+        assert!(!has_incident(|number| (number % 30 == 0, number % 30 == 0)), "a scanner is among the visitors");
+    }
 }
