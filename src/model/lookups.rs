@@ -43,6 +43,7 @@ pub(crate) struct Lookups {
     claims_by_ending: OnceLock<Vec<usize>>,
     slices_by_service: OnceLock<Vec<(ObjectRef, usize)>>,
     has_no_ready_node: OnceLock<bool>,
+    lacks_etcd_leader: OnceLock<bool>,
     is_eks_auto_mode: OnceLock<Option<bool>>,
     are_nodes_busy: OnceLock<Option<bool>>,
     has_dated_pod: OnceLock<bool>,
@@ -218,6 +219,14 @@ impl Cluster {
         let (short, prefix) = (host.split('.').next()?, format!("{host}."));
         let with_domain = || Some(self.nodes.part(&|name| by_prefix(name, &prefix)).next()?.1);
         Some(&self.nodes.get(host).or_else(|| self.nodes.get(short)).or_else(with_domain)?.id.name)
+    }
+
+    /// Whether a log or an error of kubectl says that etcd has no leader.
+    pub(crate) fn lacks_etcd_leader(&self) -> bool {
+        *self.graph.lookups.lacks_etcd_leader.get_or_init(|| {
+            let mut texts = self.logs.iter().map(|fact| &fact.message).chain(self.messages.iter().map(|error| &error.text));
+            texts.any(|text| text.contains("etcdserver: no leader"))
+        })
     }
 
     /// Whether there are nodes, and each is known not to be Ready.

@@ -141,13 +141,6 @@ impl Cluster {
     pub(crate) fn silent_among<'a>(&self, members: &'a [ControlPlaneNode]) -> BTreeSet<&'a str> {
         let names = members.iter().map(|member| member.node.as_str());
         let silent: BTreeSet<&str> = names.filter(|name| self.nodes.get(*name).is_some_and(|node| !node.answers())).collect();
-        let lacks_leader = || {
-            self.logs
-                .iter()
-                .map(|fact| &fact.message)
-                .chain(self.messages.iter().map(|error| &error.text))
-                .any(|text| text.contains("etcdserver: no leader"))
-        };
-        if 2 * silent.len() < members.len() || lacks_leader() { silent } else { BTreeSet::new() }
+        if 2 * silent.len() < members.len() || self.lacks_etcd_leader() { silent } else { BTreeSet::new() }
     }
 }
