@@ -237,14 +237,14 @@ test('every step links to the reference, and Back keeps the answers', async (t) 
     const [step, before, names] = [await title.textContent(), await side.textContent(), await page.locator('.class-links a').allTextContents()];
     assert.ok(names.length > 0, step);
     for (const at of names.keys()) {
-      const address = page.url();
       await page.locator('.class-links a').nth(at).click();
       await page.locator('.class-entry h1').waitFor();
-      // The history changes a moment after the screen.
-      await page.waitForURL((url) => url.href !== address);
+      // A moment after the screen changes, the page completes the link's `#ref=` to the whole address. Back must not race with that.
+      await page.waitForFunction(() => location.hash.includes('&ref='));
       assert.equal(await title.textContent(), step);
       await ways[links++ % ways.length]();
       await page.locator('.class-entry').waitFor({ state: 'detached' });
+      await page.waitForFunction(() => !location.hash.includes('ref='));
       assert.equal(await side.textContent(), before, `${step}: ${names[at]}`);
     }
     last = await page.locator('.class-bar .is-primary').isDisabled();
