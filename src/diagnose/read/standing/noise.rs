@@ -120,7 +120,7 @@ mod tests {
 
     const REQUESTS: u32 = 10_000;
 
-    /// Whether a long log gives an incident. `request` tells whether a request has a path of its own, and whether it fails.
+    /// Whether a long log gives an incident. `request` returns whether a request has its own path, and whether it fails.
     fn has_incident(request: impl Fn(u32) -> (bool, bool)) -> bool {
         let mut text = String::from(
             "$ kubectl get pods -n shop
