@@ -45,7 +45,11 @@ impl Cluster {
 
     /// Whether only lists of all namespaces have failed, and the user has since listed each of their kinds in some namespace.
     pub(crate) fn has_narrowed_failed_reads(&self) -> bool {
-        let last_lists: BTreeMap<&Kind, Span> = self.scope.listings.iter().map(|list| (&list.kind, list.span)).collect();
+        let mut last_lists: BTreeMap<&Kind, Span> = BTreeMap::new();
+        for list in &self.scope.listings {
+            let last = last_lists.entry(&list.kind).or_insert(list.span);
+            *last = list.span.max(*last);
+        }
         self.failed_reads().all(|(error, failure)| {
             let kind = Kind::parse(refused_resource(&error.text));
             failure == FailedRead::AllNamespaces && last_lists.get(&kind).is_some_and(|list| *list > error.span)

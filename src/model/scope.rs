@@ -42,7 +42,7 @@ pub struct Listing {
 /// All lists in the text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scope {
-    /// In order of the text.
+    /// Sorted by kind and reach, not by their place in the text.
     pub listings: Vec<Listing>,
     /// Where dumps of the cluster begin. They may leave out objects.
     pub dumps: Vec<Span>,
