@@ -165,13 +165,13 @@ impl Cluster {
 
     /// The pods of a namespace whose name begins with `prefix`, in order.
     pub(crate) fn pods_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
-        self.pods.part(&|id| id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix))).map(|(_, pod)| pod)
+        self.pods.part(&|id| by_namespace_and_prefix(id, namespace, prefix)).map(|(_, pod)| pod)
     }
 
     /// Like [`Self::pods_starting`], among the noteworthy pods.
     pub(crate) fn noteworthy_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         let place = |at: &usize| match self.pods.nth(*at) {
-            Some((id, _)) => id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix)),
+            Some((id, _)) => by_namespace_and_prefix(id, namespace, prefix),
             None => Ordering::Less,
         };
         self.pods_at(equal_range(&self.told, place))
@@ -184,7 +184,7 @@ impl Cluster {
         namespace: Option<&str>,
         prefix: &str,
     ) -> impl Iterator<Item = &'a Other> + use<'a> {
-        let place = |id: &ObjectRef| (&id.kind, id.namespace.as_deref()).cmp(&(kind, namespace)).then_with(|| by_prefix(&id.name, prefix));
+        let place = |id: &ObjectRef| id.kind.cmp(kind).then_with(|| by_namespace_and_prefix(id, namespace, prefix));
         self.others.part(&place).map(|(_, other)| other)
     }
 
@@ -315,6 +315,10 @@ impl Cluster {
 /// Compares a name with a prefix; `Equal` if the name begins with it.
 fn by_prefix(name: &str, prefix: &str) -> Ordering {
     if name.starts_with(prefix) { Ordering::Equal } else { name.cmp(prefix) }
+}
+
+fn by_namespace_and_prefix(id: &ObjectRef, namespace: Option<&str>, prefix: &str) -> Ordering {
+    id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix))
 }
 
 /// The positions below `len` whose key is the wanted one.
