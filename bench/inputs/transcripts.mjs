@@ -47,6 +47,12 @@ function repeatedLists(count, later) {
   return times(count, (minute) => table('get pods -n retail', POD_COLUMNS, rows(minute))).join('');
 }
 
+/** A script lists the pods of every namespace in turn. One pod crashes. @type {Kind['make']} */
+function namespaceLists(count, later) {
+  const row = (/** @type {number} */ n) => (n === Number(later) ? crashing(n) : [podName(n), '1/1', 'Running', '0', '25m']);
+  return times(count, (n) => table(`get pods -n team-${word(n)}`, POD_COLUMNS, [row(n)])).join('');
+}
+
 /** A script tries every namespace, and may read none. @type {Kind['make']} */
 function refusedCommands(count, later) {
   const refusal = (/** @type {string} */ namespace) =>
@@ -98,6 +104,7 @@ export const TRANSCRIPTS = [
   { name: 'repairs', usual: 100, make: repairs, expected: () => '_URL' },
   { name: 'follow-ups', usual: 50, make: followUps, expected: () => '_URL' },
   { name: 'repeated-lists', usual: 200, make: repeatedLists, expected: () => 'crash-looping' },
+  { name: 'namespace-lists', usual: 1_000, make: namespaceLists, expected: () => 'CrashLoopBackOff' },
   { name: 'refused-commands', usual: 300, make: refusedCommands, expected: () => 'CrashLoopBackOff' },
   { name: 'mistakes', usual: 300, make: mistakes, expected: () => 'CrashLoopBackOff' },
   { name: 'failed-requests', usual: 200, make: failedRequests, expected: () => 'crash-looping' },

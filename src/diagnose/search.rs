@@ -21,6 +21,10 @@ use crate::model::failed_read::FailedRead;
 use crate::model::health::Health;
 use crate::model::object_ref::POD;
 use crate::model::pod_count::PodCount;
+use crate::model::scope::Reach;
+
+/// Kubernetes supports this many namespaces (kubernetes/community, `thresholds.md`). Each one costs several commands to build.
+const MAX_NAMESPACES: usize = 10_000;
 
 /// The empty name stands for the user's current namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,8 +104,10 @@ impl Search {
         if self.lacks_logs && !all.is_empty() {
             all.extend(cluster.namespaces().into_iter().filter(|name| !self.applications.contains(*name)).map(str::to_owned));
         }
+        all.truncate(MAX_NAMESPACES);
+        let pod_lists = cluster.scope.listings.iter().filter(|list| list.kind == Kind::Pod).map(|list| &list.reach).collect();
         for name in all.iter().chain(&shown) {
-            self.by_namespace.insert(name.clone(), Survey::new(cluster, name));
+            self.by_namespace.insert(name.clone(), Survey::new(cluster, name, &pod_lists));
         }
         self.choices = shown.map_or(all, |name| vec![name]);
     }
@@ -184,12 +190,15 @@ impl Search {
 }
 
 impl Survey {
-    fn new(cluster: &Cluster, name: &str) -> Self {
+    fn new(cluster: &Cluster, name: &str, pod_lists: &BTreeSet<&Reach>) -> Self {
         let pod = ObjectRef::pod(Some(name).filter(|name| !name.is_empty()), POD);
         let namespace = pod.namespace.as_deref();
         let is_shown = |kind: &Kind| cluster.others_starting(kind, namespace, "").any(Other::is_structured);
         let rest = command!("kubectl get sts,ing,netpol,cm,pvc{of} -o yaml", of = namespace_flag(&pod)).suggest(say!(shows_omitted));
-        let is_listed = cluster.scope.listings.iter().any(|list| list.kind == Kind::Pod && list.reach.may_cover(namespace));
+        let is_listed = match namespace {
+            Some(name) => [Reach::All, Reach::Unknown, Reach::Namespace(name.to_owned())].iter().any(|reach| pod_lists.contains(reach)),
+            None => !pod_lists.is_empty(),
+        };
         Self {
             unready: Vec::new(),
             omitted: fitted(cluster, &rest).filter(|_| !cluster.scope.dumps.is_empty() && !is_shown(&Kind::ConfigMap)),
