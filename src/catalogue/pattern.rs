@@ -50,14 +50,15 @@ impl Pattern {
         (MIN_CUT_LITERAL..last.len()).rev().filter_map(|at| last.split_at_checked(at)).find(|(kept, _)| lower.ends_with(kept))
     }
 
-    /// Whether a folded text has all words of a long pattern in order, but for one that is no negation.
+    /// Whether a folded text has all words of a long pattern in order, but for one that is no negation and no code, such as `v2`.
     pub fn resembles(&self, text: &[&str]) -> bool {
         let own: Vec<&str> = self.literals.iter().flat_map(|it| words(it)).collect();
         let has_all_but = |skipped: usize| {
             let mut rest = text.iter();
             own.iter().enumerate().all(|(at, word)| at == skipped || rest.any(|it| it == word))
         };
-        let may_differ = |at: &usize| own.get(*at).is_some_and(|word| !NEGATIONS.contains(word));
+        let is_code = |word: &str| word.bytes().any(|byte| byte.is_ascii_digit());
+        let may_differ = |at: &usize| own.get(*at).is_some_and(|word| !NEGATIONS.contains(word) && !is_code(word));
         own.len() >= MIN_RESEMBLING_WORDS && !self.alone && (0..own.len()).filter(may_differ).any(has_all_but)
     }
 

@@ -26,6 +26,8 @@ const ERRORS: &[&str] = &[
     "Metrics API not available",
     "Error in configuration: ",
 ];
+/// Joins the errors of two attempts, which `kubectl get` prints without any prefix. Source: client-go, `rest/with_retry.go`.
+const RETRIED: &str = " - error from a previous attempt: ";
 /// Notices that kubectl prints next to its output. They say nothing about the cluster.
 const NOTICES: &[&str] = &[
     "Warning: ",
@@ -116,7 +118,8 @@ pub fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
     // Code in a Markdown text.
     let line = line.trim_start_matches('`');
     let inner = of_client(line).unwrap_or(line);
-    if !ERRORS.iter().any(|begin| inner.starts_with(begin)) {
+    let is_retried_read = inner.starts_with("Get \"http") && inner.contains(RETRIED);
+    if !is_retried_read && !ERRORS.iter().any(|begin| inner.starts_with(begin)) {
         return None;
     }
     let class = CLASSES
