@@ -144,7 +144,7 @@ impl Search {
     }
 
     fn note_failed_reads(&mut self, cluster: &Cluster) {
-        let last_list = cluster.scope.listings.iter().filter(|list| list.kind == Kind::Pod).map(|list| list.span).max();
+        let last_list = cluster.scope.last_list(&Kind::Pod, |_| true).map(|list| list.span);
         for (error, failure) in cluster.failed_reads() {
             self.failed_reads.insert(error.span);
             match failure {
@@ -195,15 +195,11 @@ impl Survey {
         let namespace = pod.namespace.as_deref();
         let is_shown = |kind: &Kind| cluster.others_starting(kind, namespace, "").any(Other::is_structured);
         let rest = command!("kubectl get sts,ing,netpol,cm,pvc{of} -o yaml", of = namespace_flag(&pod)).suggest(say!(shows_omitted));
-        let is_listed = match namespace {
-            Some(name) => [Reach::All, Reach::Unknown, Reach::Namespace(name.to_owned())].iter().any(|reach| pod_lists.contains(reach)),
-            None => !pod_lists.is_empty(),
-        };
         Self {
             unready: Vec::new(),
             omitted: fitted(cluster, &rest).filter(|_| !cluster.scope.dumps.is_empty() && !is_shown(&Kind::ConfigMap)),
             is_complete: [Kind::EndpointSlice, Kind::Service, Kind::ReplicaSet, Kind::ConfigMap].iter().all(is_shown),
-            pods: if is_listed { None } else { list_pods(cluster, &pod, say!(shows_pods)) },
+            pods: if Reach::any_may_cover(pod_lists, namespace) { None } else { list_pods(cluster, &pod, say!(shows_pods)) },
             logs: recent_logs(cluster, &pod).and_then(|logs| fitted(cluster, &logs)),
             objects: objects(cluster, &pod).and_then(|objects| fitted(cluster, &objects)),
         }

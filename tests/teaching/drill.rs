@@ -51,6 +51,15 @@ fn endpoints_are_printed_from_their_objects() {
     assert!(table.contains("10.244.1.151:8000") && !table.contains('?'), "{table}");
 }
 
+#[test]
+fn the_last_list_answers_whatever_its_namespaces() {
+    let old = "$ kubectl get pods -n shop\nNAME    READY   STATUS    RESTARTS   AGE\ncart    1/1     Running   0          5m\n";
+    let new =
+        "$ kubectl get pods -A\nNAMESPACE   NAME   READY   STATUS    RESTARTS   AGE\nshop        till   1/1     Running   0          1m\n";
+    let drill = Drill::new(&[("paste", &format!("{old}{new}"))], None, None);
+    assert_eq!(Kubectl::new(&drill.texts).run("kubectl get pods -n shop -o name").text(), "pod/till\n");
+}
+
 fn name(path: &Path) -> String {
     path.file_stem().unwrap().to_string_lossy().into_owned()
 }

@@ -16,6 +16,7 @@ use crate::model::identity::runs_pods;
 use crate::model::log_fact::LogText;
 use crate::model::provenance::Origin;
 use crate::model::query::pods::{on_lost_node, pod_line};
+use crate::model::scope::Listing;
 
 pub(crate) enum Outcome {
     /// The line that proves it, and what that shows.
@@ -104,8 +105,8 @@ impl<'a> Later<'a> {
     }
 
     fn absence(&self, id: &ObjectRef) -> Outcome {
-        let mut lists = self.now.scope.listings.iter().filter(|list| list.kind == id.kind && list.complete && (self.has)(list.span));
-        match lists.rfind(|list| list.reach.may_cover(id.namespace.as_deref())).filter(|_| is_shown(self.then, id)) {
+        let would_show = |list: &Listing| list.complete && (self.has)(list.span) && list.reach.may_cover(id.namespace.as_deref());
+        match self.now.scope.last_list(&id.kind, would_show).filter(|_| is_shown(self.then, id)) {
             Some(list) => Outcome::Gone(list.span),
             None => Outcome::Unproved(say!(lacks_object, kind = id.kind.name(), name = id.name)),
         }

@@ -180,8 +180,8 @@ impl Kubectl {
             (Reach::Unknown, Namespaces::One(wanted)) => wanted == self.home,
             (_, Namespaces::All) => false,
         };
-        let mut all = self.cluster().scope.listings.iter().rev().filter(|it| it.complete && it.kind == *kind);
-        let listed = all.find(|it| covers(&it.reach)).map(|it| Lines { text: it.span.source.0, from: it.span.line, to: it.span.last });
+        let last = self.cluster().scope.last_list(kind, |list| list.complete && covers(&list.reach));
+        let listed = last.map(|it| Lines { text: it.span.source.0, from: it.span.line, to: it.span.last });
         listed.or_else(|| self.pasted.runs.iter().rev().find(|run| self.describes_all(run, kind, scope)).map(|run| run.output))
     }
 
