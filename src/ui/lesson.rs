@@ -17,6 +17,7 @@ pub mod class_state;
 pub mod class_strings;
 #[cfg(feature = "web")]
 pub mod effects;
+pub(crate) mod excerpts;
 pub mod homework;
 #[cfg(feature = "web")]
 pub(crate) mod journey;

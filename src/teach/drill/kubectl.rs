@@ -2,7 +2,7 @@
 //! tables are filtered, and descriptions, objects and logs are looked up. Data that is not in the texts is reported as missing. The
 //! messages match those of kubectl 1.34.
 
-mod cells;
+pub(crate) mod cells;
 mod complete;
 mod describe;
 mod description;

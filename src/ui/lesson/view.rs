@@ -120,7 +120,7 @@ fn card(app: &App, index: usize, question: &Question, standing: &Standing) -> Ht
     html! {
         <article class="question" key={question.id.clone()}>
             <h3 class="question-ask" id={heading.clone()}><span class="question-number">{ index + 1 }</span><span>{ prose(&app.p(&question.ask)) }</span></h3>
-            { question_rows(app, question) }
+            { question_rows(app, index, question) }
             <div class="choices" role="group" aria-labelledby={heading}>
                 { for question.choices.iter().enumerate().map(|(at, choice)| choice_button(app, question, (at, choice), standing)) }
             </div>

@@ -16,6 +16,7 @@ use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::entrance::NARROW_WINDOW;
 use crate::ui::diagram::sheet::Sheet;
+use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
@@ -34,6 +35,8 @@ pub struct Answers {
     pub course: Option<(Vec<Failure>, Rc<Course>)>,
     /// The questions of the lesson.
     pub questions: Option<Rc<[Question]>>,
+    /// The output that each of them is about.
+    pub excerpts: Option<Rc<[Vec<Excerpt>]>>,
     /// The steps of the guided lesson.
     pub steps: Option<Rc<[Step]>>,
     /// The scene of a view other than the architecture.
@@ -185,6 +188,7 @@ impl AppState {
         self.told.course = answers.course.or(self.told.course.take());
         self.told.steps = answers.steps.or(self.told.steps.take());
         self.told.questions = answers.questions.or(self.told.questions.take());
+        self.told.excerpts = answers.excerpts.or(self.told.excerpts.take());
     }
 }
 

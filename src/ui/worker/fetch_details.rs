@@ -83,7 +83,9 @@ pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers,
         answers.course = Some((failures.clone(), Rc::new(client.course(failures).await?)));
     }
     if let Some(set) = wanted.lesson {
-        answers.questions = Some(client.lesson(set).await?.into());
+        let questions = client.lesson(set).await?;
+        answers.excerpts = Some(client.excerpts(questions.clone()).await?.into());
+        answers.questions = Some(questions.into());
     }
     if wanted.steps {
         answers.steps = Some(client.steps().await?.into());

@@ -62,6 +62,7 @@ impl Handler {
             Request::Course(failures) => state.course(&failures).map(Response::Course),
             Request::Steps => state.steps().map(Response::Steps),
             Request::Lesson { set } => state.lesson(set).map(Response::Questions),
+            Request::Excerpts(questions) => state.excerpts(&questions).map(Response::Excerpts),
             Request::Secrets => Some(Response::Secrets(state.secrets())),
             Request::Lines { source, from, to } => Some(Response::Lines(state.lines(source, from, to))),
             Request::Storable { input, beside } => {

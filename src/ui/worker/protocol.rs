@@ -23,6 +23,7 @@ use crate::redact::hit::Tally;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};
+use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
@@ -70,6 +71,7 @@ pub enum Request {
     Lesson {
         set: u32,
     },
+    Excerpts(Vec<Question>),
     Secrets,
     Lines {
         source: u32,
@@ -146,6 +148,7 @@ pub enum Response<'a> {
     Course(Course),
     Steps(Vec<Step>),
     Questions(Vec<Question>),
+    Excerpts(Vec<Vec<Excerpt>>),
     Secrets(Vec<Vec<Tally>>),
     Lines(Vec<String>),
     MaskCounts(Vec<usize>),

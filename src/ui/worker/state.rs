@@ -35,6 +35,7 @@ use crate::teach::drill::make::make;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step, questions, steps};
 use crate::ui::diagram::steps::markdown_map;
+use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 #[cfg(feature = "web")]
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
 use crate::ui::route::parse_part;
@@ -229,6 +230,11 @@ impl WorkerState {
     /// A set of questions about the cluster.
     pub fn lesson(&self, set: u32) -> Option<Vec<Question>> {
         self.report.as_ref().map(|it| questions(it, set))
+    }
+
+    /// The output that each question is about.
+    pub(crate) fn excerpts(&self, questions: &[Question]) -> Option<Vec<Vec<Excerpt>>> {
+        self.report.as_ref().map(|report| questions.iter().map(|question| excerpts(report, question)).collect())
     }
 
     /// Sets the text to mask in links, files, summaries, reports and drills.

@@ -92,7 +92,7 @@ impl Kubectl {
     }
 }
 
-fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
+pub(crate) fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
     let value_of = |it: &crate::base::span::Seen<String>| it.value.clone();
     match column {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
@@ -113,7 +113,7 @@ fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
     }
 }
 
-fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
+pub(crate) fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
     let value_of = |field: &Option<crate::base::span::Seen<String>>| field.as_ref().map(|it| it.value.clone());
     match column {
         "STATUS" => value_of(&node.status),

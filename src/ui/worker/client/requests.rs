@@ -20,6 +20,7 @@ use crate::redact::hit::Tally;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};
+use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::logs::reader::{Page, PageRequest};
 use crate::ui::route::part_word;
 use crate::ui::worker::client::{Body, Client, invalid_response};
@@ -126,6 +127,11 @@ impl Client {
     /// Fetches a set of questions about the cluster.
     pub async fn lesson(&self, set: u32) -> Result<Vec<Question>, Fault> {
         content!(Questions, self.call(Request::Lesson { set }).await?)
+    }
+
+    /// Fetches the output that each question is about.
+    pub(crate) async fn excerpts(&self, questions: Vec<Question>) -> Result<Vec<Vec<Excerpt>>, Fault> {
+        content!(Excerpts, self.call(Request::Excerpts(questions)).await?)
     }
 
     /// Fetches the number of secrets in each text.
