@@ -13,9 +13,15 @@ use crate::report::BlockReport;
 /// The findings of a text, by rule and object.
 pub(super) struct Troubles<'a> {
     side: &'a Side<'a>,
-    by_rule: BTreeMap<(&'a str, Key<'a>), Vec<usize>>,
+    by_rule: BTreeMap<(&'a str, Key<'a>), Alike<'a>>,
     /// Warnings and critical findings by subject.
     by_object: BTreeMap<Key<'a>, usize>,
+}
+
+/// The findings of one rule about one family, such as the thousands of Jobs of a `CronJob`.
+struct Alike<'a> {
+    first: usize,
+    by_title: BTreeMap<(Severity, &'a Phrase), usize>,
 }
 
 impl<'a> Troubles<'a> {
@@ -23,7 +29,9 @@ impl<'a> Troubles<'a> {
         let mut index = Self { side, by_rule: BTreeMap::new(), by_object: BTreeMap::new() };
         for (at, finding) in side.diagnosis.findings.iter().enumerate() {
             for object in finding.objects() {
-                index.by_rule.entry((&finding.rule, side.family_key(object))).or_default().push(at);
+                let key = (finding.rule.as_str(), side.family_key(object));
+                let alike = index.by_rule.entry(key).or_insert(Alike { first: at, by_title: BTreeMap::new() });
+                alike.by_title.entry((finding.severity, &finding.title)).or_insert(at);
             }
             if finding.severity >= Severity::Warning {
                 index.by_object.entry(side.family_key(&finding.subject)).or_insert(at);
@@ -34,13 +42,16 @@ impl<'a> Troubles<'a> {
 
     /// The index of the finding in this text that matches `finding` from the other side, `of`.
     pub fn counterpart(&self, finding: &'a Finding, of: &Side<'a>) -> Option<usize> {
-        let of_rule = |object| self.by_rule.get(&(finding.rule.as_str(), of.family_key(object)));
-        let all: Vec<usize> = finding.objects().filter_map(of_rule).flatten().copied().collect();
-        // A rule may have several findings about an object.
-        let alike = |at: &&usize| {
-            self.side.diagnosis.findings.get(**at).is_some_and(|it| (it.severity, &it.title) == (finding.severity, &finding.title))
-        };
-        all.iter().find(alike).or(all.first()).copied()
+        let mut first = None;
+        for object in finding.objects() {
+            let Some(alike) = self.by_rule.get(&(finding.rule.as_str(), of.family_key(object))) else { continue };
+            // A rule may have several findings about an object.
+            if let Some(at) = alike.by_title.get(&(finding.severity, &finding.title)) {
+                return Some(*at);
+            }
+            first = first.or(Some(alike.first));
+        }
+        first
     }
 
     /// A different finding about the same object, which the other side's findings, `known`, do not include.
