@@ -1,7 +1,7 @@
 //! How the incidents changed, causes first.
 
 use std::cmp::{Ordering, Reverse};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
@@ -24,16 +24,25 @@ struct Both<'a> {
     was: Troubles<'a>,
     is: Troubles<'a>,
     later: Later<'a>,
+    /// For each finding of the newer text, the index of its incident.
+    incident_of: BTreeMap<usize, usize>,
 }
 
 /// The chapters, the most severe first, then the worse.
 pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
+    let mut incident_of = BTreeMap::new();
+    for (index, incident) in newer.diagnosis.incidents.iter().enumerate() {
+        for finding in incident.findings() {
+            incident_of.entry(finding).or_insert(index);
+        }
+    }
     let both = Both {
         older,
         newer,
         was: Troubles::new(older),
         is: Troubles::new(newer),
         later: Later::new(older.cluster, newer.cluster, |_| true),
+        incident_of,
     };
     let mut chapters = Vec::new();
     let mut covered: BTreeSet<usize> = BTreeSet::new();
@@ -54,7 +63,8 @@ impl<'a> Both<'a> {
         let mut points: Vec<Point> = Vec::new();
         // Objects that came back or recovered are clearer than findings that are gone.
         let mut recoveries: Vec<Phrase> = Vec::new();
-        for (point, named) in incident.findings().filter_map(|at| self.old_point(findings(at)?, covered)) {
+        let mut matched: BTreeSet<usize> = BTreeSet::new();
+        for (point, named) in incident.findings().filter_map(|at| self.old_point(findings(at)?, &mut matched)) {
             if named {
                 recoveries.push(point.what.clone());
             }
@@ -63,8 +73,9 @@ impl<'a> Both<'a> {
                 points.push(point);
             }
         }
-        // Findings that have joined the incident.
-        let joined = self.newer.diagnosis.incidents.iter().find(|it| it.findings().any(|at| covered.contains(&at)));
+        // The same incident in the newer text, and the findings that have joined it.
+        let joined = matched.iter().filter_map(|at| self.incident_of.get(at)).min().and_then(|at| self.newer.diagnosis.incidents.get(*at));
+        covered.extend(matched);
         let grown: Vec<usize> = joined.into_iter().flat_map(Incident::findings).filter(|at| !covered.contains(at)).collect();
         for at in grown {
             let finding = self.newer.diagnosis.findings.get(at)?;
@@ -106,12 +117,12 @@ impl<'a> Both<'a> {
     }
 
     /// How a finding of the older text changed, and whether the text names what happened to its subject.
-    fn old_point(&self, finding: &'a Finding, covered: &mut BTreeSet<usize>) -> Option<(Point, bool)> {
+    fn old_point(&self, finding: &'a Finding, matched: &mut BTreeSet<usize>) -> Option<(Point, bool)> {
         let before = finding.evidence.iter().next().cloned();
         let objects = finding.objects().cloned().collect();
         if let Some(at) = self.is.counterpart(finding, self.older).or_else(|| self.is.closer(finding, self.older, &self.was)) {
             // Several findings may have become one.
-            covered.insert(at);
+            matched.insert(at);
             let now = self.newer.diagnosis.findings.get(at)?;
             let fate = match now.severity.cmp(&finding.severity) {
                 Ordering::Greater => Turn::Grown,
