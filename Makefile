@@ -14,8 +14,8 @@ HOST := --locked --workspace --exclude bindgen-driver --no-default-features --fe
 # `bench` has no tests, and selecting it builds the library once more.
 TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
-RUST_TESTS := cargo test --quiet --lib --bins --tests
-# Tests that are slow without optimisation; most try variations of every input. `make check` and `make core` skip them, `make test` runs them.
+RUST_TESTS := cargo test --quiet --no-fail-fast
+# Tests that are slow without optimisation; most try variations of every input. Only `make test-all` runs them.
 SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: terminal::collect:: terminal::pastes:: \
 	a_link_gives_the_same_report a_text_does_not_differ_from_itself aliases_do_not_change_the_findings \
 	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
@@ -25,18 +25,21 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	real_clusters_and_the_gallery_fit an_applied_diff the_first_input_of_every_rule_fits nothing_that_a_simulation_stops \
 	the_rules_hold_for_the_gallery first_answers::catalogue_samples
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
-# The integration tests finish sooner with a little optimisation. The unit tests are a second copy of the library, and do not.
-OPTIMISED := --config profile.dev.package.porthole.opt-level=1 --config profile.dev.package.porthole.codegen-units=4
+# The slow tests and `make program` share this build. The unit tests are a second copy of the library, and do not gain from it.
+OPTIMISED := --config profile.dev.package.porthole.opt-level=1
+# `make test-all` sets OPTIMISE, so that the quick tests use that build too.
+QUICK_BUILD = $(if $(OPTIMISE),$(OPTIMISED))
 KUBECTL_TEST := kubectl_accepts_every_suggested_command
 NODE_TESTS = node --test --test-reporter=$(REPORTER)
 CHROMIUM_TESTS := $(filter-out %/size.test.mjs %/firefox.test.mjs %/webkit.test.mjs,$(wildcard tests/browser/*.test.mjs))
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 # Without link-time optimisation, the page is built sooner and runs a quarter more slowly. `make ci` tests `dist` instead.
 TESTED_PAGE := quick-page
-PROGRAMS := $(abspath $(or $(CARGO_TARGET_DIR),target))/debug
+TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
+PROGRAM := $(TARGET)/program/porthole
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev dist archive reproducible check rule test ci bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools engine-tools
+.PHONY: help serve dev page dist program archive reproducible check rule test test-all ci bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools engine-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -47,6 +50,18 @@ serve: ## installs what is missing, builds the page and serves it on this machin
 
 dev: build-tools ## serves a debug build that reloads after each edit; leaves dist/ alone
 	@trunk serve --dist target/dev --port $(PORT)
+
+page: build-tools ## builds target/page/porthole.html without optimisation: the quickest way to see an edit in the page
+	@trunk build --dist target/page >&2
+	@mv target/page/index.html target/page/porthole.html
+	@echo $(CURDIR)/target/page/porthole.html
+
+# With --examples, Cargo selects the features that the tests select. The copy is safe from the next unoptimised build.
+program: ## builds the optimised terminal program of the tests, for the lab and for scoring, and prints its path
+	@MAKEFLAGS= cargo build --quiet $(TESTED) $(OPTIMISED) --bins --examples
+	@mkdir -p $(dir $(PROGRAM))
+	@install $(TARGET)/debug/porthole $(TARGET)/debug/kubectl-porthole $(TARGET)/debug/porthole.d $(dir $(PROGRAM))
+	@echo $(PROGRAM)
 
 dist: ## builds dist/porthole.html, the whole product in one file, and dist/site/, which can be installed
 	@$(STEP) "build the page" scripts/page.sh build
@@ -65,15 +80,21 @@ check: lint-tools ## after a small change: the checks for the paths that changed
 rule: ## the fixtures of one rule (RULE=crashloop)
 	@RULE=$(or $(RULE),$(error name the rule, as in RULE=crashloop)) cargo test --quiet $(TESTED) --test integration diagnosis::rules::
 
-test ci: export CARGO_INCREMENTAL := 0
-test: ## installs what is missing, and runs the native tests and then the page's tests in Chromium
+test: ## the quick native tests; needs only Rust
+	@scripts/summary.sh $(MAKE) unit-tests quick-tests
+	@echo "Left out: the slow tests (the laws and the pastes), the lab's recordings, the scripts and the page. \`make test-all\` runs them too."
+
+test-all: ## installs what is missing, and runs `make test`, the slow tests, the lab's recordings and the page in Chromium
 	@scripts/summary.sh $(MAKE) all-tests
 
-ci: ## every check: `make test` on the release page, then lints, docs, installation, Firefox and WebKit
+# For a single build, a few large codegen units are cheaper than the many small ones of an incremental build.
+ci: export CARGO_INCREMENTAL := 0
+ci: export CARGO_PROFILE_DEV_CODEGEN_UNITS := 4
+ci: ## every check: `make test-all` on the release page, then lints, docs, installation, Firefox and WebKit
 	@scripts/summary.sh $(MAKE) all-checks
 
-core: ## the fast inner loop: tests of the core alone
-	@$(RUST_TESTS) --locked --no-default-features --features internal -- $(SKIP)
+core: ## the quick tests of the library alone, without the terminal program
+	@$(RUST_TESTS) --locked --no-default-features --features internal --lib --tests -- $(SKIP)
 
 browser: test-tools $(TESTED_PAGE) ## builds the page and runs its tests in Chromium (FILE=share for tests/browser/share.test.mjs alone)
 	@$(MAKE) chromium-tests $(if $(FILE),CHROMIUM_TESTS=tests/browser/$(FILE).test.mjs)
@@ -103,14 +124,12 @@ drains: ## records real runs of kubectl drain in tests/simulation/drains/, in ab
 	@scripts/tools.sh drains
 	@PATH="$(CURDIR)/.tools/kubernetes:$$PATH" node scripts/drains/make.mjs $(CASES)
 
-lab: ## as root: breaks real clusters, diagnoses and repairs them (OPTIONS="target-port quota" for some, OPTIONS=--record to store the results)
+lab: program ## as root: breaks real clusters, diagnoses and repairs them (OPTIONS="target-port quota" for some, OPTIONS=--record to store the results)
 	@scripts/tools.sh lab
-	@cargo build --locked --quiet --bins
-	@PATH="$(PROGRAMS):$(CURDIR)/.tools/powershell:$$PATH" node lab/run.mjs $(OPTIONS)
+	@PATH="$(dir $(PROGRAM)):$(CURDIR)/.tools/powershell:$$PATH" node lab/run.mjs $(OPTIONS)
 
-lab-score: ## grades the diagnosis on the lab's recordings; needs no cluster
-	@cargo build --locked --quiet --bins
-	@node lab/score.mjs "$(PROGRAMS)/porthole" $(OPTIONS)
+lab-score: program ## grades the diagnosis on the lab's recordings; needs no cluster
+	@node lab/score.mjs "$(PROGRAM)" $(OPTIONS)
 
 fmt: lint-tools ## formats the code
 	@scripts/rustfmt.sh
@@ -118,8 +137,8 @@ fmt: lint-tools ## formats the code
 
 lint: native-lints page-lints ## clippy for the host and for the page
 
-.PHONY: all-tests all-checks idle-page quick-page native-tests quick-tests diagnosis-tests program-tests script-tests chromium-tests release-page-tests \
-	rust-format script-lints workflow-lints native-lints page-lints driver-lints documentation cargo-checks public-paths installation page-module page-tools
+.PHONY: all-tests all-checks idle-page quick-page native-tests unit-tests quick-tests slow-tests diagnosis-tests program-tests script-tests chromium-tests release-page-tests \
+	rust-format script-lints workflow-lints library-lints native-lints page-lints driver-lints documentation cargo-checks public-paths installation page-module page-tools
 all-tests: test-tools
 	@$(MAKE) --jobs=2 native-tests idle-page
 	@$(MAKE) chromium-tests
@@ -127,7 +146,7 @@ all-tests: test-tools
 # WebKit times out beside a compiler, so the browsers run alone. The later steps use one core each, so two run at a time.
 all-checks: lint-tools
 	@$(MAKE) engine-tools
-	@$(MAKE) test TESTED_PAGE=dist
+	@$(MAKE) test-all TESTED_PAGE=dist
 	@$(MAKE) release-page-tests
 	@$(MAKE) --jobs=2 cargo-checks page-lints public-paths rust-format script-lints workflow-lints
 
@@ -138,23 +157,27 @@ idle-page:
 quick-page: dist
 
 native-tests:
-	@$(STEP) "tests: units of the library, packer" cargo test --quiet $(TESTED) --lib --examples --no-fail-fast
-	@$(STEP) "tests: library and terminal program" cargo test --quiet $(TESTED) $(OPTIMISED) --bins --test integration --no-fail-fast -- --skip=$(KUBECTL_TEST)
-	@$(STEP) --needs kubectl "tests: suggested commands" cargo test --quiet $(TESTED) $(OPTIMISED) --test integration $(KUBECTL_TEST)
-	@$(STEP) "tests: examples in the documentation" cargo test --quiet $(TESTED) $(OPTIMISED) --doc
-	@$(IN_ORDER) program-tests script-tests
+	@$(IN_ORDER) test OPTIMISE=yes
+	@$(IN_ORDER) slow-tests program-tests script-tests
+
+unit-tests:
+	@$(STEP) "tests: units of the library, packer" $(RUST_TESTS) $(TESTED) --lib --examples
 
 quick-tests:
-	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP)
+	@$(STEP) "tests: library and terminal program" $(RUST_TESTS) $(TESTED) $(QUICK_BUILD) --bins --test integration -- $(SKIP)
+
+slow-tests:
+	@$(STEP) "tests: the slow ones" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --test integration -- $(SLOW_TESTS) --skip=$(KUBECTL_TEST)
+	@$(STEP) --needs kubectl "tests: suggested commands" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --test integration $(KUBECTL_TEST)
+	@$(STEP) "tests: examples in the documentation" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --doc
 
 # For a change of the diagnosis alone. The tests that it seldom affects are left to `make test`.
 diagnosis-tests:
-	@$(STEP) "tests: the diagnosis and what uses it" $(RUST_TESTS) $(TESTED) --no-fail-fast -- $(SKIP) \
+	@$(STEP) "tests: the diagnosis and what uses it" $(RUST_TESTS) $(TESTED) --test integration -- $(SKIP) \
 		$(addprefix --skip=,input:: diagrams::scene_ sharing::link_large:: page::)
 
-# These run the program that the Rust tests have built.
-program-tests:
-	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAMS)/porthole"
+program-tests: program
+	@$(STEP) "tests: recordings of the lab" node lab/score.mjs "$(PROGRAM)"
 	@$(STEP) "tests: the MCP client, the JSON Schema, the manual" $(NODE_TESTS) tests/clients/*.test.mjs
 
 script-tests:
@@ -179,12 +202,16 @@ script-lints:
 workflow-lints:
 	@$(STEP) --needs actionlint "workflows" actionlint .github/workflows/*.yml
 
+# Without the tests, so that the library is checked once instead of twice.
+library-lints:
+	@$(STEP) "lints: library, terminal program" cargo clippy $(HOST) --lib --bins --examples -- -D warnings
+
 native-lints:
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
 
 # In a folder of its own, so that it need not wait for Cargo's lock.
 page-lints:
-	@$(STEP) "lints: page" cargo clippy --target-dir $(dir $(PROGRAMS))page-lints $(PAGE) --lib --bin page -- -D warnings
+	@$(STEP) "lints: page" cargo clippy --target-dir $(TARGET)/page-lints $(PAGE) --lib --bin page -- -D warnings
 
 driver-lints:
 	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
@@ -192,15 +219,15 @@ driver-lints:
 documentation:
 	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
 
-# One after the other, because Cargo locks its folder. The installation is last, because it overwrites the program that the tests have built.
+# One after the other, because Cargo locks its folder.
 cargo-checks:
 	@$(IN_ORDER) native-lints driver-lints documentation installation
 
 public-paths:
 	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
 
-installation:
-	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
+installation: program
+	@$(STEP) "installs from a repository and from its package" scripts/installable.sh "$(PROGRAM)"
 
 # The same build as in index.html, so Trunk finds it up to date.
 page-module:

@@ -45,7 +45,7 @@ git('add', '--all');
 const tree = git('write-tree');
 const since = process.argv[2] ?? lastPassed() ?? 'all';
 const changed = since === 'all' ? [] : changedPaths(since, tree);
-const targets = since === 'all' ? ALL_TARGETS : targetsFor(changed);
+const targets = since === 'all' ? ALL_TARGETS : targetsFor(changed, (path) => (existsSync(path) ? readFileSync(path, 'utf8') : ''));
 if (targets.length === 0) {
   console.log('No change needs a check. To run every step, use: make check SINCE=all');
 } else {

@@ -2,8 +2,11 @@
 # Checks that the terminal program installs from a repository and from its package, and that it then works in another folder.
 # Uses the checkout as it is, committed or not.
 #
-# The sources are compiled only once, from the package. It is made from a clone, so the repository has every file that the package has.
+# Given the program of `make program`, it does not compile the library: it installs stub sources, and checks that the package has
+# every file that the compiler read for that program. With --full, it compiles the package's own sources instead.
+# usage: scripts/installable.sh PROGRAM | --full
 set -euo pipefail
+program=${1:?name the program that make program has built, or use --full}
 cd "$(dirname "$0")/.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -20,6 +23,27 @@ install_into() { # root option...
   [ "$programs" = $'kubectl-porthole\nporthole' ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not porthole and its kubectl plugin"
 }
 
+stub() { # folder
+  echo >"$1/src/lib.rs"
+  echo 'fn main() {}' >"$1/src/bin/porthole/main.rs"
+}
+
+# Cargo writes the files that a program was made from as one rule of a makefile. Those in its own folder are generated.
+check_sources() { # rule
+  local root paths path count=0
+  root=$(pwd -P)
+  # shellcheck disable=SC2162 # a backslash escapes a space in a path
+  read -a paths <"$1"
+  for path in "${paths[@]:1}"; do
+    case $path in "$CARGO_TARGET_DIR"/*) continue ;; esac
+    path=${path#"$root"/}
+    [ -e "$work/package/$path" ] || fail "not in the package: $path"
+    count=$((count + 1))
+  done
+  [ "$count" -gt 0 ] || fail "$1 lists no source"
+  echo "the package has all $count files that the compiler read"
+}
+
 # Packaging replaces a path dependency with the registry's crate of that name, which anyone could have published.
 paths=$(cargo tree --locked --package porthole --all-features --target all --edges all --prefix none | grep -F ' (/' | sort -u)
 [ "$(wc -l <<<"$paths")" -eq 1 ] || fail "not in the package: $paths"
@@ -32,28 +56,32 @@ git clone --quiet "$work/repository" "$work/clone"
 
 (cd "$work/clone" && cargo package --quiet --locked --no-verify --package porthole)
 crate=$(ls -t "$CARGO_TARGET_DIR"/package/porthole-*.crate | head -1)
-mkdir "$work/package"
+mkdir "$work/package" "$work/elsewhere"
 
 # In a repository, cargo must also pick the right package among all manifests and accept the lock file. Stub sources are enough for that.
-# This comes first because each installation overwrites target/debug/porthole, which the benchmarks' smoke run uses.
-start=$SECONDS
-echo >"$work/clone/src/lib.rs"
-echo 'fn main() {}' >"$work/clone/src/bin/porthole/main.rs"
+stub "$work/clone"
 git -C "$work/clone" "${commit[@]}" --all --message=stub
 install_into "$work/from-git" --git "file://$work/clone"
-echo "from a repository, with stub sources: installed in $((SECONDS - start)) s"
+echo "from a repository, with stub sources: installed"
 
 # Packaged files have old timestamps. Without -m, cargo would take the build of the stubs for up to date.
 tar -xmzf "$crate" -C "$work/package" --strip-components 1
-start=$SECONDS
-install_into "$work/from-package" --path "$work/package"
-mkdir "$work/elsewhere"
-answer=$(cd "$work/elsewhere" && "$work/from-package/bin/porthole" diagnose --lang en - <<'PASTE'
+if [ "$program" = --full ]; then
+  install_into "$work/from-package" --path "$work/package"
+  program=$work/from-package/bin/porthole
+else
+  check_sources "$program.d"
+  stub "$work/package"
+  install_into "$work/from-package" --path "$work/package"
+fi
+echo "from the package, $(du -h "$crate" | cut -f1): installed"
+
+answer=$(cd "$work/elsewhere" && "$program" diagnose --lang en - <<'PASTE'
 NAME    READY   STATUS             RESTARTS   AGE
 web-1   0/1     CrashLoopBackOff   7          5m
 PASTE
 )
-grep -q '^Critical  web-1 ' <<<"$answer" || fail "the installed program printed: $answer"
-help=$("$work/from-package/bin/kubectl-porthole" --lang en --help)
-grep -q '^  kubectl porthole collect ' <<<"$help" || fail "the installed plugin printed: $help"
-echo "from the package, $(du -h "$crate" | cut -f1): installed in $((SECONDS - start)) s, diagnoses"
+grep -q '^Critical  web-1 ' <<<"$answer" || fail "the program printed: $answer"
+help=$("$(dirname "$program")/kubectl-porthole" --lang en --help)
+grep -q '^  kubectl porthole collect ' <<<"$help" || fail "the plugin printed: $help"
+echo "in another folder: diagnoses"

@@ -42,6 +42,21 @@ jobs:
     permissions:
       contents: read
 
+  installation:
+    needs: version
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - run: |
+          rustup toolchain install "$RUST_VERSION" --profile minimal --no-self-update
+          rustup default "$RUST_VERSION"
+      - run: scripts/installable.sh --full
+
   archive:
     needs: page
     strategy:
@@ -152,7 +167,7 @@ jobs:
   # The only job that can write. It runs no code from the repository.
   publish:
     if: github.event_name == 'push'
-    needs: [action, manifest]
+    needs: [action, installation, manifest]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -21,6 +21,7 @@ env:
   RUST_VERSION: 1.95.0 # as in release.yml
   RESTORE_CACHE: ${{ !inputs.publish }}
   CARGO_INCREMENTAL: 0
+  CARGO_PROFILE_DEV_CODEGEN_UNITS: 4 # as in `make ci`
 
 defaults:
   run:
@@ -57,11 +58,11 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: scripts/summary.sh make test-tools native-tests
+      - run: scripts/summary.sh make test-tools native-tests installation
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: tested-program
-          path: target/debug/porthole
+          path: target/program/porthole
           if-no-files-found: error
           retention-days: 7
 
@@ -77,7 +78,7 @@ jobs:
       - uses: ./.github/actions/setup
       - run: scripts/summary.sh make lint-tools rust-format script-lints workflow-lints lint driver-lints documentation
 
-  installation:
+  public-paths:
     runs-on: ubuntu-latest
     container: debian:trixie
     timeout-minutes: 30
@@ -87,7 +88,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: scripts/summary.sh make public-paths installation
+      - run: scripts/summary.sh make public-paths
 
   chromium:
     needs: page
@@ -133,13 +134,13 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: tested-program
-          path: target/debug
-      - run: chmod +x target/debug/porthole # an artifact loses its file modes
+          path: target/program
+      - run: chmod +x target/program/porthole # an artifact loses its file modes
       - run: scripts/summary.sh make test-tools engine-tools release-page-tests
 
   # The only job that writes the artifacts for pages.yml and release.yml.
   keep-page:
-    needs: [page, native, lints, installation, chromium, engines]
+    needs: [page, native, lints, public-paths, chromium, engines]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:

@@ -1,7 +1,8 @@
 // Which targets of the Makefile a changed path can break.
 
 const RUST = /\.rs$|(^|\/)Cargo\.(toml|lock)$|^(clippy|rustfmt)\.toml$|^\.cargo\//;
-const LIBRARY = /^src\/(?!bin\/porthole\/)|^build\.rs$|^Cargo\.|^clippy\.toml$|^\.cargo\//;
+/** These change how everything is compiled. */
+const BUILD = /^build\.rs$|^Cargo\.|^clippy\.toml$|^\.cargo\//;
 const DIAGNOSIS = /^(src\/diagnose|tests\/rules|tests\/snapshots\/first_answers)\//;
 const USES_PROGRAM = /^README|^docs\/|^lab\/|^tests\/clients\/|^src\/bin\/porthole\/mcp|^src\/export\/json/;
 
@@ -11,21 +12,45 @@ const TRIGGERS = {
   'script-lints': [/\.(m?js|ts|css|json)$/],
   'workflow-lints': [/^\.github\/|^action\.yml$/],
   'script-tests': [/^(scripts|\.github|tests\/release)\/|^action\.yml$|^Cargo\.toml$/],
-  'native-lints': [RUST, LIBRARY],
-  'page-lints': [LIBRARY],
+  'library-lints': [RUST, /^src\//],
+  'native-lints': [BUILD, /^tests\/.*\.rs$/],
+  'page-lints': [BUILD, /^src\/(ui|compat|bin\/page)\b/],
   'driver-lints': [/^packaging\/bindgen\//],
+  'unit-tests': [BUILD],
   // The Rust tests also read the documents, the styles and the gallery.
   'quick-tests': [/^(?!tests\/(browser|release)\/|\.github\/)/],
   'program-tests': [USES_PROGRAM],
   'public-paths': [/^src\/(lib\.rs|compat)|^scripts\/public-api|\/api\.txt$/],
 };
 
-export const ALL_TARGETS = Object.keys(TRIGGERS);
+/** `native-lints` includes `library-lints`. */
+export const ALL_TARGETS = Object.keys(TRIGGERS).filter((target) => target !== 'library-lints');
 
-/** @param {string[]} paths */
-export function targetsFor(paths) {
+/**
+ * Whether a source file has unit tests, or has code that only the page compiles. Each costs another pass over the library.
+ * @param {string} source
+ */
+function targetsOfSource(source) {
+  const targets = [];
+  if (/#\[(test\]|cfg\(test\))/.test(source)) targets.push('native-lints', 'unit-tests');
+  if (/feature = "web"|target_arch/.test(source)) targets.push('page-lints');
+  return targets;
+}
+
+/** @param {string[]} paths @param {(path: string) => string} read gives the text of a file, which is empty if it was deleted */
+export function targetsFor(paths, read) {
   if (paths.includes('Makefile')) return ALL_TARGETS;
-  const targets = ALL_TARGETS.filter((target) => TRIGGERS[target].some((pattern) => paths.some((path) => pattern.test(path))));
+  const needed = new Set();
+  for (const path of paths) {
+    for (const [target, patterns] of Object.entries(TRIGGERS)) {
+      if (patterns.some((pattern) => pattern.test(path))) needed.add(target);
+    }
+    if (path.endsWith('.rs') && !path.startsWith('tests/')) {
+      for (const target of targetsOfSource(read(path))) needed.add(target);
+    }
+  }
+  if (needed.has('native-lints')) needed.delete('library-lints');
+  const targets = Object.keys(TRIGGERS).filter((target) => needed.has(target));
   if (!paths.every((path) => DIAGNOSIS.test(path))) return targets;
   return targets.map((target) => (target === 'quick-tests' ? 'diagnosis-tests' : target));
 }

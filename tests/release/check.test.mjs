@@ -4,20 +4,27 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { ALL_TARGETS, targetsFor } from '../../scripts/check/targets.mjs';
 
-const CASES = {
-  'src/diagnose/rules/crashloop.rs': 'rust-format native-lints page-lints diagnosis-tests',
-  'src/diagnose/rules/crashloop.yaml': 'native-lints page-lints diagnosis-tests',
-  'src/ui/app.rs': 'rust-format native-lints page-lints quick-tests',
-  'src/bin/porthole/mcp.rs': 'rust-format native-lints quick-tests program-tests',
-  'tests/rules/crashloop/fires-table.txt': 'diagnosis-tests',
-  'tests/browser/share.test.mjs': 'script-lints',
-  '.github/workflows/test.yml': 'workflow-lints script-tests',
-  'docs/collect.md': 'quick-tests program-tests',
-  Makefile: ALL_TARGETS.join(' '),
-};
+const UNIT_TEST = '#[cfg(test)]\nmod tests {}';
+/** The changed path, its text, and the targets. */
+const CASES = [
+  ['src/diagnose/rules/crashloop.rs', '', 'rust-format library-lints diagnosis-tests'],
+  ['src/diagnose/rules/crashloop.yaml', '', 'library-lints diagnosis-tests'],
+  ['src/diagnose/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
+  ['src/session.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
+  ['src/ui/app.rs', '', 'rust-format library-lints page-lints quick-tests'],
+  ['src/compat.rs', '', 'rust-format library-lints page-lints quick-tests public-paths'],
+  ['src/bin/porthole/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],
+  ['build.rs', '', 'rust-format native-lints page-lints unit-tests quick-tests'],
+  ['tests/diagnosis/rules.rs', '#[test]', 'rust-format native-lints quick-tests'],
+  ['tests/rules/crashloop/fires-table.txt', '', 'diagnosis-tests'],
+  ['tests/browser/share.test.mjs', '', 'script-lints'],
+  ['.github/workflows/test.yml', '', 'workflow-lints script-tests'],
+  ['docs/collect.md', '', 'quick-tests program-tests'],
+  ['Makefile', '', ALL_TARGETS.join(' ')],
+];
 
-for (const [path, targets] of Object.entries(CASES)) {
-  test(`a change of ${path}`, () => assert.equal(targetsFor([path]).join(' '), targets));
+for (const [path, text, targets] of CASES) {
+  test(`a change of ${path}`, () => assert.equal(targetsFor([path], () => text).join(' '), targets));
 }
 
 test('the Makefile has every target', () => {

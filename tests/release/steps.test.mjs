@@ -1,4 +1,4 @@
-// The summary of `make test`: what a failure and a missing program do to the later steps and to the exit code.
+// The summary of `make test` and `make ci`: what a failure and a missing program do to the later steps and to the exit code.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
