@@ -7,6 +7,7 @@ pub mod i18n;
 pub mod kind;
 pub mod licences;
 pub mod order;
+pub(crate) mod placeholders;
 pub(crate) mod pod_status;
 pub(crate) mod scan;
 pub(crate) mod sentences;

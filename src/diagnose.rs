@@ -47,6 +47,7 @@ mod entry_title;
 pub mod facts;
 pub(crate) mod families;
 pub mod finding;
+pub(crate) mod fix;
 pub mod follow_up;
 mod gate;
 pub mod glance;

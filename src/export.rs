@@ -2,6 +2,7 @@
 //! Mermaid or draw.io. Does no I/O.
 
 pub mod about;
+pub(crate) mod answer;
 pub mod captions;
 pub mod clean;
 pub mod compared;
@@ -13,7 +14,6 @@ pub mod document;
 pub mod drawio;
 pub mod edge_purposes;
 pub mod file_name;
-pub(crate) mod fix_parts;
 pub mod handbook;
 pub mod json;
 #[cfg(feature = "internal")]

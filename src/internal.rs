@@ -3,6 +3,7 @@
 //!
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
 
+pub use crate::base::placeholders::with_placeholders;
 pub use crate::collect::chain::{Relatives, kept_output, relatives};
 pub use crate::collect::kuberc::kuberc_overrides;
 pub use crate::collect::logs::{

@@ -55,6 +55,7 @@ pub mod signing;
 pub(crate) mod spec;
 pub mod statement;
 pub(crate) mod status;
+pub(crate) mod timing;
 pub mod topology;
 pub(crate) mod traffic;
 pub(crate) mod unit;

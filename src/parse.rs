@@ -25,6 +25,7 @@ pub mod record;
 pub(crate) mod skim;
 pub(crate) mod stated;
 pub mod table;
+mod talk;
 pub(crate) mod unit;
 pub(crate) mod unit_report;
 pub mod unrecognised;

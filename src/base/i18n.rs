@@ -4,6 +4,8 @@ use std::fmt::{self, Display, Formatter};
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::placeholders::as_rendered;
+
 /// A supported language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
@@ -67,7 +69,7 @@ impl Text {
     /// Converts to an owned phrase.
     pub fn phrase(self) -> Phrase {
         let (en, zh) = split_languages(self.0);
-        Phrase { en: en.to_owned(), zh: zh.to_owned() }
+        Phrase { en: as_rendered(en).into_owned(), zh: as_rendered(zh).into_owned() }
     }
 }
 
@@ -98,7 +100,7 @@ impl Phrase {
     /// Fills in a template; [`phrase!`](crate::phrase) expands to this. `joined` holds the two templates, then the names of `values`.
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
         let mut parts = joined.split(SEPARATOR);
-        let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+        let (en, zh) = (&as_rendered(parts.next().unwrap_or_default()), &as_rendered(parts.next().unwrap_or_default()));
         let value = |slot: &str| parts.clone().position(|name| name == slot).and_then(|at| values.get(at));
         Self { en: fill(en, &|slot| value(slot).map(|it| it.to_string())), zh: fill(zh, &|slot| value(slot).map(|it| format!("{it:#}"))) }
     }

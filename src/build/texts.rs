@@ -18,17 +18,25 @@ struct Texts {
     /// The words for a card, in English and in Chinese, by the key of a title or its first words. An empty list declares that it has none.
     #[serde(default)]
     brief: BTreeMap<String, Vec<String>>,
+    /// The keys of the titles and explanations that offer a guess or several causes.
+    #[serde(default)]
+    guesses: Vec<String>,
 }
 
-/// One module for each file: `rules/crashloop.yaml` becomes `rules_crashloop`. `SHORT_WHY` and `BRIEFS` have the declarations of all files.
+/// One module for each file: `rules/crashloop.yaml` becomes `rules_crashloop`. `SHORT_WHY`, `BRIEFS` and `GUESSES` have the declarations
+/// of all files.
 pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
     let (mut code, mut declarations, mut briefs) = (String::new(), String::new(), BTreeMap::new());
+    let mut guesses = BTreeSet::new();
     for file in files {
         let stem = file.path.strip_prefix(folder)?.with_extension("");
         let name: Vec<_> = stem.iter().map(|part| part.to_string_lossy()).collect();
         // Unlike a `BTreeMap`, a `Value` refuses a key that appears twice.
         let texts: Texts = file.convert(|value: serde_yaml_ng::Value| Ok(serde_yaml_ng::from_value(value)?))?;
         add_briefs(&texts, stem.starts_with("rules"), &mut briefs).map_err(|error| file.error(error))?;
+        for key in &texts.guesses {
+            guesses.insert(texts.en.get(key).cloned().ok_or_else(|| file.error(format!("`guesses` names the unknown text `{key}`")))?);
+        }
         let items = items(texts, &mut declarations).map_err(|error| file.error(error))?;
         code += &format!("pub(crate) mod {} {{\n{items}}}\n", name.join("_"));
     }
@@ -37,6 +45,7 @@ pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
         code += &format!("({title:?}, {words}),\n");
     }
     code += "];\n";
+    code += &format!("pub(crate) static GUESSES: &[&str] = &{:?};\n", Vec::from_iter(guesses));
     Ok(code + &format!("pub(crate) static SHORT_WHY: &[(&str, &[usize])] = &[\n{declarations}];\n"))
 }
 

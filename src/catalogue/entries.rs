@@ -100,6 +100,15 @@ impl Entry {
         definition.short_why.as_deref().filter(|_| definition.en.as_ref().is_some_and(|texts| texts.why == self.en.why))
     }
 
+    /// Whether it declares that its message has only one cause. A variant declares that for its own texts.
+    pub(crate) fn is_certain(&self) -> bool {
+        let Some(definition) = self.definition() else { return false };
+        match definition.variants.iter().find(|variant| std::ptr::eq(variant.en.why.as_str(), self.en.why)) {
+            Some(variant) => variant.certain,
+            None => definition.certain,
+        }
+    }
+
     /// Its dangerous advice, which is not part of its fix.
     pub(crate) fn last_resorts(&self) -> &'static [LastResort] {
         self.definition().map_or(&[], |it| &it.last_resort)

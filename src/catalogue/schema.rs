@@ -22,6 +22,8 @@ pub(crate) struct Definition {
     /// The part that fails, then the part that it cannot reach or use, if any. `Site::Pod` stands for whichever program wrote the line.
     pub site: Vec<Site>,
     pub role: Option<Role>,
+    /// Whether the message has only the cause that the texts give. Otherwise an answer from it is at most likely.
+    pub certain: bool,
     pub speakers: Option<Speakers>,
     pub tags: Vec<Tag>,
     /// Why a call fails, in two or three words of English and of Chinese.
@@ -204,6 +206,8 @@ pub(crate) enum Tag {
     PortInUse,
     /// The typed command is itself the mistake, so running it again checks nothing.
     WrongCommand,
+    /// Its title itself guesses at the cause.
+    Guesses,
     /// A status of a protocol. The advice of any wrapper around it is more specific.
     Status,
 }
@@ -260,6 +264,8 @@ pub(crate) enum PullFailure {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Variant {
     pub when: When,
+    #[serde(default)]
+    pub certain: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub brief: Option<[String; 2]>,
     pub en: Texts,

@@ -12,9 +12,9 @@ use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::failed_read::LOG_NOT_RETRIEVED;
 use crate::model::graph::RouteNames;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
-use crate::model::query::workload::group_name;
 
 /// The most workloads whose logs are read without an incident that asks for them.
 pub const MAX_SAMPLED_WORKLOADS: usize = 60;
@@ -33,7 +33,7 @@ pub fn unread_logs(cluster: &Cluster) -> Vec<Vec<Query>> {
         (!read.contains(pod.id.name.as_str()), !is_troubled(pod), !is_shared(pod), is_system)
     });
     let mut seen = BTreeSet::new();
-    pods.retain(|pod| seen.insert((&pod.id.namespace, group_name(pod), is_troubled(pod))));
+    pods.retain(|pod| seen.insert((&pod.id.namespace, WorkloadId::around(pod).name(), is_troubled(pod))));
     let unread = pods.into_iter().filter(|pod| !read.contains(pod.id.name.as_str()));
     unread.map(|pod| logs_of(pod, Run::Recent)).filter(|it| !it.is_empty()).collect()
 }
@@ -44,12 +44,12 @@ pub fn agent_logs(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Query> {
     let causes = diagnosis.incidents.iter().filter_map(|incident| cluster.pods.get(&diagnosis.findings.get(incident.root)?.subject));
     let is_agent = |pod: &&Pod| pod.component.as_ref().is_some_and(|component| component.placement == Placement::PerNode);
     let (agents, others): (Vec<&Pod>, Vec<&Pod>) = causes.partition(is_agent);
-    let failing: BTreeSet<_> = agents.into_iter().map(|pod| (&pod.id.namespace, group_name(pod))).collect();
+    let failing: BTreeSet<_> = agents.into_iter().map(|pod| (&pod.id.namespace, WorkloadId::around(pod).name())).collect();
     let nodes: BTreeSet<&String> = others.into_iter().filter_map(|pod| Some(&pod.node.as_ref()?.value)).collect();
     let read = pods_with_logs(cluster);
     let mut queries = Vec::new();
     for pod in nodes.into_iter().flat_map(|node| cluster.pods_on(node)) {
-        if failing.contains(&(&pod.id.namespace, group_name(pod))) && !read.contains(pod.id.name.as_str()) {
+        if failing.contains(&(&pod.id.namespace, WorkloadId::around(pod).name())) && !read.contains(pod.id.name.as_str()) {
             queries.extend(logs_of(pod, Run::Recent));
         }
     }
@@ -83,7 +83,7 @@ fn is_troubled(pod: &Pod) -> bool {
 /// Every application depends on these, and they stay ready while they fail.
 fn is_shared(pod: &Pod) -> bool {
     let role = pod.component.as_ref().map(|component| component.role);
-    group_name(pod) == "kube-proxy"
+    WorkloadId::around(pod).name() == "kube-proxy"
         || matches!(role, Some(Role::Dns | Role::Ingress | Role::ApiServer | Role::ControllerManager | Role::Scheduler))
 }
 

@@ -7,7 +7,7 @@ use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
-use crate::compare::side::{AnyObject, Key, Side};
+use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Severity};
 use crate::model::change::Change;
@@ -28,7 +28,7 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
     let mut found = Vec::new();
     let mut unseen: BTreeMap<(bool, &Kind), (usize, Option<&str>)> = BTreeMap::new();
     for (key, mut rest) in unmatched_by_family(older, newer, &mut found) {
-        let (kind, namespace, _) = key;
+        let (kind, namespace) = (key.0, key.1.namespace());
         // An object may exist on the other side unless a complete list omits it.
         for (in_newer, other, objects) in [(true, older, &mut rest.new), (false, newer, &mut rest.old)] {
             if !objects.is_empty() && other.list_of(kind, namespace).is_none() {
@@ -60,8 +60,8 @@ fn weight(it: &Difference) -> u8 {
 }
 
 /// Compares objects with the same name, and groups the others by family.
-fn unmatched_by_family<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> BTreeMap<Key<'a>, Unmatched<'a>> {
-    let mut families: BTreeMap<Key<'a>, Unmatched<'a>> = BTreeMap::new();
+fn unmatched_by_family<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> BTreeMap<FamilyKey<'a>, Unmatched<'a>> {
+    let mut families: BTreeMap<FamilyKey<'a>, Unmatched<'a>> = BTreeMap::new();
     for (family, old) in &older.by_family {
         let mut rest = Unmatched::default();
         for object in old {
@@ -73,18 +73,18 @@ fn unmatched_by_family<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<D
                 None => rest.old.push(*object),
             }
         }
-        families.insert(family.clone(), rest);
+        families.insert(*family, rest);
     }
     for (family, new) in &newer.by_family {
         let missing = new.iter().copied().filter(|it| !older.by_name.contains_key(&newer.key(it.id()))).collect();
-        families.entry(family.clone()).or_default().new = missing;
+        families.entry(*family).or_default().new = missing;
     }
     families.retain(|_, rest| !rest.old.is_empty() || !rest.new.is_empty());
     families
 }
 
 /// Objects of a family that appeared, vanished or were replaced.
-fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, namespace, family): &Key<'_>, rest: &Unmatched<'_>) -> Option<Difference> {
+fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, family): &FamilyKey<'_>, rest: &Unmatched<'_>) -> Option<Difference> {
     // Controllers create and delete these all the time.
     if matches!(kind, Kind::EndpointSlice | Kind::Event | Kind::Lease)
         || matches!(kind, Kind::ReplicaSet | Kind::Job) && rest.old.len() == rest.new.len()
@@ -104,7 +104,7 @@ fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, namespace, family
     let single = shown.first().filter(|_| shown.len() == 1 && fate != ObjectChange::Replaced);
     let changes = replaced(rest);
     let of_list = |side: &Side<'_>| {
-        let list = side.list_of(kind, *namespace);
+        let list = side.list_of(kind, family.namespace());
         list.map(|it| Evidence { span: it.span, note: words::not_in_list() }).into_iter().collect()
     };
     let evidence_of = |side: &Side<'_>, objects: &[AnyObject<'_>]| {
@@ -113,7 +113,7 @@ fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, namespace, family
     Some(Difference {
         fate,
         trend: trend(older, newer, fate, rest),
-        name: words::name(kind, *namespace, single.map_or(family.as_str(), |it| it.id().name.as_str())),
+        name: words::name(kind, family.namespace(), single.map_or(family.name(), |it| it.id().name.as_str())),
         objects: rest.new.iter().chain(&rest.old).map(|it| it.id().clone()).collect(),
         what: words::added_or_removed(kind, fate, (rest.old.len(), rest.new.len(), rest.kept), &changes),
         before: evidence_of(older, &rest.old),

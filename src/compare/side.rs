@@ -10,6 +10,7 @@ use crate::compare::kin::Judged;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
 use crate::model::cluster::{Cluster, Other};
+use crate::model::identity::WorkloadId;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -17,8 +18,10 @@ use crate::model::query::pods as queries;
 use crate::model::scope::{Listing, Reach};
 use crate::report::{BlockReport, SourceReport};
 
-/// Kind, namespace and name of an object or a family.
+/// Kind, namespace and name of an object.
 pub(super) type Key<'a> = (&'a Kind, Option<&'a str>, String);
+/// The kind of an object, and the workload that replaces it.
+pub(super) type FamilyKey<'a> = (&'a Kind, WorkloadId<'a>);
 
 /// An object.
 #[derive(Clone, Copy)]
@@ -75,7 +78,7 @@ pub(super) struct Side<'a> {
     homes: BTreeMap<&'a Kind, Option<&'a str>>,
     /// Objects by name and by family.
     pub by_name: BTreeMap<Key<'a>, AnyObject<'a>>,
-    pub by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>>,
+    pub by_family: BTreeMap<FamilyKey<'a>, Vec<AnyObject<'a>>>,
 }
 
 impl<'a> Side<'a> {
@@ -93,7 +96,7 @@ impl<'a> Side<'a> {
         };
         let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = objects().map(|it| (self.key(it.id()), it)).collect();
         by_name.order_by(|a, b| a.0.cmp(&b.0));
-        let mut by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>> = BTreeMap::new();
+        let mut by_family: BTreeMap<FamilyKey<'a>, Vec<AnyObject<'a>>> = BTreeMap::new();
         for (_, object) in &by_name {
             by_family.entry(self.family_key(object.id())).or_default().push(*object);
         }
@@ -106,15 +109,16 @@ impl<'a> Side<'a> {
         let mut homes: BTreeMap<&'a Kind, BTreeMap<Option<&'a str>, usize>> = BTreeMap::new();
         let mut without_namespace: BTreeMap<&'a Kind, usize> = BTreeMap::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
-            other.by_family.keys().map(|(kind, namespace, name)| (*kind, name.as_str(), *namespace)).collect();
+            other.by_family.keys().map(|(kind, workload)| (*kind, workload.name(), workload.namespace())).collect();
         places.order();
-        for (kind, namespace, name) in self.by_family.keys() {
-            if namespace.is_some() || kind.namespaced() == Some(false) {
+        for (kind, workload) in self.by_family.keys() {
+            let name = workload.name();
+            if workload.namespace().is_some() || kind.namespaced() == Some(false) {
                 continue;
             }
             *without_namespace.entry(kind).or_default() += 1;
-            let from = places.partition_point(|(of, it, _)| (*of, *it) < (*kind, name.as_str()));
-            let same = places.get(from..).unwrap_or_default().iter().take_while(|(of, it, _)| of == kind && it == name);
+            let from = places.partition_point(|(of, it, _)| (*of, *it) < (*kind, name));
+            let same = places.get(from..).unwrap_or_default().iter().take_while(|(of, it, _)| of == kind && *it == name);
             for (_, _, home) in same {
                 *homes.entry(kind).or_default().entry(*home).or_default() += 1;
             }
@@ -141,8 +145,8 @@ impl<'a> Side<'a> {
     }
 
     /// The key of objects that a controller creates one after the other.
-    pub fn family_key(&self, id: &'a ObjectRef) -> Key<'a> {
-        (&id.kind, self.namespace(id), id.family().1.to_owned())
+    pub fn family_key(&self, id: &'a ObjectRef) -> FamilyKey<'a> {
+        (&id.kind, WorkloadId::of(id).in_namespace(self.namespace(id)))
     }
 
     /// The complete list that would show an object of that kind and namespace.
@@ -156,7 +160,7 @@ impl<'a> Side<'a> {
     }
 
     /// The object, or one of its family.
-    pub fn find(&self, key: &Key<'a>, family: &Key<'a>) -> Option<AnyObject<'a>> {
+    pub fn find(&self, key: &Key<'a>, family: &FamilyKey<'a>) -> Option<AnyObject<'a>> {
         self.by_name.get(key).copied().or_else(|| self.by_family.get(family)?.first().copied())
     }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::compare::side::{AnyObject, Key, Side};
+use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding, Severity};
 use crate::model::object_ref::ObjectRef;
@@ -13,9 +13,9 @@ use crate::report::BlockReport;
 /// The findings of a text, by rule and object.
 pub(super) struct Troubles<'a> {
     side: &'a Side<'a>,
-    by_rule: BTreeMap<(&'a str, Key<'a>), Alike<'a>>,
+    by_rule: BTreeMap<(&'a str, FamilyKey<'a>), Alike<'a>>,
     /// Warnings and critical findings by subject.
-    by_object: BTreeMap<Key<'a>, usize>,
+    by_object: BTreeMap<FamilyKey<'a>, usize>,
 }
 
 /// The findings of one rule about one family, such as the thousands of Jobs of a `CronJob`.

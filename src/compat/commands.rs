@@ -1,9 +1,10 @@
 //! Commands as plain text, as earlier releases offered them.
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::command::Command;
-use crate::diagnose::commands::fit_or_outline;
-use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::command::{Command, fit_all};
+use crate::diagnose::commands::{Completer, odd_names};
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::{Finding, Place, Step};
 use crate::diagnose::kubectl_errors::{control_plane, server_argument, with_port};
 use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::Cluster;
@@ -25,7 +26,27 @@ pub fn is_command(text: &str) -> bool {
 #[deprecated(note = "the steps that the library returns are complete")]
 pub fn complete(cluster: &Cluster, step: &mut Step) {
     step.command = quote_name(&step.command, &cluster.odd_names);
-    fit_or_outline(cluster, step);
+    *step = step.suggestion().fitted_or_outlined(cluster);
+}
+
+/// Completes all commands. Must be called only once.
+#[deprecated(note = "the commands in a diagnosis are already complete")]
+pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
+    let findings = diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
+    let names = odd_names(cluster, findings.flat_map(Finding::objects).chain(diagnosis.unexplained.iter().map(|it| &it.subject)));
+    let fitted = |completer: &Completer<'_>, steps: &[Step]| completer.steps(&steps.iter().map(Step::suggestion).collect::<Vec<_>>());
+    for finding in diagnosis.findings.iter_mut().chain(diagnosis.dismissed.iter_mut().map(|it| &mut it.finding)) {
+        let completer = Completer::new(cluster, &names, finding);
+        (finding.next, finding.fix) = (fitted(&completer, &finding.next), completer.sentence(&finding.fix));
+    }
+    for incident in &mut diagnosis.incidents {
+        let Some(root) = diagnosis.findings.get(incident.root) else { continue };
+        let completer = Completer::new(cluster, &names, root);
+        incident.settle = fitted(&completer, &incident.settle);
+        incident.alternatives = incident.alternatives.iter().map(|sentence| completer.sentence(sentence)).collect();
+    }
+    diagnosis.unexplained.iter_mut().for_each(|it| fit_all(cluster, &mut it.next));
+    diagnosis.not_judged.iter_mut().for_each(|it| it.step = it.step.suggestion().fitted_or_outlined(cluster));
 }
 
 /// A command on a control-plane node that only reads.

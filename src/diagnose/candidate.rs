@@ -116,6 +116,11 @@ impl Candidate {
         self.chain().is_some_and(Chain::is_vague)
     }
 
+    /// Whether its title guesses at the cause, or offers several.
+    pub(crate) fn has_guess_in_title(&self) -> bool {
+        self.title.is_guess() || self.has_tag(Tag::Guesses)
+    }
+
     pub(crate) fn has_tag(&self, tag: Tag) -> bool {
         self.chain().is_some_and(|chain| chain.has_tag(tag)) || self.rule.is_some_and(|rule| rule.tags.contains(&tag))
     }

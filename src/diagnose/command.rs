@@ -16,12 +16,15 @@ mod shell;
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 pub(crate) use self::argument::{Argument, FilePath, namespace_flag};
 pub(crate) use self::call::{Call, Program};
 pub(crate) use self::request::Request;
+use crate::base::command_line::CommandLine;
 use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Place, Step};
-use crate::diagnose::wording::Wording;
+use crate::diagnose::wording::{Worded, Wording};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
@@ -46,7 +49,7 @@ macro_rules! command {
 pub(crate) use command;
 
 /// A command line, or some words of one.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Command {
     /// In the order of the line. A call inside `$(…)` follows the call that contains it.
     calls: Vec<Call>,
@@ -113,6 +116,11 @@ impl Command {
         self.step_at(Place::Kubectl, purpose)
     }
 
+    /// The same, fitted to a cluster. It is for a gap in the input, which is real whatever its command.
+    pub(crate) fn step_for(&self, cluster: &Cluster, purpose: Phrase) -> Step {
+        self.suggest(Wording::Finished(purpose)).fitted_or_outlined(cluster)
+    }
+
     /// A step to run in a shell on a node.
     pub(crate) fn step_on(&self, node: &str, purpose: Phrase) -> Step {
         self.step_at(Place::Node(node.to_owned()), purpose)
@@ -154,34 +162,59 @@ impl fmt::Display for Command {
     }
 }
 
-/// Drops the steps that are not safe to suggest, and fits the others to the cluster. Every step passes through here exactly once.
-pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
-    steps.retain_mut(|step| fit(cluster, step, None));
-}
+impl Suggestion {
+    /// The step, adapted to the cluster's distribution and to the user's client. `namespace` is that of its finding.
+    /// `None` if it must not be suggested. Every command passes through here exactly once.
+    pub(crate) fn fitted(&self, cluster: &Cluster, namespace: Option<&str>) -> Option<Step> {
+        let (step, _, is_safe) = self.fit(cluster, namespace);
+        is_safe.then_some(step)
+    }
 
-/// Adapts a step to the cluster's distribution, and to the user's client. `namespace` is that of its finding.
-/// `false` if it must not be suggested.
-#[must_use]
-pub(crate) fn fit(cluster: &Cluster, step: &mut Step, namespace: Option<&str>) -> bool {
-    let mut command = Command::parse(&step.command).without_secret_values().with_events();
-    if let Place::Node(node) = step.place.clone() {
-        if let Some(remote) = command.for_talos(cluster, &node) {
-            (command, step.place) = (remote, Place::Kubectl);
-        } else {
-            let shows_containers = command.runs(Program::Crictl);
-            command = command.for_node(cluster, Some(&node));
-            // The log of the service that runs the control plane has replaced `crictl ps`.
-            if shows_containers && !command.runs(Program::Crictl) {
-                step.purpose = phrase!("errors in the control-plane logs", "控制平面日志中的错误");
+    /// For a step that cannot be left out. If its command is unsafe, only the program and verb remain.
+    pub(crate) fn fitted_or_outlined(&self, cluster: &Cluster) -> Step {
+        let (step, command, is_safe) = self.fit(cluster, None);
+        if is_safe { step } else { Step { command: command.outline(), ..step } }
+    }
+
+    /// The step, its command, and whether that may be suggested.
+    fn fit(&self, cluster: &Cluster, namespace: Option<&str>) -> (Step, Command, bool) {
+        let mut command = self.command.clone().without_secret_values().with_events();
+        let (mut place, mut purpose) = (self.place.clone(), self.purpose.phrase());
+        if let Place::Node(node) = &self.place {
+            if let Some(remote) = command.for_talos(cluster, node) {
+                (command, place) = (remote, Place::Kubectl);
+            } else {
+                let shows_containers = command.runs(Program::Crictl);
+                command = command.for_node(cluster, Some(node));
+                // The log of the service that runs the control plane has replaced `crictl ps`.
+                if shows_containers && !command.runs(Program::Crictl) {
+                    purpose = phrase!("errors in the control-plane logs", "控制平面日志中的错误");
+                }
             }
         }
+        let is_safe = command.is_safe_to_suggest() && !command.lacks_name();
+        if place == Place::Kubectl {
+            command = command.for_user(cluster, namespace);
+        }
+        (command.step_at(place, purpose), command, is_safe)
     }
-    let is_safe = command.is_safe_to_suggest() && !command.lacks_name();
-    if step.place == Place::Kubectl {
-        command = command.for_user(cluster, namespace);
+}
+
+/// [`Suggestion::fitted`] for the steps of the inspector and of what-if, which are collected in released types.
+pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
+    *steps = steps.iter().filter_map(|step| step.suggestion().fitted(cluster, None)).collect();
+}
+
+/// A [`Step`] is a released type that cannot gain a field, and users can build one. These are the only readers of its text.
+impl Step {
+    pub(crate) fn suggestion(&self) -> Suggestion {
+        Command::parse(&self.command).suggest_at(self.place.clone(), self.purpose.wording())
     }
-    (step.command, step.safe) = (command.render(), !command.is_mutating());
-    is_safe
+
+    /// Its command as if the user had typed it, to compare it with those in the input.
+    pub(crate) fn as_typed(&self) -> CommandLine {
+        CommandLine::parse(&self.command)
+    }
 }
 
 #[cfg(test)]

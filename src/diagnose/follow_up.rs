@@ -15,6 +15,7 @@ use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::on_lost_node;
 use crate::phrase;
@@ -78,19 +79,19 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
     let mut past = BTreeMap::new();
     for (note, incident) in after.past_incidents() {
         let proof = note.evidence.iter().take(incident.proofs.len()).find(|line| new(&line.span));
-        past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, subject.family()), proof.filter(|_| *is_over))));
+        past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, WorkloadId::of(subject)), proof.filter(|_| *is_over))));
     }
-    let open: BTreeSet<_> = after.findings.iter().map(|finding| (&finding.rule, finding.subject.family())).collect();
+    let open: BTreeSet<_> = after.findings.iter().map(|finding| (&finding.rule, WorkloadId::of(&finding.subject))).collect();
     let mut answers = Vec::new();
     for (at, was) in alarms {
-        let key = (&was.rule, was.subject.family());
+        let key = (&was.rule, WorkloadId::of(&was.subject));
         answers.extend(match past.get(&key).filter(|_| !open.contains(&key)) {
             Some(proof) => proof.and_then(|line| recovered(&was.title, was, line)),
             None => answer(at, &earlier, cluster, &later, &new),
         });
     }
     for (note, incident) in before.past_incidents().filter(|(note, _)| !note.next.is_empty()) {
-        let proof = past.get(&(&incident.rule, note.subject.family())).copied().flatten();
+        let proof = past.get(&(&incident.rule, WorkloadId::of(&note.subject))).copied().flatten();
         answers.extend(proof.and_then(|line| recovered(&incident.headline, note, line)));
     }
     if answers.is_empty() { found(&earlier, after, &new).into_iter().collect() } else { answers }

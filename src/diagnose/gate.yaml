@@ -11,3 +11,4 @@ zh:
   check_first: '请先确认是否有对象需要它。'
   no_routes: '输入中没有 Ingress 列表，因此仍可能有路由把请求转发给它。'
   shows_routes: '可能使用该 Service 的 Ingress'
+guesses: [no_routes]

@@ -16,7 +16,7 @@ use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
-use crate::model::identity::is_same_host;
+use crate::model::identity::{WorkloadId, is_same_host};
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::NODE;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
@@ -40,8 +40,9 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
         )];
     }
     let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding)).filter(|it| it.severity > Severity::Info);
-    let pods =
-        effects.map(|it| &it.subject).filter(|it| it.kind == Kind::Pod && !it.is_stand_in() && it.workload() != root.subject.workload());
+    let pods = effects
+        .map(|it| &it.subject)
+        .filter(|it| it.kind == Kind::Pod && !it.is_stand_in() && !WorkloadId::of(it).is_same(WorkloadId::of(&root.subject)));
     let names: Vec<&str> = pods.map(|it| it.workload().1).collect::<BTreeSet<_>>().into_iter().collect();
     vec![match names.as_slice() {
         [] => return Vec::new(),
@@ -83,7 +84,7 @@ pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident
 /// Whether every prompt with the command of a step shows a different node from the one that the step names.
 pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
     let Place::Node(node) = &step.place else { return false };
-    let command = Request::parse(&step.command);
+    let command = Request::new(&step.as_typed());
     let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Request::parse(typed))).peekable();
     node != NODE && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }

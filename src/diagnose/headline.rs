@@ -77,18 +77,34 @@ pub struct Headline {
     pub why: Option<Text>,
 }
 
+impl Finding {
+    /// Marks it as the note that the diagnosis gives as its doubt, and returns that doubt.
+    pub(super) fn make_doubt(&mut self) -> Phrase {
+        self.evidence.marks.get_or_insert_default().is_doubt = true;
+        self.title.clone()
+    }
+}
+
 impl Diagnosis {
     /// Chooses the headline: the first incident, the first unexplained error, a note that answers the question, or a statement of what was
     /// checked.
     pub fn headline(&self) -> Headline {
+        self.headline_and_note().0
+    }
+
+    /// The headline, and the finding that it names if that is in no incident.
+    pub(crate) fn headline_and_note(&self) -> (Headline, Option<&Finding>) {
         let verdict = Verdict::from_diagnosis(self);
-        let quote = |severity, title, why| Headline { verdict, severity: Some(severity), title, why };
-        let state = |title: Text, why| Headline { verdict, severity: None, title: title.into(), why: Some(why) };
+        let quote = |severity, title, why| (Headline { verdict, severity: Some(severity), title, why }, None);
+        let worded = |title: Phrase, why| Headline { verdict, severity: None, title, why: Some(why) };
+        let state = |title: Text, why| (worded(title.into(), why), None);
+        // The notes about earlier incidents are added last, and replace the doubt of the present state.
+        let doubted = || self.findings.iter().rfind(|note| note.evidence.marks.as_ref().is_some_and(|marks| marks.is_doubt));
         if let Some(incident) = self.incidents.first() {
             return quote(incident.severity, self.with_skipped(&incident.headline), None);
         }
         if let Some(title) = self.doubt.clone().filter(|_| self.limit == Some(Limit::OneNamespace)) {
-            return Headline { title, ..state(NO_FAULT, NO_FAULT_WHY) };
+            return (worded(title, NO_FAULT_WHY), None);
         }
         if let Some(doubt) = self.doubt.clone().filter(|_| self.limit == Some(Limit::ErrorsContinue)) {
             return quote(Severity::Warning, doubt, Some(ERRORS_CONTINUE_WHY));
@@ -98,21 +114,21 @@ impl Diagnosis {
         }
         if let Some(doubt) = self.doubt.clone().filter(|_| matches!(self.limit, Some(Limit::TooLarge | Limit::Unsettled))) {
             let why = if self.limit == Some(Limit::TooLarge) { STOPPED_WHY } else { UNSETTLED_WHY };
-            return match self.findings.iter().find(|it| it.title == doubt) {
-                Some(note) => quote(note.severity, doubt, None),
-                None => Headline { verdict, severity: None, title: doubt, why: Some(why) },
+            return match doubted() {
+                Some(note) => (quote(note.severity, doubt, None).0, Some(note)),
+                None => (worded(doubt, why), None),
             };
         }
         // Custom resources have no schema to check against, which says nothing against the rest of the manifests.
         let is_aside = |note: &&Finding| note.rule == "manifest-not-checked" && matches!(note.subject.kind, Kind::Other(_));
         let note = self.of_no_incident().1.into_iter().filter_map(|at| self.findings.get(at)).find(|it| !is_aside(it));
         match (verdict, note, self.limit) {
-            (Verdict::Healthy, ..) if let Some(title) = self.doubt.clone() => Headline { title, ..state(NO_FAULT, NO_FAULT_WHY) },
+            (Verdict::Healthy, ..) if let Some(title) = self.doubt.clone() => (worded(title, NO_FAULT_WHY), doubted()),
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
             (_, _, Some(Limit::Stopped)) => state(STOPPED, STOPPED_WHY),
             (_, _, Some(Limit::NotCollected)) => state(NOT_COLLECTED, NOT_COLLECTED_WHY),
             (_, _, Some(Limit::PartlyRead)) => state(PARTLY_READ, PARTLY_READ_WHY),
-            (_, Some(note), _) => quote(note.severity, note.title.clone(), None),
+            (_, Some(note), _) => (quote(note.severity, note.title.clone(), None).0, Some(note)),
             _ if self.looked_at == Phrase::default() => state(NOTHING_JUDGED, NOTHING_JUDGED_WHY),
             _ if self.troubled => state(NOT_SHOWN, NOT_SHOWN_WHY),
             (_, _, Some(Limit::OnlyManifests)) => state(ONLY_MANIFESTS, ONLY_MANIFESTS_WHY),

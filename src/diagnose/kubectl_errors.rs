@@ -97,7 +97,7 @@ pub(crate) fn show_kubeconfig() -> Suggestion {
 pub fn answered_later(cluster: &Cluster, messages: &[&KubectlMessage]) -> bool {
     messages.last().is_some_and(|last| {
         let lists = cluster.scope.listings.iter().map(|it| it.span);
-        lists.chain(cluster.endpoints.iter().map(|it| it.span)).any(|it| it.source == last.span.source && it.start > last.span.end)
+        lists.chain(cluster.endpoints.iter().map(|it| it.span)).any(|it| cluster.provenance.timing.follows(it, last.span))
     })
 }
 

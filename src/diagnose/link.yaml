@@ -10,3 +10,4 @@ zh:
   same_as_alert: '告警针对的正是发生故障的对象或命名空间。'
   same_as_request: '该请求很可能发往这个应用，这是根据地址或命名空间推断的。'
   same_trace: '两个错误出现在同一段堆栈中'
+guesses: [probably_needed, same_as_request]

@@ -5,11 +5,13 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::finding::Step;
+use crate::diagnose::fix::Fix;
 use crate::diagnose::moments::KeyMoment;
 use crate::diagnose::recovery::PastIncident;
 use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the finding")]
 pub(crate) struct Marks {
     pub call: Option<Call>,
     /// The first line of its proof that is in a log.
@@ -30,6 +32,10 @@ pub(crate) struct Marks {
     pub reported: Option<Reported>,
     /// Whether it is about a part that every namespace needs.
     pub is_of_platform: bool,
+    /// Only a finding that follows from no other has it.
+    pub fix: Option<Fix>,
+    /// Whether it is the note that the diagnosis gives as its doubt.
+    pub is_doubt: bool,
     /// Only the root of an incident has them.
     pub essentials: Option<Essentials>,
     /// Only the note about an incident that is no longer open has one.
@@ -66,6 +72,10 @@ pub(crate) struct Essentials {
     pub is_bare_symptom: bool,
     /// Whether it is a bare symptom whose title neither quotes a reason nor guesses one.
     pub names_no_cause: bool,
+    /// Whether its title has a reason after the state.
+    pub has_reason_in_title: bool,
+    /// The caller that the first sentence of the impact is about.
+    pub affected_caller: Option<ObjectRef>,
     /// Whether its evidence is certain, even if that leaves the cause open.
     pub is_observed: bool,
     /// Whether it is observed, but only guessed to be the cause of its effects.

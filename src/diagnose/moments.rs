@@ -13,6 +13,7 @@ use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
+use crate::model::identity::WorkloadId;
 use crate::model::moment::{Grade, Moment, MomentKind, moments_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -153,10 +154,10 @@ fn while_failing(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) 
 /// The moments that a finding has from its messages. A failure in a different workload from the root's is an effect.
 fn of_finding(finding: &Finding, root: &Finding) -> Vec<KeyMoment> {
     let mut moments = finding.evidence.marks.as_ref().map(|marks| marks.moments.clone()).unwrap_or_default();
-    if finding.subject.family() != root.subject.family() {
+    if !WorkloadId::of(&finding.subject).is_same(WorkloadId::of(&root.subject)) {
         moments.retain(|moment| moment.stage != Stage::Change);
         for moment in moments.iter_mut().filter(|moment| matches!(moment.stage, Stage::Failure | Stage::Logged)) {
-            let name = finding.subject.family().1;
+            let name = WorkloadId::of(&finding.subject).name();
             moment.stage = Stage::Effect;
             moment.label = phrase!("{name} affected", "{name} 受影响", name = name);
         }
@@ -188,9 +189,9 @@ fn of_state(cluster: &Cluster, id: &ObjectRef) -> Vec<KeyMoment> {
 
 /// When the oldest healthy pod of a workload was created that the earlier state did not have.
 fn first_new_pod(cluster: &Cluster, earlier: &Cluster, id: &ObjectRef) -> Option<When> {
-    let (namespace, name) = id.family();
-    let is_new =
-        |pod: &&Pod| pod.id.family().1 == name && !earlier.pods.contains_key(&pod.id) && cluster.health(&pod.id) == Health::Healthy;
+    let workload = WorkloadId::of(id);
+    let (namespace, name) = (workload.namespace(), workload.name());
+    let is_new = |pod: &&Pod| workload.has_pod(pod) && !earlier.pods.contains_key(&pod.id) && cluster.health(&pod.id) == Health::Healthy;
     let pods = || cluster.pods_starting(namespace, name).filter(is_new);
     // Without a pod in the earlier state, every pod would look new.
     earlier.pods_starting(namespace, name).next()?;

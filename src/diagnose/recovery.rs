@@ -100,8 +100,8 @@ impl Diagnosis {
 
     /// The one that the headline is about.
     pub(crate) fn leading_past_incident(&self) -> Option<(&Finding, &PastIncident)> {
-        let (note, past) = self.past_incidents().next()?;
-        (self.incidents.is_empty() && self.headline().title == note.title).then_some((note, past))
+        let note = self.headline_and_note().1?;
+        Some((note, note.past_incident()?))
     }
 
     /// All but that one.

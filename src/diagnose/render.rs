@@ -7,6 +7,7 @@ mod dependents;
 pub(crate) mod entry;
 mod errors;
 pub(crate) mod essentials;
+mod fix;
 mod follow_up;
 pub(crate) mod impact;
 mod incident;
@@ -22,8 +23,10 @@ mod times;
 mod title;
 mod words;
 
+use crate::diagnose::DEFINITIONS;
 use crate::diagnose::advise::change::describe_rollout;
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::commands::{Completer, odd_names};
 use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnosis::{Diagnosis, Gap};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
@@ -36,7 +39,6 @@ use crate::diagnose::read::Input;
 use crate::diagnose::render::owners::Owners;
 use crate::diagnose::render::subject::Subjects;
 use crate::diagnose::trace::Trace;
-use crate::diagnose::{DEFINITIONS, commands};
 use crate::model::query::replicas::Replicas;
 
 /// The results of all earlier stages.
@@ -55,17 +57,25 @@ pub(super) struct Reasoned<'a> {
 pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     let Reasoned { input, candidates, judgement, .. } = reasoned;
     let mut subjects = Subjects::new(input.cluster);
-    let findings = findings(reasoned, &mut subjects);
+    let all = candidates.iter().chain(reasoned.dismissed.iter().map(|(candidate, _)| candidate));
+    let names = odd_names(input, all.flat_map(Candidate::objects));
+    let mut findings = findings(reasoned, &names, &mut subjects);
     let waiting = input.waiting.unexplained.iter().flat_map(|group| group.pods()).map(|pod| &pod.id).collect();
-    let incidents =
-        reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, &waiting, cascade, rank));
+    let mut incidents = Vec::new();
+    for ranked in &reasoned.incidents {
+        let Some((incident, caller)) = incident::incident(reasoned, &findings, &waiting, &names, ranked) else { continue };
+        if let Some(own) = findings.get_mut(incident.root).and_then(Finding::essentials_mut) {
+            own.affected_caller = caller;
+        }
+        incidents.push(incident);
+    }
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let mut not_judged = missing_input::gaps(input);
     if reasoned.incidents.is_empty() {
         not_judged.splice(..0, missing_input::about_application(input));
     }
     if let Some((what, suggestion)) = &judgement.not_understood {
-        let gap = Gap { what: what.phrase(), step: suggestion.step() };
+        let gap = Gap { what: what.phrase(), step: suggestion.fitted_or_outlined(input) };
         not_judged.retain(|it| it.step.command != gap.step.command);
         not_judged.insert(0, gap);
     }
@@ -73,16 +83,16 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         not_judged.splice(..0, missing_input::about_pod(input, id));
     }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
-        Doubt::Note(at) => Some(findings.get(*at)?.title.clone()),
+        Doubt::Note(at) => Some(findings.get_mut(*at)?.make_doubt()),
         Doubt::Own(wording) | Doubt::Object(_, wording) => Some(subjects.headline(wording).phrase()),
     });
-    let mut diagnosis = Diagnosis {
+    Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),
-        incidents: incidents.collect(),
+        incidents,
         findings,
         posture: indices(Candidate::is_posture),
         causes: indices(|it| it.depth >= Depth::Failure && it.confidence > Confidence::Possible),
-        dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: it.finding(), by: by.clone() }).collect(),
+        dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: dismissed(input, &names, it), by: by.clone() }).collect(),
         rules_run: u32::try_from(DEFINITIONS.len()).unwrap_or(u32::MAX),
         looked_at: coverage::coverage(input),
         limit: judgement.limit,
@@ -91,16 +101,20 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         not_judged,
         wider_search: follow_up::wider_search(input),
         shell_commands: follow_up::shell_commands(input),
-        unexplained: judgement.unexplained.iter().map(errors::unexplained).collect(),
+        unexplained: judgement.unexplained.iter().map(|group| errors::unexplained(input, group)).collect(),
         history: judgement.history.iter().filter_map(errors::resolved).collect(),
         troubled: judgement.is_troubled,
-    };
-    commands::complete_all(input, &mut diagnosis);
-    diagnosis
+    }
+}
+
+fn dismissed(input: &Input<'_>, names: &[String], candidate: &Candidate) -> Finding {
+    let finding = candidate.finding_titled(&candidate.title);
+    let completer = Completer::new(input, names, &finding);
+    Finding { fix: completer.fix(&candidate.fix).phrase(), next: completer.steps(&candidate.next), ..finding }
 }
 
 /// The finding of each candidate, with its objects named.
-fn findings(reasoned: &Reasoned<'_>, subjects: &mut Subjects<'_>) -> Vec<Finding> {
+fn findings(reasoned: &Reasoned<'_>, names: &[String], subjects: &mut Subjects<'_>) -> Vec<Finding> {
     let Reasoned { input, candidates, causes, .. } = reasoned;
     let owners = Owners::new(input, candidates);
     let finding = |(at, candidate): (usize, &Candidate)| {
@@ -113,6 +127,16 @@ fn findings(reasoned: &Reasoned<'_>, subjects: &mut Subjects<'_>) -> Vec<Finding
             finding.confidence = finding.confidence.min(Confidence::Likely);
         }
         finding.evidence.marks = marks::marks(input, candidate, essentials, causes.of.get(&at));
+        let as_impact = finding.reported().map(|_| incident::as_impact(&finding));
+        if let Some((marks, sentence)) = finding.evidence.marks.as_mut().zip(as_impact) {
+            marks.as_impact = Some(sentence);
+        }
+        let completer = Completer::new(input, names, &finding);
+        finding.next = completer.steps(&candidate.next);
+        match cause {
+            None => finding.set_fix(completer.fix(&candidate.fix)),
+            Some(_) => finding.fix = completer.fix(&candidate.fix).phrase(),
+        }
         finding
     };
     let mut findings: Vec<Finding> = candidates.iter().enumerate().map(finding).collect();

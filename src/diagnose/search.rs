@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::command_line::CommandLine;
 use crate::base::span::Span;
 use crate::diagnose::advise::find_name;
-use crate::diagnose::command::{Request, fit, fit_all};
+use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::survey::{applications, examined_application, is_among_objects, log_options, objects, recent_logs};
 use crate::diagnose::finding::{Finding, Step};
@@ -19,6 +19,7 @@ use crate::diagnose::texts::search as texts;
 use crate::model::component::Role;
 use crate::model::failed_read::FailedRead;
 use crate::model::health::Health;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::POD;
 use crate::model::pod_count::PodCount;
 use crate::model::scope::Reach;
@@ -74,12 +75,12 @@ impl Search {
             pod_count: PodCount::new(cluster),
             filter: provenance.chosen_namespace.clone(),
             empty_logs: provenance.cautions.empty_logs.clone(),
-            surroundings: surroundings(cluster).iter().filter_map(|suggestion| fitted(cluster, suggestion)).collect(),
+            surroundings: surroundings(cluster).iter().filter_map(|suggestion| suggestion.fitted(cluster, None)).collect(),
             ..Self::default()
         };
         search.add_namespaces(cluster, diagnosis);
         if search.choices.is_empty() && !cluster.scope.covers_all(&Kind::Pod) {
-            search.pods = fitted(cluster, &command!("kubectl get pods -A -o wide").suggest(say!(shows_pods)));
+            search.pods = command!("kubectl get pods -A -o wide").suggest(say!(shows_pods)).fitted(cluster, None);
         }
         search.add_unready_pods(cluster, diagnosis);
         search.note_failed_reads(cluster);
@@ -115,15 +116,14 @@ impl Search {
     fn add_unready_pods(&mut self, cluster: &Cluster, diagnosis: &Diagnosis) {
         let alarms = diagnosis.findings.iter().filter(|finding| finding.severity > Severity::Info && finding.subject.kind == Kind::Pod);
         // One pod of a workload is enough.
-        let mut covered: BTreeSet<_> = alarms.map(|alarm| alarm.subject.workload()).collect();
+        let mut covered: BTreeSet<_> = alarms.map(|alarm| WorkloadId::of(&alarm.subject)).collect();
         for pod in cluster.noteworthy_pods().filter(|pod| !pod.is_over()) {
             if let Some(survey) = self.by_namespace.get_mut(pod.id.home().unwrap_or_default())
                 && survey.unready.is_empty()
                 && cluster.health(&pod.id) == Health::Harmed
-                && covered.insert(pod.id.workload())
+                && covered.insert(WorkloadId::of(&pod.id))
             {
                 survey.unready = about_pod(cluster, &pod.id).into_iter().map(|gap| gap.step).collect();
-                fit_all(cluster, &mut survey.unready);
             }
         }
     }
@@ -135,12 +135,12 @@ impl Search {
 
     /// After the logs of a namespace, one list of its objects replaces several commands for single ones.
     pub(crate) fn in_place_of(&self, step: &Step) -> Option<&Step> {
-        self.covering(&CommandLine::parse(&step.command)).filter(|survey| survey.logs.is_none())?.objects.as_ref()
+        self.covering(&step.as_typed()).filter(|survey| survey.logs.is_none())?.objects.as_ref()
     }
 
     /// Whether a step is about a namespace that the user has filtered out.
     pub(crate) fn is_filtered_out(&self, step: &Step) -> bool {
-        self.filter.as_deref().zip(CommandLine::parse(&step.command).option("namespace")).is_some_and(|(own, other)| own != other)
+        self.filter.as_deref().zip(step.as_typed().option("namespace")).is_some_and(|(own, other)| own != other)
     }
 
     fn note_failed_reads(&mut self, cluster: &Cluster) {
@@ -197,11 +197,11 @@ impl Survey {
         let rest = command!("kubectl get sts,ing,netpol,cm,pvc{of} -o yaml", of = namespace_flag(&pod)).suggest(say!(shows_omitted));
         Self {
             unready: Vec::new(),
-            omitted: fitted(cluster, &rest).filter(|_| !cluster.scope.dumps.is_empty() && !is_shown(&Kind::ConfigMap)),
+            omitted: rest.fitted(cluster, None).filter(|_| !cluster.scope.dumps.is_empty() && !is_shown(&Kind::ConfigMap)),
             is_complete: [Kind::EndpointSlice, Kind::Service, Kind::ReplicaSet, Kind::ConfigMap].iter().all(is_shown),
             pods: if Reach::any_may_cover(pod_lists, namespace) { None } else { list_pods(cluster, &pod, say!(shows_pods)) },
-            logs: recent_logs(cluster, &pod).and_then(|logs| fitted(cluster, &logs)),
-            objects: objects(cluster, &pod).and_then(|objects| fitted(cluster, &objects)),
+            logs: recent_logs(cluster, &pod).and_then(|logs| logs.fitted(cluster, None)),
+            objects: objects(cluster, &pod).and_then(|objects| objects.fitted(cluster, None)),
         }
     }
 }
@@ -211,13 +211,8 @@ pub(crate) fn only_finds_name(finding: &Finding, step: &Step) -> bool {
     step.purpose == find_name(&finding.subject).purpose.phrase()
 }
 
-fn fitted(cluster: &Cluster, suggestion: &Suggestion) -> Option<Step> {
-    let mut step = suggestion.step();
-    fit(cluster, &mut step, None).then_some(step)
-}
-
 fn list_pods(cluster: &Cluster, near: &ObjectRef, purpose: Wording) -> Option<Step> {
-    fitted(cluster, &command!("kubectl get pods{of} -o wide", of = namespace_flag(near)).suggest(purpose))
+    command!("kubectl get pods{of} -o wide", of = namespace_flag(near)).suggest(purpose).fitted(cluster, None)
 }
 
 fn surroundings(cluster: &Cluster) -> Vec<Suggestion> {

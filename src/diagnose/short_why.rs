@@ -1,15 +1,23 @@
 //! The sentences of an explanation that the short answer shows. They are chosen by their numbers, so both languages show the same facts.
 
 use crate::base::sentences::sentences;
+use crate::catalogue::entry::Entry;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::SHORT_WHY;
 use crate::diagnose::wording::Joint;
 
 /// `is_in_proof` says whether a value is a quote that the answer already shows as a line of the text.
 pub(super) fn short_why(root: &Candidate, title: &str, is_in_proof: &dyn Fn(&str) -> bool) -> Vec<Wording> {
-    let mut choice = Choice { root, title, is_in_proof, has_reason: false, chosen: Vec::new() };
+    let mut choice = Choice { root, title, is_in_proof, has_reason: false, has_guess: false, chosen: Vec::new() };
     choice.add(&root.why);
     choice.chosen
+}
+
+/// Whether these sentences come from a text that offers a guess or several causes.
+pub(super) fn offers_guess(root: &Candidate) -> bool {
+    let mut choice = Choice { root, title: "", is_in_proof: &|_| false, has_reason: false, has_guess: false, chosen: Vec::new() };
+    choice.add(&root.why);
+    choice.has_guess
 }
 
 struct Choice<'a> {
@@ -18,6 +26,7 @@ struct Choice<'a> {
     is_in_proof: &'a dyn Fn(&str) -> bool,
     /// Whether an earlier part has given the reason, or has declared that the title does.
     has_reason: bool,
+    has_guess: bool,
     chosen: Vec<Wording>,
 }
 
@@ -28,7 +37,10 @@ impl Choice<'_> {
             Wording::Joined(Joint::Sentences, parts) => parts.iter().for_each(|inner| self.add(inner)),
             Wording::Template(templates, _) | Wording::Entry(templates, _) => self.add_template(part, *templates),
             _ if self.has_reason && !self.adds_value(part) => {}
-            _ => self.add_sentence(part),
+            _ => {
+                self.has_guess |= part.is_guess();
+                self.add_sentence(part);
+            }
         }
     }
 
@@ -38,9 +50,12 @@ impl Choice<'_> {
         let pairs = if en.len() == zh.len() { en.into_iter().zip(zh).map(Into::into).collect() } else { vec![templates] };
         let numbers = self.declared(templates[0]).or((!self.has_reason).then_some(&[1]));
         self.has_reason |= numbers.is_some_and(<[usize]>::is_empty);
+        let entry = self.entry_of(templates[0]);
+        self.has_guess |= entry.is_some_and(|entry| !entry.is_certain());
         for (number, pair) in (1..).zip(pairs) {
             let sentence = part.excerpt(pair);
             if numbers.map_or_else(|| self.adds_value(&sentence), |numbers| numbers.contains(&number)) {
+                self.has_guess |= part.is_guess();
                 self.add_sentence(&sentence);
             }
         }
@@ -57,11 +72,15 @@ impl Choice<'_> {
         sentence.has_value(&|_, value| !value.is_empty() && !has_word(self.title, value))
     }
 
+    /// The entry whose explanation has this text. Its sentences about other products may have been left out.
+    fn entry_of(&self, template: &str) -> Option<&'static Entry> {
+        let chain = &self.root.reading.as_ref()?.chain;
+        [chain.outer.entry, chain.cause().entry].into_iter().find(|entry| entry.en.why.contains(template))
+    }
+
     fn declared(&self, template: &str) -> Option<&'static [usize]> {
-        if let Some(chain) = self.root.reading.as_ref().map(|reading| &reading.chain)
-            && let Some(meaning) = [&chain.outer, chain.cause()].into_iter().find(|meaning| meaning.entry.en.why == template)
-        {
-            return meaning.entry.short_why().or(Some(&[1]));
+        if let Some(entry) = self.entry_of(template).filter(|entry| entry.en.why == template) {
+            return entry.short_why().or(Some(&[1]));
         }
         SHORT_WHY.iter().find(|(text, _)| *text == template).map(|(_, numbers)| *numbers)
     }

@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use crate::base::i18n::{Phrase, Text};
 use crate::catalogue::entry::{Entry, EntryText, slots};
 use crate::diagnose::command::Command;
+use crate::diagnose::texts::GUESSES;
 use crate::model::graph::Port;
 use crate::model::object_ref::{NAME, NODE, POD};
 
@@ -49,6 +50,10 @@ pub(crate) enum Wording {
     /// A text whose commands contain these values, which need quotes in a shell.
     Quoting(Box<Self>, Vec<String>),
     Joined(Joint, Box<[Self; 2]>),
+    /// In a fix, one of several possible causes with its own advice.
+    Cause(Box<Self>),
+    /// In a fix, the commands that were written for this input, in order.
+    Change(Vec<Command>),
     /// A title and the name of its subject, which may be empty.
     About {
         title: Box<Self>,
@@ -126,8 +131,28 @@ impl Wording {
             }
             Self::Joined(_, parts) => parts.iter().any(|part| part.has_value(test)),
             Self::About { title, who, .. } => title.has_value(test) || who.has_value(test),
-            Self::Object(inner) | Self::Quoting(inner, _) => inner.has_value(test),
-            Self::Empty | Self::Unknown(_) | Self::Finished(_) => false,
+            Self::Object(inner) | Self::Quoting(inner, _) | Self::Cause(inner) => inner.has_value(test),
+            Self::Empty | Self::Unknown(_) | Self::Change(_) | Self::Finished(_) => false,
+        }
+    }
+
+    /// Whether a rule or a stage lists any part of it under `guesses`.
+    pub(crate) fn is_guess(&self) -> bool {
+        match self {
+            Self::Template([english, _], _) if GUESSES.binary_search(english).is_ok() => true,
+            Self::Template(_, values) | Self::Entry(_, values) => values.iter().any(|(_, value)| value.is_guess()),
+            Self::Joined(_, parts) => parts.iter().any(Self::is_guess),
+            Self::About { title, .. } => title.is_guess(),
+            _ => false,
+        }
+    }
+
+    /// Whether a reason was appended to this title.
+    pub(crate) fn has_reason(&self) -> bool {
+        match self {
+            Self::Joined(joint, parts) => *joint == Joint::Reason || parts.iter().any(Self::has_reason),
+            Self::About { title, .. } => title.has_reason(),
+            _ => false,
         }
     }
 
@@ -139,7 +164,7 @@ impl Wording {
                 _ => value.slot(name),
             }),
             Self::Joined(_, parts) => parts.iter().find_map(|part| part.slot(name)),
-            Self::About { title: inner, .. } | Self::Object(inner) | Self::Quoting(inner, _) => inner.slot(name),
+            Self::About { title: inner, .. } | Self::Object(inner) | Self::Quoting(inner, _) | Self::Cause(inner) => inner.slot(name),
             _ => None,
         }
     }

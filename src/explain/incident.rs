@@ -16,7 +16,6 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Finding, Severity, Step};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -101,10 +100,8 @@ impl Item {
     }
 
     /// Adds a command that would reveal the state.
-    fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
-        if fit(cluster, &mut step, None) {
-            self.run.push(step);
-        }
+    fn run(mut self, cluster: &Cluster, step: Step) -> Self {
+        self.run.extend(step.suggestion().fitted(cluster, None));
         self
     }
 }

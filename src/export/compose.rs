@@ -23,6 +23,7 @@ use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
+use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, command};
 use crate::export::counts::{NodeCounts, pods_by_status};
@@ -136,16 +137,9 @@ impl Composer<'_> {
         self.reasoning(&diagnosis.reasoning);
     }
 
-    /// Sums up a diagnosis without incidents.
+    /// The headline, if it is about the input as a whole. An incident or a note has its own heading.
     fn verdict(&mut self, diagnosis: &Diagnosis) {
-        let headline = diagnosis.headline();
-        // A note that is the answer follows under its own heading.
-        if headline.verdict == Verdict::Fault
-            || headline.verdict == Verdict::NothingJudged && headline.severity.is_some()
-            || diagnosis.leading_past_incident().is_some()
-        {
-            return;
-        }
+        let Answer { headline, subject: Subject::Input } = Answer::new(diagnosis) else { return };
         let text = self.translate(&headline.title);
         self.blocks.push(Block::Heading { severity: None, text });
         if let Some(why) = headline.why.filter(|_| headline.verdict != Verdict::Unexplained) {
@@ -182,13 +176,17 @@ impl Composer<'_> {
             self.paragraph(&words::POSTURE_WHY.into());
         }
         for finding in notes.iter().filter_map(|at| diagnosis.findings.get(*at)) {
-            self.statement(finding);
-            self.paragraph(&finding.why);
-            self.quotes(finding.evidence.iter(), MAX_NOTE_QUOTES);
-            self.paragraph(&finding.fix);
-            self.diff(finding);
-            self.further_commands(diagnosis, &finding.next);
+            self.note(finding, diagnosis);
         }
+    }
+
+    fn note(&mut self, finding: &Finding, diagnosis: &Diagnosis) {
+        self.statement(finding);
+        self.paragraph(&finding.why);
+        self.quotes(finding.evidence.iter(), MAX_NOTE_QUOTES);
+        self.paragraph(&finding.fix);
+        self.diff(finding);
+        self.further_commands(diagnosis, &finding.next);
     }
 
     fn dismissed(&mut self, dismissed: &[Dismissed]) {

@@ -8,9 +8,7 @@
 //! | That a step was refused or failed | A narrower command, or the step after it |
 //! | All of these, and no cause | None |
 
-use crate::base::command_line::CommandLine;
 use crate::base::kind::Kind;
-use crate::diagnose::commands::CHANGES_MARK;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::finding::{Confidence, Finding, Step};
 use crate::diagnose::glance;
@@ -18,7 +16,7 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::marks::Leads;
 use crate::diagnose::search::{Search, only_finds_name};
 use crate::diagnose::verdict::Verdict;
-use crate::export::fix_parts::{has_exact_change, open_causes};
+use crate::export::answer::{Answer, Subject};
 use crate::report::outputs::Outputs;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,7 +79,8 @@ impl<'a, 'o> Case<'a, 'o> {
         let is_proved = is_proved(self.diagnosis, incident, root);
         let is_bare = is_bare_symptom(self.diagnosis, incident, root);
         // A general command may need values from an output. One that was written for this input needs none unless the cause is in doubt.
-        let is_open = match (has_change(root), has_exact_change(&root.fix.en)) {
+        let fix = root.typed_fix();
+        let is_open = match (fix.has_change(), fix.has_exact_change()) {
             (false, _) => !is_proved,
             (true, false) => true,
             (true, true) => !is_proved && incident.confidence < Confidence::Certain,
@@ -94,7 +93,7 @@ impl<'a, 'o> Case<'a, 'o> {
         if let Some(step) = steps.first().filter(|step| !step.safe || (is_open && incident.settle.contains(step))) {
             return NextStep::Run(self.first_open(self.search.in_place_of(step).into_iter()).unwrap_or(step));
         }
-        let leads = root.essentials().filter(|_| is_open || !has_change(root)).map_or(Leads::None, |own| own.leads);
+        let leads = root.essentials().filter(|_| is_open || !fix.has_change()).map_or(Leads::None, |own| own.leads);
         let namespace = root.subject.home().unwrap_or_default();
         let is_namespaced = root.subject.kind.namespaced() != Some(false) && !root.subject.is_stand_in();
         let wider =
@@ -105,9 +104,7 @@ impl<'a, 'o> Case<'a, 'o> {
             (_, Some(step)) if is_bare => NextStep::Run(step),
             _ if root.reported().is_some() => self.find_application(),
             // A manifest has no state to check, but the API server can test it.
-            (_, Some(step)) if check == NextStep::None && CommandLine::parse(&step.command).is_dry_run() => {
-                NextStep::Check(std::slice::from_ref(step))
-            }
+            (_, Some(step)) if check == NextStep::None && step.as_typed().is_dry_run() => NextStep::Check(std::slice::from_ref(step)),
             _ => check,
         }
     }
@@ -123,17 +120,14 @@ impl<'a, 'o> Case<'a, 'o> {
 
     fn without_incident(&self) -> NextStep<'a> {
         let diagnosis = self.diagnosis;
-        if !diagnosis.incidents.is_empty() {
-            return self.find_application();
-        }
-        if let Some((note, _)) = diagnosis.leading_past_incident() {
-            return NextStep::check(&note.next);
-        }
-        let headline = diagnosis.headline();
-        if headline.verdict == Verdict::Healthy {
-            return self.find_application();
-        }
-        let note = diagnosis.findings.iter().find(|note| note.title == headline.title);
+        let Answer { headline, subject } = Answer::new(diagnosis);
+        let note = match subject {
+            Subject::Past(note, _) => return NextStep::check(&note.next),
+            Subject::Incident(_) => return self.find_application(),
+            _ if headline.verdict == Verdict::Healthy => return self.find_application(),
+            Subject::Note(note) => Some(note),
+            Subject::Input => None,
+        };
         if let Some(list) = note.and_then(|note| self.search.replacement_of(note)) {
             return NextStep::Run(list);
         }
@@ -200,24 +194,19 @@ impl<'a, 'o> Case<'a, 'o> {
 
 /// The gaps about the object that a headline doubts come first, and name it.
 fn names_object(step: &Step) -> bool {
-    let command = CommandLine::parse(&step.command);
+    let command = step.as_typed();
     matches!(command.verb.as_str(), "describe" | "logs") && !command.operands.is_empty()
 }
 
 /// The current usage of a pod does not show why it has failed.
 fn only_measures(root: &Finding, step: &Step) -> bool {
-    root.subject.kind == Kind::Pod && CommandLine::parse(&step.command).verb == "top"
+    root.subject.kind == Kind::Pod && step.as_typed().verb == "top"
 }
 
 fn is_proved(diagnosis: &Diagnosis, incident: &Incident, root: &Finding) -> bool {
-    glance::is_proved(diagnosis, incident) && open_causes(&root.fix.en).len() < 2
+    glance::is_proved(diagnosis, incident) && root.typed_fix().open_causes() < 2
 }
 
 pub(super) fn is_bare_symptom(diagnosis: &Diagnosis, incident: &Incident, root: &Finding) -> bool {
     !is_proved(diagnosis, incident, root) && root.essentials().is_some_and(|own| own.is_bare_symptom)
-}
-
-/// Whether the fix has a command that makes the change.
-pub(super) fn has_change(root: &Finding) -> bool {
-    root.fix.en.contains(CHANGES_MARK.en())
 }

@@ -48,7 +48,7 @@ pub(crate) fn proofs<'a>(
 /// The error of a pod whose title gives only its state.
 pub(super) fn unnamed_error(finding: &Finding) -> Option<String> {
     let own = finding.essentials()?;
-    let is_only_state = own.trouble.as_ref()?.reason.is_empty() && !own.is_bare_symptom && !finding.title.en.contains(':');
+    let is_only_state = own.trouble.as_ref()?.reason.is_empty() && !own.is_bare_symptom && !own.has_reason_in_title;
     match own.proofs.first()? {
         (_, Gist::Message(message)) if is_only_state => Some(shorten_quote(message, MAX_PROOF_BYTES / 2)),
         _ => None,

@@ -1,15 +1,19 @@
 //! The short form of an incident, for the page, the terminal and the copied summary: what is broken and why, who notices, and one next step.
 
+use std::borrow::Cow;
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
+use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
-
-use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::finding::{Evidence, Finding, Severity};
+use crate::diagnose::fix::Fix;
 use crate::diagnose::glance;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::marks::Gist;
-use crate::export::next_step::{NextStep, has_change, is_bare_symptom};
+use crate::export::next_step::{NextStep, is_bare_symptom};
 use crate::export::words;
+use crate::model::identity::WorkloadId;
 use crate::text;
 
 pub(crate) struct ShortAnswer<'a> {
@@ -22,7 +26,7 @@ pub(crate) struct ShortAnswer<'a> {
     said_by_impact: Option<usize>,
     pub risk: Option<&'a Phrase>,
     /// `None` while only a pod's symptom is known, and a command can show more.
-    pub fix: Option<&'a Phrase>,
+    pub fix: Option<Cow<'a, Fix>>,
     /// Whether the fix has a command that makes the change. That is the next command, unless the cause is still in doubt.
     pub has_change: bool,
     pub next: NextStep<'a>,
@@ -37,12 +41,13 @@ impl<'a> ShortAnswer<'a> {
     pub(crate) fn new(diagnosis: &'a Diagnosis, incident: &'a Incident, next: NextStep<'a>) -> Option<Self> {
         let root = diagnosis.findings.get(incident.root)?;
         let essentials = root.essentials();
-        let has_change = has_change(root);
+        let fix = root.typed_fix();
+        let has_change = fix.has_change();
         // The description or the log of a named pod will give the reason. Any other search may find nothing.
         let is_named_pod = root.subject.kind == Kind::Pod && !root.subject.is_stand_in();
         let asks_pod = is_named_pod && matches!(next, NextStep::Run(step) if step.safe && incident.settle.contains(step));
         let can_wait = asks_pod && !has_change && is_bare_symptom(diagnosis, incident, root);
-        let fix = Some(&root.fix).filter(|fix| !fix.en.is_empty() && (!can_wait || essentials.is_some_and(|own| own.has_warning)));
+        let fix = Some(fix).filter(|_| !root.fix.en.is_empty() && (!can_wait || essentials.is_some_and(|own| own.has_warning)));
         let impact = glance::impact(diagnosis, incident).into_iter().next().filter(|impact| !says_impact(root, impact));
         Some(Self {
             root,
@@ -61,6 +66,20 @@ impl<'a> ShortAnswer<'a> {
         diagnosis.findings.get(step.iter().find(|effect| Some(effect.finding) != self.said_by_impact)?.finding)
     }
 
+    /// The effects of the incident with this index that add to the impact, each with whether it is only inferred.
+    /// The impact sums up the callers that only pass the failure on.
+    pub(crate) fn effects<'d>(&self, diagnosis: &'d Diagnosis, incident: usize) -> Vec<(&'d Finding, bool)> {
+        let mut effects = Vec::new();
+        for step in effect_groups(diagnosis, incident) {
+            let Some(effect) = self.finding_of(diagnosis, step) else { continue };
+            let is_summed_up = effect.is_relay() && self.impact.is_some();
+            if effect.reported().is_some() || (effect.severity > Severity::Info && !is_summed_up) {
+                effects.push((effect, is_inferred(diagnosis, step)));
+            }
+        }
+        effects
+    }
+
     /// The lines that can prove it, the best first.
     pub(crate) fn proofs(&self) -> Vec<(&'a Evidence, &'a Gist)> {
         match self.root.essentials() {
@@ -71,15 +90,14 @@ impl<'a> ShortAnswer<'a> {
 }
 
 fn says_impact(finding: &Finding, impact: &Phrase) -> bool {
-    let is_title = finding.reported().is_some() && impact.en.starts_with(&finding.title.en);
-    is_title || finding.evidence.marks.as_ref().is_some_and(|marks| marks.as_impact.as_ref() == Some(impact))
+    finding.evidence.marks.as_ref().is_some_and(|marks| marks.as_impact.as_ref() == Some(impact))
 }
 
 /// The effect that counts the same requests as the impact, or else reports the failed call of the caller that the impact names.
 fn said_by(diagnosis: &Diagnosis, incident: &Incident, impact: &Phrase) -> Option<usize> {
     let find = |test: &dyn Fn(&Finding) -> bool| incident.findings().skip(1).find(|at| diagnosis.findings.get(*at).is_some_and(test));
-    let caller = incident.affected.first().filter(|caller| impact.en.split(' ').any(|word| word == caller.name));
-    let is_of_caller = |effect: &Finding| effect.is_relay() && caller.is_some_and(|caller| caller.workload() == effect.subject.workload());
+    let caller = diagnosis.findings.get(incident.root)?.essentials().and_then(|own| own.affected_caller.as_ref()).map(WorkloadId::of);
+    let is_of_caller = |effect: &Finding| effect.is_relay() && caller.is_some_and(|caller| caller.is_same(WorkloadId::of(&effect.subject)));
     find(&|effect| says_impact(effect, impact)).or_else(|| find(&is_of_caller))
 }
 

@@ -9,6 +9,7 @@ use crate::diagnose::finding::{Finding, Place, Step, node_in_words};
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::search::Search;
 use crate::diagnose::{alike, glance};
+use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::line::Quote;
 use crate::export::next_step::{Case, NextStep};
@@ -39,16 +40,14 @@ pub(crate) fn summary_text(report: &Report, incident: usize, lang: Lang, quote: 
     let diagnosis = &report.diagnosis;
     let (search, outputs) = (Search::new(&report.cluster, diagnosis), Outputs::new(&report.sources));
     let next = Case::new(diagnosis, &search, &outputs).next_step(diagnosis.incidents.get(incident));
-    let lines = match diagnosis.incidents.get(incident) {
-        Some(_) => of_incident(report, incident, next, lang, quote),
-        None if let Some((note, past)) = diagnosis.leading_past_incident() => of_past_incident(note, past, lang, quote),
-        None => {
-            let headline = diagnosis.headline();
-            std::iter::once(plain(headline.title.get(lang)))
-                .chain(headline.why.map(|it| plain(it.get(lang))))
-                .chain(step_row(&next, lang).map(|row| labelled(&row, lang)))
-                .collect()
-        }
+    let Answer { headline, subject } = Answer::new(diagnosis);
+    let lines = match subject {
+        _ if incident < diagnosis.incidents.len() => of_incident(report, incident, next, lang, quote),
+        Subject::Past(note, past) => of_past_incident(note, past, lang, quote),
+        _ => std::iter::once(plain(headline.title.get(lang)))
+            .chain(headline.why.map(|it| plain(it.get(lang))))
+            .chain(step_row(&next, lang).map(|row| labelled(&row, lang)))
+            .collect(),
     };
     let stop = stop_notices(&report.sources).next().map(|it| plain(it.get(lang)));
     let earlier = diagnosis.further_past_incidents().take(MAX_OTHER_INCIDENTS).map(|(note, _)| plain(note.title.get(lang)));
@@ -64,7 +63,7 @@ fn of_incident(report: &Report, at: usize, next: NextStep<'_>, lang: Lang, quote
     rows.extend(answer.impact.iter().map(|impact| (words::HIT, in_words(impact))));
     rows.extend(answer.risk.map(|risk| (words::AT_RISK, in_words(risk))));
     rows.extend(proofs(&answer, &[], &|span| Some(quote(span).text)).iter().map(|(_, text)| (PROOF, as_code(&plain(text)))));
-    rows.extend(answer.fix.map(|fix| (words::FIX, plain_of_any_length(fix.get(lang)))));
+    rows.extend(answer.fix.as_ref().map(|_| (words::FIX, plain_of_any_length(answer.root.fix.get(lang)))));
     rows.extend(step_row(&answer.next, lang));
     let others: Vec<_> = alike::rows(diagnosis).into_iter().filter(|row| row.incidents != [at]).collect();
     for row in others.iter().take(MAX_OTHER_INCIDENTS) {

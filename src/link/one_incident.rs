@@ -24,8 +24,8 @@ use crate::link::withheld::with_details_withheld;
 use crate::link::{COMFORTABLE, MOST};
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
-use crate::model::query::workload::group_name;
 use crate::report::Report;
 use crate::report::excerpt::Totals;
 
@@ -130,7 +130,7 @@ type Group<'a> = (Option<&'a str>, &'a str);
 
 fn group<'a>(cluster: &'a Cluster, id: &'a ObjectRef) -> Group<'a> {
     let name = match cluster.pods.get(id) {
-        Some(pod) => group_name(pod),
+        Some(pod) => WorkloadId::around(pod).name(),
         None => without_generated(&id.name, matches!(id.kind, Kind::Pod | Kind::EndpointSlice)),
     };
     (id.namespace.as_deref(), if id.kind == Kind::Node { &id.name } else { without_ordinal(name).unwrap_or(name) })

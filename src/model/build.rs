@@ -46,6 +46,7 @@ mod sink;
 mod specs;
 mod subject;
 mod superseded;
+mod texts;
 mod topology;
 mod uids;
 

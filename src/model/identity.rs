@@ -6,6 +6,7 @@ mod backends;
 mod hosts;
 mod parent;
 mod providers;
+mod workload;
 
 use std::cmp::Ordering;
 use std::sync::OnceLock;
@@ -15,6 +16,7 @@ pub(crate) use self::hosts::{is_same_host, node_of_host};
 use self::parent::parent_by_name;
 pub(crate) use self::parent::{KnownBy, Parent, are_siblings, parent_of};
 pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
+pub(crate) use self::workload::WorkloadId;
 use crate::base::kind::Kind;
 use crate::base::strings::{without_generated, without_minute};
 use crate::model::cluster::Cluster;

@@ -122,9 +122,11 @@ impl Cluster {
         namespaces.contains(&near.namespace) || namespaces.contains(&None) || (near.namespace.is_none() && !namespaces.is_empty())
     }
 
-    /// The logs in a source.
-    pub(crate) fn log_texts_in(&self, source: SourceId) -> impl Iterator<Item = &LogText> {
-        self.log_places(source).iter().filter_map(|at| self.log_texts.get(*at))
+    /// The logs in the same text as a line.
+    pub(crate) fn log_texts_beside(&self, line: Span) -> impl Iterator<Item = &LogText> {
+        let text = self.provenance.timing.text_of(line.source);
+        let places = (text.start().0..=text.end().0).flat_map(|source| self.log_places(SourceId(source)));
+        places.filter_map(|at| self.log_texts.get(*at))
     }
 
     fn log_places(&self, source: SourceId) -> &[usize] {

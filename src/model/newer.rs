@@ -63,18 +63,27 @@ impl Dates {
     }
 
     /// The earliest time at which it can have been printed. An age gives one if the other output dates the creation or the last exit.
-    fn earliest_print(&self, other: &Self) -> Option<Stamp> {
+    pub(crate) fn earliest_print(&self, other: &Self) -> Option<Stamp> {
         let after = |time: Option<Stamp>, secs: Option<i64>| Some(Stamp(time?.0.saturating_add(secs?)));
         let by_exit = after(other.last_exit, self.secs_since_restart).filter(|_| self.restarts == other.restarts);
         after(other.created, self.age).filter(|_| self.is_unique).max(by_exit).max(self.printed)
+    }
+
+    /// The latest such time. kubectl rounds an age down.
+    pub(crate) fn latest_print(&self, other: &Self) -> Option<Stamp> {
+        let age = self.age.filter(|_| self.is_unique)?;
+        Some(Stamp(other.created?.0.saturating_add(age).saturating_add(rounding_of_age(age))))
     }
 }
 
 /// What the common objects say about a first and a second output.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Signs {
-    /// How many more objects show the first output as newer: by version, by age, by their own times, and by those of the output.
-    votes: [i64; 4],
+    /// How many more objects show the first output as newer, by each sign. The most reliable sign comes first.
+    by_version: i64,
+    by_age: i64,
+    by_changes: i64,
+    by_output: i64,
     /// If the first is newer, the ages need at least this many seconds between the two, and allow at most that many.
     min_secs: i64,
     max_secs: Option<i64>,
@@ -88,9 +97,10 @@ impl Signs {
         let by_age = if first.is_unique { known(first.age, second.age).then(by_restarts) } else { Ordering::Equal };
         let by_changes = known(first.changes[0], second.changes[0]).then(known(first.changes[1], second.changes[1]));
         let by_output = known(first.earliest_print(second), second.earliest_print(first));
-        for (votes, sign) in self.votes.iter_mut().zip([known(first.version, second.version), by_age, by_changes, by_output]) {
-            *votes += sign as i64;
-        }
+        self.by_version += known(first.version, second.version) as i64;
+        self.by_age += by_age as i64;
+        self.by_changes += by_changes as i64;
+        self.by_output += by_output as i64;
         self.has_common_pod |= first.is_unique;
         let Some((age, earlier_age)) = first.age.zip(second.age) else { return };
         if first.is_unique {
@@ -105,11 +115,16 @@ impl Signs {
 
     /// `Greater` if the first output is newer, and `Equal` if nothing shows the order.
     pub(crate) fn order(&self) -> Ordering {
-        self.votes.cmp(&[0; 4])
+        self.order_by_objects().then(self.by_output.cmp(&0))
+    }
+
+    /// The same without the other times in the two outputs.
+    pub(crate) fn order_by_objects(&self) -> Ordering {
+        (self.by_version, self.by_age, self.by_changes).cmp(&(0, 0, 0))
     }
 
     pub(crate) fn is_by_ages(&self) -> bool {
-        self.votes[0] == 0 && self.votes[1] != 0
+        self.by_version == 0 && self.by_age != 0
     }
 
     /// The longest time that can have passed, if the first output is newer.

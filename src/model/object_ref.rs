@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::base::kind::Kind;
-use crate::base::strings::{without_generated, without_minute};
+use crate::model::identity::WorkloadId;
 
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.
 pub const POD: &str = "POD";
@@ -25,9 +25,6 @@ pub struct ObjectRef {
     pub name: String,
 }
 
-/// A namespace, and a name without its generated end.
-pub(crate) type Family<'a> = (Option<&'a str>, &'a str);
-
 impl ObjectRef {
     /// The name with its namespace, if known: `shop/cart`.
     pub fn path(namespace: Option<&str>, name: &str) -> String {
@@ -41,17 +38,7 @@ impl ObjectRef {
 
     /// What the pods of one workload have in common: the namespace, and the name without its generated end.
     pub fn workload(&self) -> (Option<&str>, &str) {
-        (self.namespace.as_deref(), without_generated(&self.name, true))
-    }
-
-    /// What an object has in common with those that replace it, also across the runs of a `CronJob`.
-    pub(crate) fn family(&self) -> Family<'_> {
-        let name = match self.kind {
-            Kind::Pod | Kind::EndpointSlice => self.workload().1,
-            Kind::ReplicaSet => without_generated(&self.name, false),
-            _ => &self.name,
-        };
-        (self.namespace.as_deref(), without_minute(name).filter(|_| matches!(self.kind, Kind::Pod | Kind::Job)).unwrap_or(name))
+        (self.namespace.as_deref(), WorkloadId::of(self).name())
     }
 
     /// Its namespace, or its name if it is one.

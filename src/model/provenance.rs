@@ -12,6 +12,7 @@ use crate::model::newer::Versions;
 use crate::model::object_ref::ObjectRef;
 use crate::model::remarks::{Remarks, RequestCount};
 use crate::model::spec::Spec;
+use crate::model::timing::Timing;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 use crate::parse::formats::alerts::Alert;
@@ -22,14 +23,11 @@ use crate::text;
 pub struct Provenance {
     /// Sorted by start.
     pub(crate) origins: Vec<Origin>,
-    /// Whether the order of the outputs is that in which the user saw them. The order of files means nothing.
-    pub(crate) is_sequence: bool,
+    pub(crate) timing: Timing,
     /// Sorted by first line.
     pub(crate) series: Vec<Series>,
     /// The last requests in each log, sorted by the pod's name.
     pub(crate) traffic: Vec<Traffic>,
-    /// The newest time in each output, sorted by place.
-    pub(crate) times: Vec<Seen<Stamp>>,
     pub(crate) versions: Versions,
     pub(crate) stalls: Vec<Stall>,
     pub(crate) directories: Vec<Directory>,
@@ -178,6 +176,8 @@ pub(crate) struct Origin {
     pub previous_run: bool,
     /// Whether a collector gathered it, so that nobody chose its lines.
     pub collected: bool,
+    /// In a dump, the earliest time at which any of its logs can have been read.
+    pub dump_time: Option<Stamp>,
 }
 
 /// How the lines of one log fact are spread over their log.
@@ -267,15 +267,22 @@ impl Provenance {
         self.is_left_behind(line) || typed.is_some_and(|typed| typed.has_personal_alias || typed.distribution != self.client.distribution)
     }
 
-    /// The sources that one of Porthole's collectors wrote.
+    /// The sources of the texts that one of Porthole's collectors wrote.
     pub(crate) fn collections(&self) -> BTreeSet<SourceId> {
-        self.origins.iter().filter(|it| it.is_fetched_log()).map(|it| it.start.source).collect()
+        let mut sources = BTreeSet::new();
+        for origin in &self.origins {
+            if origin.is_fetched_log() && !sources.contains(&origin.start.source) {
+                let text = self.timing.text_of(origin.start.source);
+                sources.extend((text.start().0..=text.end().0).map(SourceId));
+            }
+        }
+        sources
     }
 
-    /// The origins that follow that of a line in the same source.
+    /// The origins that follow that of a line in the same text.
     pub(crate) fn origins_after(&self, line: Span) -> impl Iterator<Item = &Origin> {
         let from = self.origin_index(line).map_or(self.origins.len(), |at| at + 1);
-        self.origins.iter().skip(from).take_while(move |it| it.start.source == line.source)
+        self.origins.iter().skip(from).take_while(move |it| self.timing.are_in_one_text(it.start, line))
     }
 
     fn origin_index(&self, line: Span) -> Option<usize> {

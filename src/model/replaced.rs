@@ -4,12 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
 use crate::base::pod_status::PodState;
-use crate::base::strings::without_minute;
 use crate::base::time::HOUR_SECS;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
 use crate::model::cluster::Other;
-use crate::model::identity::whole_of;
+use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_reason, pod_status};
@@ -34,7 +33,8 @@ type Key = (Option<String>, String);
 /// What was found for each workload. One workload can leave thousands of failed pods, and each asks the same.
 #[derive(Default)]
 pub(crate) struct SuccessorCache {
-    by_family: Mutex<BTreeMap<Key, Successors>>,
+    /// By the first pod of each workload.
+    by_workload: Mutex<BTreeMap<ObjectRef, Successors>>,
     youngest_by_replica_set: Mutex<BTreeMap<Key, Option<ObjectRef>>>,
 }
 
@@ -90,8 +90,8 @@ impl Cluster {
 
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
     pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
-        let family = family_of(&pod.id);
-        if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || family == pod.id.name {
+        let workload = WorkloadId::of(&pod.id);
+        if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || workload.name() == pod.id.name {
             return false;
         }
         let was_evicted = pod.status.as_ref().is_some_and(|it| it.value == "Evicted");
@@ -99,16 +99,21 @@ impl Cluster {
             return false;
         }
         let Some(old) = age_of(pod) else { return false };
-        let Ok(mut cache) = self.graph.lookups.successors.by_family.lock() else { return false };
-        let key = (pod.id.namespace.clone(), family.to_owned());
-        let youngest = *cache.entry(key).or_insert_with(|| self.successors(pod.id.namespace.as_deref(), family));
+        let Some(first) = self.pods_of_name(workload).next() else { return false };
+        let Ok(mut cache) = self.graph.lookups.successors.by_workload.lock() else { return false };
+        let youngest = *cache.entry(first.id.clone()).or_insert_with(|| self.successors(workload));
         let is_no_older = |age: Option<i64>| age.is_some_and(|new| new <= old);
         is_no_older(youngest.completed) || is_no_older(youngest.settled) || !was_evicted && youngest.running.is_some_and(|new| new < old)
     }
 
-    fn successors(&self, namespace: Option<&str>, family: &str) -> Successors {
+    /// The pods whose own names show this workload.
+    fn pods_of_name<'a>(&'a self, workload: WorkloadId<'a>) -> impl Iterator<Item = &'a Pod> {
+        self.pods_starting(workload.namespace(), workload.name()).filter(move |pod| WorkloadId::of(&pod.id) == workload)
+    }
+
+    fn successors(&self, workload: WorkloadId<'_>) -> Successors {
         let mut youngest = Successors::default();
-        for pod in self.pods_starting(namespace, family).filter(|pod| pod.is_well() == Some(true) && family_of(&pod.id) == family) {
+        for pod in self.pods_of_name(workload).filter(|pod| pod.is_well() == Some(true)) {
             let Some(age) = age_of(pod) else { continue };
             let lower = |least: &mut Option<i64>| *least = Some(least.map_or(age, |least| least.min(age)));
             if pod.has_finished() {
@@ -137,12 +142,6 @@ impl Cluster {
 
 pub(super) fn age_of(pod: &Pod) -> Option<i64> {
     pod.age_secs.as_ref().map(|age| age.value)
-}
-
-/// The name of a pod's workload. The runs of a `CronJob` differ in the minute of their schedule.
-pub(crate) fn family_of(id: &ObjectRef) -> &str {
-    let (_, name) = id.workload();
-    without_minute(name).filter(|_| name != id.name).unwrap_or(name)
 }
 
 /// What the runs of one pipeline or schedule have in common.

@@ -3,6 +3,7 @@
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::model::log_fact::LogFact;
+use crate::model::timing::Timing;
 use crate::parse::unit_report::UnitReport;
 pub(crate) use crate::parse::unit_report::UnitState;
 
@@ -138,9 +139,9 @@ impl Unit {
     }
 
     /// Whether a log fact is about an earlier run of a unit that is running now. Errors of the current run are not.
-    pub(crate) fn has_outlived(&self, fact: &LogFact) -> bool {
+    pub(crate) fn has_outlived(&self, fact: &LogFact, timing: &Timing) -> bool {
         let Some((UnitState::Running, status)) = self.status() else { return false };
-        let precedes = |line: Span| line.source == fact.last_span.source && line.start > fact.last_span.start;
+        let precedes = |line: Span| timing.follows(line, fact.last_span);
         if self.wrote(fact) {
             return fact.is_last_word() || self.line(UnitState::Started).is_some_and(precedes);
         }

@@ -17,12 +17,11 @@ use crate::parse::formats::{FORMATS, log, sentence, yaml};
 use crate::parse::issue::Issue;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
-use crate::parse::log::begin::{is_log_preamble, is_prose};
+use crate::parse::log::begin::is_log_preamble;
 use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::record::Record;
 use crate::parse::skim::Skim;
-use crate::parse::table::header::header;
-use crate::parse::table::kinds::identify;
+use crate::parse::talk::is_talk;
 use crate::parse::unrecognised::Unrecognised;
 use crate::phrase;
 
@@ -52,12 +51,23 @@ pub struct Read {
 
 /// Reads a whole text. Every line ends up in a part, except prompts, fences, blank lines between parts and comments above YAML.
 pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sink: &mut dyn Sink) -> Vec<Read> {
+    read_in(&mut KubeContext::default(), window, path, corrections, sink)
+}
+
+/// [`read`] for a text that continues another. It begins with the context and namespace that were selected, and leaves its own.
+pub(crate) fn read_in(
+    selected: &mut KubeContext,
+    window: &mut Window<'_>,
+    path: &str,
+    corrections: &[Correction],
+    sink: &mut dyn Sink,
+) -> Vec<Read> {
     let mut reader = Reader {
         context: Context { path: path.into(), ..Context::default() },
         command: None,
         just_typed: false,
         after_blank: false,
-        kube_context: KubeContext::default(),
+        kube_context: std::mem::take(selected),
         host: None,
         is_in_powershell: false,
         whole: None,
@@ -70,6 +80,7 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
         sink,
     };
     reader.run(window);
+    *selected = reader.kube_context;
     reader.read
 }
 
@@ -377,13 +388,6 @@ impl Reader<'_> {
             part,
         });
     }
-}
-
-/// Whether a line is a sentence by the author, or the header of a kubectl table.
-fn is_talk(text: &str) -> bool {
-    let sentence = text.starts_with(|c: char| c.is_ascii_uppercase()) && !text.contains("  ") && text.trim_end().ends_with([':', '?', '.']);
-    let known = || header(text).is_some_and(|it| !identify(&it.columns.iter().map(|col| col.name.as_str()).collect::<Vec<_>>()).is_empty());
-    is_prose(text) || sentence && text.split(' ').nth(3).is_some() || known()
 }
 
 /// The message for text after an object on its last line.

@@ -3,6 +3,7 @@
 use crate::base::span::SourceId;
 use crate::model::build::budget::{Amounts, Resource};
 use crate::parse::format::MatchCertainty;
+use crate::parse::kube_context::KubeContext;
 use crate::report::BlockReport;
 use crate::session::text::{Content, File, Role, Settings, read_text};
 
@@ -25,7 +26,7 @@ pub(crate) enum Output {
 /// Whether a text begins like kubectl output of at least this kind. A manifest does not, because it is kubectl's input.
 pub(crate) fn begins_like_output(text: &[u8], weakest: Output) -> bool {
     let mut head = text.get(..HEAD_LEN).unwrap_or(text);
-    let file = File { id: SourceId::default(), input: 0, name: String::new(), role: Role::Text };
+    let file = File { id: SourceId::default(), input: 0, name: String::new(), role: Role::Text, selected: KubeContext::default() };
     let content = Content { bytes: &mut head, is_cut: &|| false };
     let (_, outcome) = read_text(Settings::default(), file, content, Amounts::default(), 0);
     let has_live_objects = outcome.used.of(Resource::Objects) > 0 && outcome.used.of(Resource::Manifests) == 0;

@@ -13,6 +13,7 @@ use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack_with};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::model::provenance::Renderer;
+use crate::parse::kube_context::KubeContext;
 use crate::report::{SourceReport, UNREAD_REST};
 use crate::session::Input;
 use crate::session::preview::HEAD_LEN;
@@ -72,6 +73,8 @@ pub(super) struct Reading<'a> {
     pub may_keep: usize,
     /// The number of the first source.
     first: u32,
+    /// The context and namespace that the pastes have selected so far.
+    selected: KubeContext,
 }
 
 impl<'a> Reading<'a> {
@@ -92,6 +95,7 @@ impl<'a> Reading<'a> {
             folded_events: 0,
             may_keep: KEPT,
             first,
+            selected: KubeContext::default(),
         }
     }
 
@@ -140,9 +144,12 @@ impl<'a> Reading<'a> {
                 let mut bytes = head.as_slice().chain(packed.content);
                 let is_cut = || progress.cancelled().is_some() || is_whole_input && input.origin.is_truncated();
                 let content = Content { bytes: &mut progress.count(&mut bytes), is_cut: &is_cut };
-                let file = File { id, input: at, name: packed.path, role };
-                // A single text gains nothing from another thread.
-                if is_whole_input && inputs.len() == 1 {
+                let is_paste = self.builder.is_paste(&packed.path);
+                let selected = if is_paste { self.selected.clone() } else { KubeContext::default() };
+                let file = File { id, input: at, name: packed.path, role, selected };
+                // A single text gains nothing from another thread, and a paste needs the end of the one before it.
+                if is_paste || (is_whole_input && inputs.len() == 1) {
+                    scheduler.drain(self);
                     self.read(file, content);
                 } else {
                     scheduler.submit(self, file, content, packed.size);
@@ -180,7 +187,10 @@ impl<'a> Reading<'a> {
 
     /// Adds the next text, which must fit into what is left of the budget.
     pub fn append(&mut self, builder: Builder, outcome: Outcome) {
-        let Outcome { mut source, report, used, stop, is_partial, folded_events } = outcome;
+        let Outcome { mut source, report, used, stop, is_partial, folded_events, selected } = outcome;
+        if self.builder.is_paste(&source.name) {
+            self.selected = selected;
+        }
         self.folded_events += folded_events;
         self.left = self.left.minus(used).unwrap_or(self.left);
         let had_room = self.builder.reached_log_limit().is_none();

@@ -11,7 +11,8 @@ use crate::model::build::budget::{Amounts, Budget, Resource};
 use crate::model::build::{Builder, Builders, Placement};
 use crate::parse::correction::Correction;
 use crate::parse::format::MatchCertainty;
-use crate::parse::reader::read;
+use crate::parse::kube_context::KubeContext;
+use crate::parse::reader::read_in;
 use crate::phrase;
 use crate::report::{BlockReport, SourceReport};
 use crate::session::source_report::source_report;
@@ -41,6 +42,8 @@ pub(super) struct File {
     pub input: usize,
     pub name: String,
     pub role: Role,
+    /// The context and namespace that the pastes before it have selected.
+    pub selected: KubeContext,
 }
 
 /// What a file is read as.
@@ -64,6 +67,8 @@ pub(super) struct Outcome {
     /// Whether its end was ignored, because the budget ran out or the bytes were cut off on purpose.
     pub is_partial: bool,
     pub folded_events: usize,
+    /// The context and namespace that are selected at its end.
+    pub selected: KubeContext,
 }
 
 /// The bytes of a text, and what may be kept of them.
@@ -82,7 +87,7 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     let marker = marker_block(&file.role);
     let mut source = Source { name: file.name, input: file.input, ..Source::default() };
     let mut metered = Metered { content, budget: &budget, has_ended: false };
-    let mut blocks = Vec::new();
+    let (mut blocks, mut selected) = (Vec::new(), file.selected);
     match Window::new(file.id, &mut metered, settings.gb18030, may_keep) {
         Ok(mut window) => {
             if marker.is_some() {
@@ -90,7 +95,7 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
                     window.advance(lines);
                 }
             } else {
-                blocks = read(&mut window, &source.name, settings.corrections, builders.sink());
+                blocks = read_in(&mut selected, &mut window, &source.name, settings.corrections, builders.sink());
             }
             window.finish(&mut source);
         }
@@ -110,7 +115,10 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     {
         (report.problem, report.blocks) = (None, vec![BlockReport { lines: (1, source.lines.max(1)), ..marker }]);
     }
-    (builders.join(), Outcome { source, report, used, stop, is_partial: budget.is_closed(), folded_events: budget.folded_events.get() })
+    (
+        builders.join(),
+        Outcome { source, report, used, stop, is_partial: budget.is_closed(), folded_events: budget.folded_events.get(), selected },
+    )
 }
 
 /// The only block of a file that is not parsed.

@@ -3,10 +3,9 @@
 use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
-use crate::model::identity::{KnownBy, parent_of};
+use crate::model::identity::{KnownBy, WorkloadId, parent_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::whatif::listed::is_listed;
 
 /// What replaces a lost pod.
@@ -62,8 +61,8 @@ pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
 
 /// Whether the workload looks like a DaemonSet: several pods, all on different nodes, and at least as many as there are workers.
 fn is_one_per_node(cluster: &Cluster, pod: &Pod) -> bool {
-    let name = workload_name(pod);
-    let mut nodes: Vec<&str> = pods_of_workload(cluster, pod.id.namespace.as_deref(), name)
+    let mut nodes: Vec<&str> = WorkloadId::of_replica(pod)
+        .replicas(cluster)
         .filter(|it| !it.is_over())
         .filter_map(|pod| pod.node.as_ref().map(|it| it.value.as_str()))
         .collect();

@@ -9,9 +9,9 @@ use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::model::component::Role;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};
@@ -49,18 +49,18 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let left = left(s.known, &nodes, &mut room);
     let counts = |it: &Left<'_>| it.end != End::Bound && controller(s.known.cluster, it.pod) != Controller::Job;
     let ids: Set<&ObjectRef> = left.iter().filter(|it| counts(it)).map(|it| &it.pod.id).collect();
-    let mut by_workload: BTreeMap<(Option<&str>, &str), Vec<&Left<'_>>> = BTreeMap::new();
+    let mut by_workload: BTreeMap<WorkloadId<'_>, Vec<&Left<'_>>> = BTreeMap::new();
     for it in &left {
-        by_workload.entry((it.pod.id.namespace.as_deref(), workload_name(it.pod))).or_default().push(it);
+        by_workload.entry(WorkloadId::of_replica(it.pod)).or_default().push(it);
     }
     let (mut gone, mut kept) = (Vec::new(), Vec::new());
     let halted = !s.control.writes() || matches!(eviction_limit, EvictionLimit::All | EvictionLimit::Zone { .. });
-    for ((namespace, name), hit) in by_workload {
+    for (id, hit) in by_workload {
         // A workload that was already down is not a new loss.
         if !hit.iter().any(|it| counts(it)) || hit.iter().all(|it| it.pod.is_ready() == Some(false)) {
             continue;
         }
-        let Some(workload) = s.known.replicas.workload(namespace, name) else { continue };
+        let Some(workload) = s.known.replicas.workload(id) else { continue };
         let serves = |pod: &&Pod| pod.is_ready() == Some(true) && !ids.contains(&&pod.id);
         if !workload.pods.iter().any(serves) && ready_siblings(s.known.cluster, &workload, &ids) == 0 {
             let stuck = halted || hit.iter().all(|it| it.end.is_stuck());

@@ -104,3 +104,18 @@
         - add a node
         - 添加节点
       check: kubectl top nodes
+
+- replaces: [autoscaler-addresses-used-up]
+  causes:
+    - cause:
+        - the pod range is full
+        - 分配给 Pod 的地址段已满
+      fix:
+        - add a pod range and a node pool that uses it, or create a node pool with a lower maximum of pods per node
+        - 添加 Pod 地址段及使用它的节点池，或新建每节点 Pod 上限更低的节点池
+    - cause:
+        - the node range is full
+        - 节点地址段已满
+      fix:
+        - expand the subnet's primary range
+        - 扩大子网的主地址段

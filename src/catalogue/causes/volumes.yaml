@@ -77,3 +77,60 @@
   always:
     - The provisioner retries automatically.
     - 制备器会自动重试。
+
+- replaces: [longhorn-disk-unused]
+  causes:
+    - cause:
+        - the disk is full
+        - 磁盘已满
+      fix:
+        - free up space or expand it
+        - 释放空间或扩容
+    - cause:
+        - the disk has free space
+        - 磁盘仍有剩余空间
+      fix:
+        - check its reserved storage and the over-provisioning setting
+        - 检查其预留空间和超额分配（over-provisioning）设置
+    - cause:
+        - the disk is not ready
+        - 磁盘未就绪
+      fix:
+        - check that it is mounted at the path in the Longhorn node's settings
+        - 确认它已挂载到 Longhorn 节点设置中的路径
+
+- replaces: [claim-lost-volume]
+  always:
+    - Otherwise restore from a backup.
+    - 否则从备份恢复。
+  causes:
+    - cause:
+        - the PersistentVolume is gone but its disk still exists
+        - 该 PersistentVolume 已不存在而磁盘仍在
+      fix:
+        - create a PersistentVolume for the disk and a new PVC with that volumeName
+        - 为该磁盘创建 PersistentVolume，并新建通过 volumeName 指向它的 PVC
+    - cause:
+        - another PVC holds the volume
+        - 卷被另一个 PVC 占用
+      fix:
+        - check which one should own the data
+        - 确认数据应归哪个 PVC
+
+- replaces: [snapshot-content-missing]
+  always:
+    - Alternatively, take a new snapshot.
+    - 也可以重新创建快照。
+  causes:
+    - cause:
+        - the VolumeSnapshotContent is missing
+        - 该 VolumeSnapshotContent 不存在
+      fix:
+        - create it with this snapshot's name and namespace in volumeSnapshotRef
+        - 创建它，并在 volumeSnapshotRef 中写明该快照的名称和命名空间
+    - cause:
+        - the VolumeSnapshotContent exists
+        - 该 VolumeSnapshotContent 已存在
+      fix:
+        - compare its volumeSnapshotRef with the snapshot, including the UID
+        - 核对其 volumeSnapshotRef 与该快照是否一致（包括 UID）

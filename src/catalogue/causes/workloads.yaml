@@ -74,3 +74,18 @@
   always:
     - Check the server log for the reason.
     - 在服务器日志中查看原因。
+
+- replaces: [webhook_backend_down.fix_removed]
+  causes:
+    - cause:
+        - the add-on is still needed
+        - 仍需要该附加组件
+      fix:
+        - reinstall it
+        - 重新安装
+    - cause:
+        - the add-on was removed
+        - 该附加组件已被删除
+      fix:
+        - back up its ValidatingWebhookConfiguration or MutatingWebhookConfiguration and delete it
+        - 先备份其 ValidatingWebhookConfiguration 或 MutatingWebhookConfiguration，再将其删除

@@ -8,6 +8,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'configmap "{configmap}" not found'
@@ -32,6 +33,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'secret "{secret}" not found'
@@ -80,6 +82,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   patterns: "couldn't find key {key} in ConfigMap {where}/{configmap}"
   en:
@@ -100,6 +103,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   patterns: "couldn't find key {key} in Secret {where}/{secret}"
   en:
@@ -136,6 +140,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/security_context_others.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'container has runAsNonRoot and image will run as root'
@@ -161,6 +166,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kuberuntime/security_context_others.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'container has runAsNonRoot and image has non-numeric user ({user}), cannot verify user is non-root'
   brief: [Image user is not numeric, 镜像的用户不是数字]
@@ -182,6 +188,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   patterns: 'cannot find volume "{volume}" to mount into container "{container}"'
   brief: [Volume not found, 找不到卷]
@@ -322,6 +329,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'exec: "{program} {argument}": executable file not found in $PATH'
@@ -401,6 +409,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: any
   unless: fork/exec
   patterns:
@@ -427,6 +436,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: any
   superseded_by: exec-format-error
   patterns:
@@ -457,6 +467,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'CreateProcess {container}: The system cannot find the file specified'
@@ -527,6 +538,7 @@
     - kubectl describe {object}
   variants:
     - when: {contains: ['invalid empty entrypoint']}
+      certain: true
       en:
         title: 'the sandbox image has no command, so pods cannot start'
         why: 'containerd''s sandbox (pause) image has no `ENTRYPOINT` or `CMD`. The pod''s own image is not the cause.'
@@ -569,6 +581,7 @@
   source: opencontainers/runc utils_linux.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'Cwd must be an absolute path'
   brief: [Bad working directory, 工作目录不可用]
@@ -746,6 +759,7 @@
   variants:
     - when: {contains: ['not a directory', 'file exists']}
       brief: [Cannot create a directory, 无法创建目录]
+      certain: true
       en:
         title: 'the node cannot create the directory {source} for the pod: part of the path is not a directory'
         why: 'A file, a broken symbolic link or a stale mount occupies part of the path.'
@@ -756,6 +770,7 @@
         fix: '修正主机路径，或在节点上逐级检查该路径。'
     - when: {contains: ['no space left on device']}
       brief: [Node disk is full, 节点磁盘已满]
+      certain: true
       en:
         title: 'the node cannot create the directory {source} for the pod: the file system is full'
         why: 'The file system that holds this path has no free space or inodes.'
@@ -772,6 +787,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'is mounted on {mount} but it is not a shared mount'
@@ -860,6 +876,7 @@
         fix: '对比容器的内存用量与 `limits.memory`，如果没有余量，请调高限制。'
     - when: {contains: ['bootstrap data', 'from pipe']}
       brief: [Init process exited, init 进程已退出]
+      certain: true
       en:
         title: 'the container''s init process exited before the application could start'
         why: 'A very low memory limit is a common cause; node limits and kernel or runtime problems can also cause this. runc lost contact with the process.'
@@ -923,6 +940,7 @@
   severity: critical
   site: [runtime]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns: '/cpuset.cpus: permission denied'
   en:
@@ -945,6 +963,7 @@
   severity: critical
   site: [runtime]
   role: cause
+  certain: true
   speakers: any
   superseded_by: kubelet-cgroup-driver-mismatch
   patterns:
@@ -1151,6 +1170,7 @@
   source: containerd/containerd contrib/apparmor/template.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'exec: "apparmor_parser": executable file not found in $PATH'
@@ -1174,6 +1194,7 @@
   severity: critical
   site: [node]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd … permission denied'
@@ -1197,6 +1218,7 @@
   source: kubernetes/kubernetes pkg/security/apparmor/validate.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
@@ -1271,6 +1293,7 @@
   source: cri-o/cri-o internal/factory/container/container.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unknown capability "{capability}" to add'
@@ -1293,6 +1316,7 @@
   source: opencontainers/runc libcontainer/init_linux.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'unable to apply caps: operation not permitted'
   brief: [Capabilities not granted, 无法授予所需权能]
@@ -1335,6 +1359,7 @@
   source: kubernetes/kubernetes pkg/kubelet/sysctl/allowlist.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'forbidden sysctl: "{sysctl}" not allowlisted'
@@ -1354,6 +1379,7 @@
       zh: Pod 设置的 sysctl
   variants:
     - when: {contains: ['not allowed with host']}
+      certain: true
       en:
         title: 'the pod sets a sysctl in a namespace that it shares with the node'
         why: 'Network sysctls are forbidden with `hostNetwork`, and IPC sysctls with `hostIPC`, even if they are in `allowedUnsafeSysctls`.'
@@ -1396,6 +1422,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Conflict. The container name "{container}" is already in use by container "{holder}"'
@@ -1576,6 +1603,7 @@
   severity: critical
   site: [pod]
   role: wrapper
+  certain: true
   speakers: any
   covers: [value-refused]
   patterns:
@@ -1825,6 +1853,7 @@
   severity: warning
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
@@ -1875,6 +1904,7 @@
   severity: warning
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
@@ -2086,6 +2116,7 @@
   severity: warning
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
@@ -2110,6 +2141,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   patterns: 'this server does not implement the grpc health protocol (grpc.health.v1.Health)'
   brief: [No gRPC health service, 没有 gRPC 健康检查服务]
@@ -2209,6 +2241,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'probe errored… strconv.Atoi: parsing "{port}": invalid syntax'
@@ -2744,6 +2777,7 @@
   source: kubernetes/kubernetes pkg/kubelet/kubelet.go
   severity: warning
   role: wrapper
+  certain: true
   speakers: any
   covers: [time-limit-passed]
   patterns:
@@ -2768,6 +2802,7 @@
   source: kubernetes/kubernetes pkg/kubelet/active_deadline.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'Pod was active on the node longer than the specified deadline'
   brief: [Deadline exceeded, 超过截止时间]
@@ -2791,6 +2826,7 @@
   severity: warning
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [node-evicts-pods, node-memory-pressure]
   patterns:
@@ -2817,6 +2853,7 @@
   severity: warning
   site: [pod]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [node-evicts-pods, node-disk-pressure]
   patterns:
@@ -2868,6 +2905,7 @@
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   superseded_by: pod-evicted
   patterns: 'Usage of EmptyDir volume "{volume}" exceeds the limit "{limit}"'
@@ -2889,6 +2927,7 @@
   source: kubernetes/kubernetes pkg/kubelet/eviction/helpers.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Container {container} exceeded its local ephemeral storage limit "{limit}"'
@@ -2913,6 +2952,7 @@
   severity: warning
   site: [kubelet]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Preempted in order to admit critical pod'
@@ -2956,6 +2996,7 @@
     - kubectl describe nodes
   variants:
     - when: {contains: ['resource: pods']}
+      certain: true
       en:
         title: 'the node rejected the pod: insufficient {resource}'
         why: 'The node already runs {used} pods, and its limit (`maxPods`) is {capacity}. Usually the node filled up after scheduling, or the pod bypassed the scheduler.'
@@ -3024,6 +3065,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/topologymanager/topology_manager.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Resources cannot be allocated with Topology locality'
@@ -3045,6 +3087,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/cpumanager/policy_static.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'SMT Alignment Error: requested {wanted} cpus not multiple cpus per core = {core}'

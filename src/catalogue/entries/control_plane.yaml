@@ -43,7 +43,7 @@
   site: [etcd]
   role: cause
   speakers: cluster
-  tags: [blocks-api]
+  tags: [blocks-api, guesses]
   signal: etcd-slow-fsync
   superseded_by: [etcd-slow-fsync, kernel-disk-full-node]
   patterns:
@@ -271,6 +271,7 @@
   severity: critical
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
@@ -303,6 +304,7 @@
   severity: critical
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
@@ -390,6 +392,7 @@
   severity: info
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'rejected stream from remote peer because it was removed'
@@ -412,7 +415,7 @@
   site: [etcd]
   role: cause
   speakers: cluster
-  tags: [blocks-api]
+  tags: [blocks-api, guesses]
   signal: etcd-data-corrupt
   matches_info: true
   patterns:
@@ -476,6 +479,7 @@
   severity: warning
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   signal: etcd-clock-drift
@@ -579,6 +583,7 @@
   severity: warning
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:
@@ -596,6 +601,7 @@
     fix: 稍后重试。`etcdctl member list` 可以显示先前的尝试是否遗留了学习者；etcd 默认只允许一个。
   variants:
     - when: {contains: ['rpc not supported for learner']}
+      certain: true
       en:
         title: 'the request went to an etcd learner, which cannot serve it'
         why: 'A learner serves only status requests and serializable reads until it is promoted.'
@@ -612,6 +618,7 @@
   severity: warning
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:
@@ -732,7 +739,7 @@
   site: [api-server]
   role: cause
   speakers: cluster
-  tags: [blocks-api]
+  tags: [blocks-api, guesses]
   patterns:
     - 'go-jose: error in cryptographic primitive'
     - 'square/go-jose: error in cryptographic primitive'
@@ -825,6 +832,7 @@
     fix: 为该客户端重新签发 kubeconfig。对于聚合 API，确认 kube-apiserver 的 --proxy-client-cert-file 由 --requestheader-client-ca-file 签发。
   variants:
     - when: {contains: ['https://', 'oidc']}
+      certain: true
       en:
         title: 'the API server does not trust the certificate of the service that verifies tokens'
         why: 'The TLS connection to a token webhook or OIDC issuer failed, so tokens cannot be verified. For an aggregated API, that service is kube-apiserver.'
@@ -937,6 +945,7 @@
     fix: '修正命令或容器的 args。在发行说明中查看 {flag} 是否为新增或已被移除。'
   variants:
     - when: {programs: [kube-apiserver, kube-controller-manager, kube-scheduler, etcd]}
+      certain: true
       en:
         title: 'this version does not recognize the flag {flag}'
         why: 'The flag is misspelled or does not exist in this version. For example, kube-apiserver removed --insecure-port in 1.24 and --cloud-provider in 1.33.'
@@ -950,6 +959,7 @@
           en: which manifest sets the flag
           zh: 哪个清单设置了该参数
     - when: {contains: [insecure-port]}
+      certain: true
       en:
         title: 'this version does not recognize the flag {flag}'
         why: 'The flag is misspelled or does not exist in this version. For example, kube-apiserver removed --insecure-port in 1.24 and --cloud-provider in 1.33.'
@@ -970,6 +980,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:
@@ -996,6 +1007,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:
@@ -1044,6 +1056,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:
@@ -1116,6 +1129,7 @@
   severity: warning
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: cluster
   event_reasons: [FailedMount]
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : {what...} is forbidden: User "system:node:{machine}" … no relationship found between node'
@@ -1138,6 +1152,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   tags: [blocks-api]
   patterns:
@@ -1600,6 +1615,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'failed to initialize node {node} at cloudprovider: {reason...}'
@@ -1747,6 +1763,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'can''t initialize iptables table `{table}'': Permission denied'
@@ -1878,6 +1895,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns:
     - 'Missing br-netfilter module or unset sysctl br-nf-call-iptables, proxy may not work as intended'
@@ -1901,6 +1919,7 @@
   source: unconfirmed
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns: 'Another app is currently holding the xtables lock'
   en:
@@ -2067,6 +2086,7 @@
   severity: critical
   site: [dns, external]
   role: cause
+  certain: true
   speakers: cluster
   superseded_by: coredns-upstream-timeout
   patterns:
@@ -2144,6 +2164,7 @@
   severity: critical
   site: [dns]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Corefile:{line} - Error during parsing: {reason...}'
@@ -2263,6 +2284,7 @@
   severity: critical
   site: [dns]
   role: cause
+  certain: true
   speakers: [pod]
   patterns:
     - 'Listen: listen tcp :53: bind: permission denied'
@@ -2427,6 +2449,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR FileContent--proc-sys-{check}]: {file} contents are not set to {value}'
@@ -2452,6 +2475,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR FileExisting-{program}]: {program_again} not found in system path'
@@ -2473,6 +2497,7 @@
   source: kubernetes/kubernetes pkg/kubelet/cm/container_manager_linux.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR Swap]: running with swap on is not supported'
@@ -2497,6 +2522,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR NumCPU]: the number of available CPUs {have} is less than the required {need}'
@@ -2559,6 +2585,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks_unix.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR IsPrivilegedUser]: user is not running as root'
@@ -2604,6 +2631,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/preflight/checks.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '[ERROR KubeletVersion]: {reason...}'
@@ -2777,6 +2805,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/discovery/token/token.go
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns:
     - 'token id "{token}" is invalid for this cluster or it has expired'
@@ -2890,6 +2919,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/join/preflight.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
   en:
@@ -2986,6 +3016,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/policy.go
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Specified version to upgrade to "{version}" {reason...}'
@@ -3009,6 +3040,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/phases/upgrade/health.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'there are NotReady control-planes in the cluster: [{node}'
@@ -3077,6 +3109,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/util/config/common.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'your configuration file uses an old API spec: "{version}"'
@@ -3096,6 +3129,7 @@
   source: kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'can not mix ''--config'' with arguments [{flags...}]'
@@ -3145,6 +3179,7 @@
   source: https://gitlab.com/sylva-projects/sylva-core/-/issues/1443
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   matches_info: true
@@ -3179,6 +3214,7 @@
   source: https://github.com/k3s-io/k3s/issues/4640
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -3199,6 +3235,7 @@
   source: https://github.com/k3s-io/k3s/pull/7389
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -3379,6 +3416,7 @@
   source: https://docs.k3s.io/cli/server
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'critical configuration value mismatch between servers: {values...}'
@@ -3398,6 +3436,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -3501,6 +3540,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
+  certain: true
   speakers: cluster
   covers: [connection-refused]
   patterns:
@@ -3528,6 +3568,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Unable to read /etc/rancher/k3s/k3s.yaml, please start server with --write-kubeconfig-mode'
@@ -3586,6 +3627,7 @@
   source: https://github.com/canonical/microk8s/issues/5266; https://github.com/trifectatechfoundation/sudo-rs/issues/1299
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'preserving the entire environment is not supported'
   en:
@@ -3603,6 +3645,7 @@
   source: canonical/microk8s microk8s-resources/actions/common/utils.sh
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'Insufficient permissions to access MicroK8s'
   en:
@@ -3620,6 +3663,7 @@
   source: canonical/microk8s scripts/inspect.sh
   severity: warning
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns: 'IPtables FORWARD policy is DROP. Consider enabling traffic forwarding'
   en:
@@ -3641,6 +3685,7 @@
   source: canonical/microk8s scripts/wrappers/join.py
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Connection failed. Invalid token'
@@ -3795,6 +3840,7 @@
   source: kubernetes/minikube cmd/minikube/cmd/start.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Exiting due to DRV_AS_ROOT'
@@ -3814,6 +3860,7 @@
   source: kubernetes/minikube pkg/minikube/reason/reason.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Exiting due to RSRC_INSUFFICIENT_CORES: {reason...}'
@@ -3871,6 +3918,7 @@
         why: '当前 minikube 不支持该版本，或该版本低于现有集群，而集群不能降级。'
         fix: '选择受支持的 `--kubernetes-version`，或用 `minikube start -p` 加新的 profile 名称创建第二个集群。'
     - when: {contains: ['due to GUEST_IMAGE_', 'due to GUEST_MOUNT', 'due to GUEST_PAUSE', 'due to GUEST_UNPAUSE', 'due to GUEST_STOP_', 'due to GUEST_STATUS', 'due to GUEST_DELETION', 'due to GUEST_PROFILE_DELETION', 'due to GUEST_NODE_DELETE', 'due to GUEST_NODE_RETRIEVE']}
+      certain: true
       en:
         title: 'a minikube operation on the node failed'
         why: 'The error is: {reason|not included}.'
@@ -3929,6 +3977,7 @@
   source: kubernetes/minikube site/content/en/docs/drivers/qemu.md
   severity: warning
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'is having trouble accessing {address}'
@@ -4009,6 +4058,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns:
     - 'method Bootstrap not implemented'
@@ -4097,6 +4147,7 @@
   source: siderolabs/talos internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'etcd data directory is not empty'
   en:
@@ -4114,6 +4165,7 @@
   source: siderolabs/talos internal/pkg/etcd/etcd.go
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'etcd member {member} is not started, all members must be running to perform an upgrade'
   en:
@@ -4381,6 +4433,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'unable to sync storage configuration: exactly one storage type should be configured'
@@ -4547,6 +4600,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'You are not allowed to request a project at this time'
@@ -4664,6 +4718,7 @@
   severity: critical
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   matches_info: true
@@ -4735,6 +4790,7 @@
   severity: warning
   site: [api-server]
   role: wrapper
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   covers: [connection-refused]
@@ -4827,6 +4883,7 @@
     fix: 将 apiVersion 改为受支持的版本，或删除未知字段。
   variants:
     - when: {contains: ['no such file or directory', 'permission denied']}
+      certain: true
       en:
         title: 'the component cannot read its configuration file'
         why: 'The file is missing, is not mounted into the container or is not readable.'
@@ -4896,6 +4953,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'unknown cloud provider "{provider}"'
@@ -5020,6 +5078,7 @@
   source: unconfirmed
   severity: info
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'forbidden: User "system:kube-{component}" cannot {verb} resource "{resource}"'
   en:
@@ -5385,6 +5444,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
+  certain: true
   speakers: any
   covers: [access-refused, file-not-permitted]
   patterns: 'fatal: [{host}]: UNREACHABLE! => … "msg": "{reason...}"'
@@ -5404,6 +5464,7 @@
   source: kubernetes-sigs/kubespray roles/kubernetes/preinstall/tasks/0040-verify-settings.yml
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'Kubespray does not support ''--limit'' without a populated facts cache'
   en:
@@ -5421,6 +5482,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'get KubeBinary key {program} by pipeline cache failed'
   en:
@@ -5586,6 +5648,7 @@
   severity: critical
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   patterns:

@@ -53,6 +53,7 @@
   variants:
     - when: {contains: ['without any password configured']}
       brief: [Redis expects no password, Redis 未设置密码]
+      certain: true
       en:
         title: 'the client sends a password, but Redis has none configured'
         why: 'Redis rejects AUTH when its default user has no password.'
@@ -555,6 +556,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'Got a packet bigger than ''max_allowed_packet'''
@@ -667,6 +669,7 @@
   source: https://github.com/nacos-group/nacos-k8s/issues/58
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'UnknownHostException: jmenv.tbsite.net'
@@ -888,6 +891,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'Database is uninitialized and superuser password is not specified'
@@ -1058,6 +1062,7 @@
   variants:
     - when: {contains: ['disk resource limit alarm', 'Free disk space is insufficient']}
       brief: [Too little free space, 剩余空间不足]
+      certain: true
       en:
         title: RabbitMQ blocks publishers because its disk has too little free space
         why: The free space on its data volume is below `disk_free_limit`. An alarm on one node blocks the publishers of the whole RabbitMQ cluster.
@@ -1083,6 +1088,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   matches_info: true
   patterns:
@@ -1107,6 +1113,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'max virtual memory areas vm.max_map_count [{current}] is too low, increase to at least [{needed}]'
@@ -1168,6 +1175,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'shards, but this cluster currently has [{now}]/[{most}]'
@@ -1287,6 +1295,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'could not resize shared memory segment "{segment}" to {size} bytes: No space left on device'
@@ -1310,6 +1319,7 @@
   tags: [callee-state]
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'OOM command not allowed when used memory > ''maxmemory'''
@@ -1376,6 +1386,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool]
   patterns:
     - 'requires a CPU with AVX support'
@@ -1733,6 +1744,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: info
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'replication slot "{slot}" does not exist'
   en:
@@ -1752,6 +1764,7 @@
   source: https://packages.debian.org/bookworm/postgresql-15
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'recovery aborted because of insufficient parameter settings'
@@ -1837,6 +1850,7 @@
   source: patroni/patroni patroni/ha.py
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool]
   matches_info: true
   patterns:
@@ -1974,6 +1988,7 @@
   source: redis/redis src/cluster.c
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - '(error) MOVED {slot} {address}'
@@ -2330,6 +2345,7 @@
   source: apache/kafka core/src/main/scala/kafka/zk/KafkaZkClient.scala
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'Error while creating ephemeral at {path}, node already exists'
@@ -2411,6 +2427,7 @@
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java; apache/kafka clients/src/main/java/org/apache/kafka/clients/consumer/internals/AbstractCoordinator.java
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'CommitFailedException'
@@ -2433,6 +2450,7 @@
   source: apache/kafka clients/src/main/java/org/apache/kafka/common/protocol/Errors.java
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'RecordTooLargeException'
@@ -2546,6 +2564,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'Invalid memory configuration - exceeds physical memory'
   en:
@@ -2588,6 +2607,7 @@
   source: rabbitmq/rabbitmq-server deps/rabbitmq_prelaunch/src/rabbit_prelaunch_errors.erl
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'epmd error for host {host}: {reason...}'
   en:
@@ -2678,6 +2698,7 @@
   variants:
     - when: {contains: ['inequivalent arg']}
       brief: [Redeclared with other arguments, 重复声明的参数不一致]
+      certain: true
       en:
         title: 'a RabbitMQ client redeclared {what|a queue or exchange} with different arguments'
         why: 'The value of {argument|an argument} differs from the existing declaration, so RabbitMQ closed the channel.'
@@ -2688,6 +2709,7 @@
         fix: '所有客户端使用相同的参数。如需更改，请新建队列或交换机；删除队列会丢弃其中的消息。'
     - when: {contains: ['delivery acknowledgement']}
       brief: [Acknowledgement timed out, 消息确认超时]
+      certain: true
       en:
         title: 'RabbitMQ closed the channel because a consumer did not acknowledge a message in time'
         why: 'The consumer exceeded consumer_timeout (30 minutes by default). Its unacknowledged messages are requeued.'
@@ -2890,6 +2912,7 @@
   source: minio/minio cmd/api-errors.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'BucketRegionError: incorrect region'
@@ -2912,6 +2935,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'S3 API Requests must be made to API port'
   en:
@@ -3091,6 +3115,7 @@
   source: openbao/openbao internal/vault/init.go; openbao/openbao sdk/helper/consts/error.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   matches_info: true
   patterns:
@@ -3187,6 +3212,7 @@
   source: https://github.com/keycloak/keycloak/issues/33902; https://github.com/keycloak/keycloak/pull/33241
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'hostname is not configured; either configure hostname'
@@ -3210,6 +3236,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   matches_info: true
   patterns:
@@ -3270,6 +3297,7 @@
   source: dexidp/dex server/authflow/request.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'error=…invalid_redirect_uri'
@@ -3291,6 +3319,7 @@
   source: dexidp/dex connector/bitbucketcloud/bitbucketcloud.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'expected callback URL "{expected}" did not match the URL in the config "{got}"'
   short_why: [1, 2]
@@ -3309,6 +3338,7 @@
   source: dexidp/dex server/authflow/errors.go; dexidp/dex connector/atlassiancrowd/atlassiancrowd.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns:
     - 'user "{user}" not in required orgs or teams'
@@ -3564,6 +3594,7 @@
   source: unconfirmed
   severity: info
   role: cause
+  certain: true
   speakers: [pod, controller, tool]
   patterns: 'unable to acquire lock on file ''{file}'': Resource temporarily unavailable'
   en:

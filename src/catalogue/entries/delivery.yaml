@@ -110,6 +110,7 @@
   source: argoproj/argo-cd util/rbac/rbac.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'permission denied: {resource}, {action}, {what}, sub: {user}'
@@ -176,6 +177,7 @@
   source: argoproj/argo-cd controller/sync.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'resource {resource} is not permitted in project {project}'
@@ -197,6 +199,7 @@
   source: argoproj/argo-cd controller/appcontroller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Application referencing project {project} which does not exist'
@@ -441,6 +444,7 @@
   source: argoproj/argo-cd controller/sync.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'blocked by sync window'
@@ -481,6 +485,7 @@
   source: argoproj/argo-cd util/oidc/oidc.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Invalid redirect URL: the protocol and host'
   en:
@@ -534,6 +539,7 @@
     fix: 检查清单中该字段的拼写和位置。如果字段有效，将 Argo CD 升级到支持此 Kubernetes 版本的版本。
   variants:
     - when: {contains: [typedLive, 'live resource']}
+      certain: true
       en:
         title: 'Argo CD cannot compare resources because the field {field} is not in its schema'
         why: 'The field is in the live object that the cluster returns, not in the manifest. Argo CD has a built-in schema for one Kubernetes version, so this is a version skew.'
@@ -689,6 +695,7 @@
   source: argoproj/argo-rollouts utils/conditions/conditions.go
   severity: critical
   role: outcome
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Rollout aborted update to revision'
@@ -711,6 +718,7 @@
   source: argoproj/argo-rollouts rollout/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'The Rollout "{rollout}" is invalid: {field}: Invalid value: {value}: {reason...}'
@@ -754,6 +762,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   tags: [grants]
   patterns: 'verify serviceaccount {account} has necessary privileges'
@@ -946,6 +955,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: wrapper
+  certain: true
   speakers: [pod, controller, tool, installer]
   covers: [file-missing, kustomize-failed]
   patterns:
@@ -975,6 +985,7 @@
   severity: critical
   site: [kubectl]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'MalformedYAMLError: yaml: {reason...} in File: {file}'
@@ -1017,6 +1028,7 @@
   severity: critical
   site: [kubectl]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'rawResources failed to read Resources: … must be a file'
@@ -1171,6 +1183,7 @@
   source: fluxcd/kustomize-controller internal/controller/kustomization_controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'can''t access ''{object_path}'', cross-namespace references have been blocked'
@@ -1399,6 +1412,7 @@
   source: helm/helm pkg/action/action.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'another operation (install/upgrade/rollback) is in progress'
@@ -1682,6 +1696,7 @@
   source: helm/helm pkg/action/upgrade.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version … no matches for kind "{kind}" in version "{version}"'
@@ -1705,6 +1720,7 @@
   source: helm/helm pkg/action/action.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'chart requires kubeVersion: {wanted...} which is incompatible with Kubernetes {have}'
   en:
@@ -1747,6 +1763,7 @@
     fix: 将你的 values 与该 Chart 版本的 `helm show values` 核对。不同版本之间键名常有变动。
   variants:
     - when: {contains: ['evaluate field Values in type', 'evaluate field Release in type', 'evaluate field Chart in type', '<.Release.Name>: nil pointer', '<.Release.Namespace>: nil pointer', '<.Chart.Name>: nil pointer']}
+      certain: true
       en:
         title: 'a template reads a top-level object where the dot is not the root'
         why: 'Inside `range`, `with` or a named template, the dot refers to the current item or argument.'
@@ -1756,6 +1773,7 @@
         why: '在 `range`、`with` 或命名模板中，点号指向当前元素或传入的参数。'
         fix: '在 `range` 和 `with` 中写成 `$.Values`、`$.Release` 或 `$.Chart`。调用命名模板时传入 `$`。'
     - when: {contains: ['nil pointer evaluating interface']}
+      certain: true
       en:
         title: 'the chart does not render because the parent key of {value|a value} is not set'
         why: 'The template reads a nested value whose parent key is missing, misspelled or out of scope.'
@@ -1792,6 +1810,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - '(lookup {wanted...}) … error calling index: index of untyped nil'
@@ -1827,6 +1846,7 @@
     fix: '修正该行，或换用其他版本的 Chart 或 Helm。供其他工具使用的花括号应转义为 {{`{{ … }}`}}。'
   variants:
     - when: {contains: ['bad character U+002D']}
+      certain: true
       en:
         title: 'Helm cannot parse the template {file}: {reason}'
         why: 'A key or variable name contains a hyphen, which the template syntax does not allow.'
@@ -1901,6 +1921,7 @@
   source: helm/helm pkg/action/uninstall.go
   severity: warning
   role: cause
+  certain: true
   speakers: [tool, installer]
   patterns:
     - 'Error: release: not found'
@@ -2116,6 +2137,7 @@
     fix: 指定包含 Chart.yaml 的目录，并检查 charts/ 和 .helmignore。如果是归档文件，用 `helm pull` 重新下载。
   variants:
     - when: {facts: [typed=--repo]}
+      certain: true
       en:
         title: 'Helm cannot load the directory or file as a chart'
         why: 'If a local directory has the same name as the chart, some Helm versions load it in place of the chart from `--repo`. Otherwise the repository did not return a chart archive.'
@@ -2398,6 +2420,7 @@
   source: tektoncd/pipeline pkg/workspace/validate.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'more than one PersistentVolumeClaim is bound'
@@ -2507,6 +2530,7 @@
   source: kedacore/keda pkg/scalers/kafka_scaler.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'error parsing … metadata: {reason...}'
@@ -2530,6 +2554,7 @@
   source: kedacore/keda apis/keda/v1alpha1/scaledobject_webhook.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'the workload ''{workload}'' of type ''{type}'' is already managed by the {other...}'
   en:
@@ -2569,6 +2594,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/provisioning/scheduling/scheduler.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'node limits have been exhausted for nodepool'
@@ -2590,6 +2616,7 @@
   source: kubernetes-sigs/karpenter pkg/scheduling/requirements.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'incompatible requirements, label "{label}" does not have known values'
   en:
@@ -2609,6 +2636,7 @@
   source: kubernetes-sigs/karpenter pkg/scheduling/taints.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'did not tolerate taint (taint={taint})'
@@ -2849,6 +2877,7 @@
   source: aws/karpenter-provider-aws pkg/errors/errors.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'to create the service-linked role for EC2 Spot'
@@ -2928,6 +2957,7 @@
   source: unconfirmed
   severity: info
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns: 'needs View permissions to perform the action'
   en:
@@ -2969,6 +2999,7 @@
   source: unconfirmed
   severity: critical
   role: generic
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Process completed with exit code 137'
@@ -3167,6 +3198,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/cloudprovider/clusterapi/clusterapi_unstructured.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'size decrease too large - desired:{desired} min:'
@@ -3188,6 +3220,7 @@
   source: aws/karpenter-provider-aws pkg/errors/errors.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'associated with this pod failed: GCE quota exceeded'
@@ -3211,6 +3244,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Cannot proceed with operation because resource {resource} used by resource {user} is not in Succeeded state. Resource is in {state} state'
   en:
@@ -3360,6 +3394,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/podlistprocessor/filter_out_daemon_sets.go
   severity: info
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'Filtered out {count} daemon set pods'
@@ -3422,6 +3457,7 @@
   source: kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   signal: metrics-server-kubelet-san
   patterns:
@@ -3474,6 +3510,7 @@
   source: kubernetes-sigs/metrics-server pkg/scraper/scraper.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to scrape node … no such host'
@@ -3600,6 +3637,7 @@
   source: prometheus/prometheus promql/engine.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'would load too many samples into memory'
@@ -3642,6 +3680,7 @@
   source: thanos-io/thanos cmd/thanos/receive.go
   severity: info
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'no supported bucket was configured, uploads will be disabled'
@@ -3662,6 +3701,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'no external labels configured on Prometheus server'
@@ -3682,6 +3722,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: warning
   role: wrapper
+  certain: true
   speakers: [pod, controller, tool, installer]
   covers: [connection-refused]
   patterns:
@@ -3722,6 +3763,7 @@
   source: thanos-io/thanos cmd/thanos/sidecar.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
   en:
@@ -3866,6 +3908,7 @@
   source: unconfirmed
   severity: info
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'Database locked, sleeping then retrying'
@@ -3939,6 +3982,7 @@
     fix: 查看消息指出的是哪项限制。流过多时，移除高基数标签。如果负载符合预期，在 limits_config 中调高该限制。
   variants:
     - when: {contains: ['too far behind']}
+      certain: true
       en:
         title: 'Loki is rejecting log lines that arrive too far out of order'
         why: 'Loki accepts a line only if it is within half of the ingester''s max_chunk_age (one hour by default) of the newest line in its stream.'
@@ -3955,6 +3999,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'ingestion rate limit ({limit}) exceeded while adding'
@@ -3973,6 +4018,7 @@
   source: https://grafana.com/docs/tempo/next/troubleshooting/max-trace-limit-reached/
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'TRACE_TOO_LARGE: {reason...}'
@@ -3993,6 +4039,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'too many outstanding requests'
   en:
@@ -4084,6 +4131,7 @@
   source: unconfirmed
   severity: warning
   role: wrapper
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'error sending batch, will retry'
@@ -4131,7 +4179,7 @@
   severity: warning
   role: outcome
   speakers: [pod, controller, tool, installer]
-  tags: [grants]
+  tags: [grants, guesses]
   patterns:
     - 'could not get meta for POD'
     - 'kube api upstream connection error'
@@ -4170,6 +4218,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'config file ("{file}") must be owned by'
@@ -4209,6 +4258,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'API Key invalid, dropping transaction'
@@ -4289,6 +4339,7 @@
   source: kubevirt/kubevirt pkg/virt-handler/vm.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot migrate VMI: PVC {claim} is not shared'
@@ -4310,6 +4361,7 @@
   source: kubevirt/kubevirt pkg/virt-handler/vm.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'cannot migrate VMI with {reason...}'
@@ -4412,6 +4464,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'virtual image size {size} is larger than the reported available storage {available}'
@@ -4458,6 +4511,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
+  certain: true
   speakers: [pod, controller, tool, installer]
   programs: [importer, cdi, virt-cdi]
   covers: [thing-missing, download-refused]
@@ -4529,6 +4583,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not resolve Linux kernel version'
@@ -4599,6 +4654,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not unload NVIDIA driver kernel modules, driver is in use'
@@ -4639,6 +4695,7 @@
   source: https://github.com/NVIDIA/nvidia-docker/issues/1730
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to initialize NVML: Unknown Error'
@@ -4675,6 +4732,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'unsatisfied condition: {condition}, please update your driver'
@@ -4856,6 +4914,7 @@
   source: crossplane/crossplane internal/controller/apiextensions/composite/api.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'no compatible Compositions found'
@@ -4971,6 +5030,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'ProviderConfig.{group} "{config}" not found'
   en:
@@ -5051,6 +5111,7 @@
   source: external-secrets/external-secrets pkg/controllers/externalsecret/externalsecret_controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'target is owned by another ExternalSecret'
@@ -5117,6 +5178,7 @@
   source: aws/karpenter-provider-aws website/content/en/docs/troubleshooting.md
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   superseded_by: dns-no-answer
   patterns:
@@ -5224,6 +5286,7 @@
   source: unconfirmed
   severity: critical
   role: wrapper
+  certain: true
   speakers: [pod, controller, tool, installer]
   covers: [time-limit-passed]
   patterns:
@@ -5328,6 +5391,7 @@
   source: bitnami-labs/sealed-secrets pkg/controller/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'already exists and is not managed by SealedSecret'
   en:
@@ -5349,6 +5413,7 @@
   source: operator-framework/operator-lifecycle-manager pkg/controller/registry/resolver/solver/solve.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'constraints not satisfiable: {reason...}'
@@ -5441,6 +5506,7 @@
   source: helm/helm pkg/chart/common/util/coalesce.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'type mismatch on {key}: %!t('
   en:
@@ -5459,6 +5525,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to list *{type}: … expects {reason...}'
@@ -5616,6 +5683,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Version mismatch: The cluster was started with'
@@ -5844,6 +5912,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Unsupported Kafka.spec.kafka.version: {version}. Supported versions are: {supported...}'
@@ -5887,6 +5956,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot use server-side apply and force replace together'
@@ -5907,6 +5977,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'for "--post-renderer" flag: plugin: … not found'

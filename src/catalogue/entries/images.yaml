@@ -100,6 +100,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: not-found
   patterns:
@@ -135,6 +136,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: not-found
   patterns:
@@ -162,6 +164,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: not-found
   patterns:
@@ -381,6 +384,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: unauthorized
   patterns: 'Your authorization token has expired. Reauthenticate and try again'
@@ -570,6 +574,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'current image with {finding...} cannot be pulled due to configured policy in'
@@ -651,6 +656,7 @@
   severity: warning
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: rate-limit
   patterns: 'pull QPS exceeded'
@@ -703,6 +709,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: tls
   patterns:
@@ -731,6 +738,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: tls
   patterns:
@@ -756,6 +764,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: tls
   patterns:
@@ -784,6 +793,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: name
   patterns:
@@ -941,6 +951,7 @@
   variants:
     - when: {contains: ['localhost:', 'tcp 127.0.0.1:', 'tcp [::1]:']}
       brief: [Registry refuses connections, 镜像仓库拒绝连接]
+      certain: true
       en:
         title: 'the connection to {registry|localhost} was refused on the node'
         why: The node's container runtime pulls the image, so localhost means that node, not your machine or the pod. Nothing is listening at that address, which is usually the registry's but can be a local mirror's or proxy's.
@@ -1150,6 +1161,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'image pull failed for {image} because the registry is unavailable: {reason...}'
@@ -1222,6 +1234,7 @@
   severity: critical
   site: [runtime]
   role: cause
+  certain: true
   speakers: any
   pull_failure: disk
   patterns:
@@ -1250,6 +1263,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: platform
   patterns:
@@ -1284,6 +1298,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: platform
   patterns:
@@ -1310,6 +1325,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   pull_failure: platform
   patterns:
@@ -1338,6 +1354,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'media type "{type}" is no longer supported since containerd v2'
@@ -1464,6 +1481,7 @@
   severity: critical
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'short-name "{image}" did not resolve to an alias and no unqualified-search registries are defined'
@@ -1488,6 +1506,7 @@
   severity: critical
   site: [runtime]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'couldn''t parse image name "{image}": … repository name must be lowercase'
@@ -1675,6 +1694,7 @@
   severity: warning
   site: [runtime, registry]
   role: cause
+  certain: true
   speakers: any
   tags: [blocks-sandboxes]
   matches_info: true

@@ -56,6 +56,7 @@
   severity: critical
   site: [kubectl, api-server]
   role: cause
+  tags: [guesses]
   speakers: [tool, installer]
   superseded_by: [kubectl-no-config, apiserver-down]
   patterns:
@@ -432,6 +433,7 @@
   severity: critical
   site: [pod]
   role: generic
+  tags: [guesses]
   speakers: any
   pull_failure: tls
   patterns: 'x509: certificate has expired or is not yet valid: current time {now} is before {begin}'
@@ -603,6 +605,7 @@
   severity: critical
   site: [kubectl, api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: kubectl-unauthorized
   patterns:
@@ -629,6 +632,7 @@
   severity: critical
   site: [pod, api-server]
   role: cause
+  certain: true
   speakers: any
   tags: [grants]
   signal: rbac-forbidden-app
@@ -681,6 +685,7 @@
   severity: warning
   site: [kubectl, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … in the namespace "{namespace}"'
@@ -729,6 +734,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'is attempting to grant RBAC permissions not currently held'
@@ -808,6 +814,7 @@
   severity: critical
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   tags: [outage]
   patterns:
@@ -833,6 +840,7 @@
   severity: critical
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   tags: [outage]
   patterns:
@@ -855,6 +863,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/rest/plugin.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'no Auth Provider found for name "oidc"'
   en:
@@ -1029,6 +1038,7 @@
   severity: critical
   site: [kubectl]
   role: cause
+  certain: true
   speakers: [node, tool, installer]
   superseded_by: kubectl-no-config
   patterns: 'error loading config file "{file}": {reason...}'
@@ -1141,6 +1151,7 @@
       zh: 现有的 Pod
   variants:
     - when: {contains: ['pods "pod" not', 'pods "pods" not', 'pods "po" not', 'pods "deployment" not', 'pods "deploy" not', 'pods "service" not', 'pods "svc" not', 'pods "statefulset" not', 'pods "sts" not', 'pods "daemonset" not', 'pods "job" not'], facts: ['not typed=get|describe|delete|edit|label|annotate|patch|expose|wait|top|set']}
+      certain: true
       en:
         title: 'kubectl read the resource type {pod_name} as a pod name'
         why: 'Commands such as `logs`, `exec` and `port-forward` take the type and the name as one argument.'
@@ -1287,6 +1298,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'key "{key}" in secret "{secret}" not found'
@@ -1321,6 +1333,7 @@
     fix: '创建该 {kind}，或修正引用处的名称。如果它确实存在，请检查控制器监视哪些命名空间和标签。'
   variants:
     - when: {contains: [volumeattachments.storage.k8s.io]}
+      certain: true
       en:
         title: 'the VolumeAttachment {found} is missing'
         why: 'The kubelet expects the volume on its node, but the object that records the attachment does not exist. Only the attach-detach controller creates it.'
@@ -1363,6 +1376,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:
@@ -1437,6 +1451,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: namespace-terminating-stuck
   patterns:
@@ -1497,6 +1512,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'no matches for kind "Deployment" in version "extensions/v1beta1"'
@@ -1527,6 +1543,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'no matches for kind "Ingress" in version "extensions/v1beta1"'
@@ -1549,6 +1566,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'no matches for kind "CronJob" in version "batch/v1beta1"'
@@ -1569,6 +1587,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
   en:
@@ -1587,6 +1606,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'no matches for kind "PodSecurityPolicy" in version "'
   en:
@@ -1605,6 +1625,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta1"'
@@ -1625,6 +1646,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
   en:
@@ -1713,6 +1735,7 @@
       next:
         - {node: 'kubeadm version', en: 'whether it is more than one minor version ahead of the cluster', zh: '它是否比集群高出一个以上的次版本'}
     - when: {contains: ['for kind "Deployment" in version "v1"', 'for kind "StatefulSet" in version "v1"', 'for kind "DaemonSet" in version "v1"', 'for kind "ReplicaSet" in version "v1"', 'for kind "Job" in version "v1"', 'for kind "CronJob" in version "v1"', 'for kind "Ingress" in version "v1"']}
+      certain: true
       en:
         title: '{kind|the kind} is not in the core API v1'
         why: 'The apiVersion in the manifest lacks the API group.'
@@ -1779,6 +1802,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  tags: [guesses]
   speakers: any
   superseded_by: [metrics-api-missing-cascade, apiservice-unavailable]
   patterns:
@@ -1983,6 +2007,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Too long: must have at most 1048576 bytes'
@@ -2123,6 +2148,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'admission webhook "{webhook}" does not support dry run'
@@ -2267,6 +2293,7 @@
   severity: critical
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: rs-failedcreate
   patterns: 'violates PodSecurity "{level}": {reason...}'
@@ -2315,6 +2342,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'spec.selector: Invalid value: … field is immutable'
   short_why: []
@@ -2338,6 +2366,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Job … spec.template: Invalid value: … field is immutable'
@@ -2388,6 +2417,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'pod updates may not change fields other than'
   en:
@@ -2410,6 +2440,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'is invalid: roleRef: Invalid value: … cannot change roleRef'
@@ -2434,6 +2465,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'spec is immutable after creation except resources.requests'
@@ -2460,6 +2492,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'spec.resources.requests.storage: Forbidden: field can not be less than'
   en:
@@ -2482,6 +2515,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'spec.clusterIP: Invalid value: … field is immutable'
@@ -2507,6 +2541,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - '{field}: Invalid value: … field is immutable'
@@ -2528,6 +2563,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - '`selector` does not match template `labels`'
@@ -2572,6 +2608,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: cannot use generate name with apply
   en:
@@ -2590,6 +2627,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - '{field}: Invalid value: "{bad...}": a valid label must be an empty string or consist of'
@@ -2611,6 +2649,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'volumeMounts[{index}].name: Not found: "{volume}"'
   en:
@@ -2713,6 +2752,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'nodePort: Invalid value: {port}: provided port is not in the valid range'
   en:
@@ -2775,6 +2815,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: '{field}: Unsupported value: "{bad...}": supported values: {good...}'
   en:
@@ -2828,6 +2869,7 @@
     fix: 填写 {field}。
   variants:
     - when: {contains: ['restartPolicy: Required value: valid values']}
+      certain: true
       en:
         title: 'the Job''s pod template has no valid restartPolicy'
         why: 'A Job does not allow the default policy, Always.'
@@ -2844,6 +2886,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'is invalid: {field}: Invalid value: {bad...}'
@@ -2867,6 +2910,7 @@
         why: '缺少 `--discovery-token-ca-cert-hash`，常见原因是只复制了命令的第一行。'
         fix: '请补上哈希，而不是跳过校验。在控制平面节点上，可用 `kubeadm token create --print-join-command` 生成完整的命令。'
     - when: {contains: ['couldn''t parse subnet']}
+      certain: true
       en:
         title: '{field} is not a valid CIDR range'
         why: 'The range lacks a prefix length or has a malformed address.'
@@ -2905,6 +2949,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'metadata.ownerReferences … must not be empty'
   en:
@@ -2949,6 +2994,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'is invalid: {field}: Forbidden: {reason...}'
@@ -2963,6 +3009,7 @@
     fix: 在清单中去掉或修改 {field}。
   variants:
     - when: {contains: ['nodePort: Forbidden: may not be used when']}
+      certain: true
       en:
         title: 'a ClusterIP Service cannot have a nodePort'
         why: 'The Service sets a nodePort, but its type is ClusterIP, which is the default.'
@@ -2997,6 +3044,7 @@
     fix: 用 `kubectl explain` 核对拼写和层级。不要关闭校验，否则该字段会被静默丢弃。
   variants:
     - when: {contains: ['Deployment: strict decoding error: unknown field "spec.selector.', 'Set: strict decoding error: unknown field "spec.selector.'], facts: ['not says=spec.selector.match|spec.selector.template|spec.selector.replicas|spec.selector.strategy|spec.selector.spec|spec.selector.servicename']}
+      certain: true
       en:
         title: 'the manifest has an unknown field {field}'
         why: 'A workload''s selector accepts only `matchLabels` and `matchExpressions`.'
@@ -3014,6 +3062,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: [controller, tool, installer]
   patterns:
     - 'missing required field "{field}" in'
@@ -3034,6 +3083,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot be handled as a … ReadString: expects " or n, but found'
@@ -3196,6 +3246,7 @@
     fix: 修正该处的语法，缩进只使用空格。行号从该 YAML 文档的开头算起；对于 Helm，以 `helm template --debug` 的输出为准。
   variants:
     - when: {contains: ['parsing https://github.com/'], facts: ['says=/blob/|/tree/']}
+      certain: true
       en:
         title: 'the URL returns a web page instead of YAML'
         why: 'This GitHub address serves the HTML page that displays the file.'
@@ -3223,6 +3274,7 @@
         why: '通常是同一块中各行的缩进不一致，或引号位置有误（{reason}）。'
         fix: '对齐该行附近的键和列表短横线，并检查引号。行号从该 YAML 文档的开头算起；对于 Helm，以 `helm template --debug` 的输出为准。'
     - when: {contains: ['invalid map key: map[']}
+      certain: true
       en:
         title: 'the YAML contains a template expression that was not rendered'
         why: 'YAML reads an unquoted expression in double braces as a map. kubectl does not render templates, and Helm does not render values.yaml.'
@@ -3260,6 +3312,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/meta/errors.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'kustomization.yaml": error validating data: [apiVersion not set'
@@ -3281,6 +3334,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: [tool, installer]
   patterns:
     - 'error: the path "{file}" does not exist'
@@ -3320,6 +3374,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/visitor.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'the namespace from the provided object "{own}" does not match the namespace "{given}"'
   en:
@@ -3338,6 +3393,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Apply failed with {count} conflict: conflict with "{manager}"{how...}'
@@ -3359,6 +3415,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'does not exist; cannot merge or replace'
@@ -3434,6 +3491,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'security; file {file} is not in or below {folder}'
@@ -3453,6 +3511,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'error: json: unknown field "{field}"'
@@ -3576,6 +3635,7 @@
   source: kubernetes/kubernetes pkg/registry/core/pod/strategy.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns: 'a container name must be specified for pod {pod}, choose one of: [{containers...}]'
   en:
@@ -3595,6 +3655,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'container {container} is not valid for pod {pod} out of: {containers...}'
@@ -3620,6 +3681,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go; kubernetes/kubernetes staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
   severity: info
   role: state
+  tags: [guesses]
   speakers: any
   patterns: 'Request log error: the server rejected our request for an unknown reason'
   en:
@@ -3681,6 +3743,7 @@
   source: moby/moby daemon/logger/logger.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: configured logging driver does not support reading
   en:
@@ -3698,6 +3761,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/logs/logs.go
   severity: warning
   role: cause
+  tags: [guesses]
   speakers: any
   superseded_by: inotify-limit
   patterns:
@@ -3801,6 +3865,7 @@
   severity: critical
   site: [api-server, kubelet]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'No agent available'
@@ -3868,6 +3933,7 @@
   source: golang/go src/os/exec/lp_unix.go; opencontainers/runc libcontainer/setns_init_linux.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'error executing command in container: … exec: "{program} {arguments...}": executable file not found in $PATH'
@@ -3882,6 +3948,7 @@
     fix: '去掉命令两侧的引号。如需使用管道或变量，写成 `-- sh -c ''COMMAND''`。'
   variants:
     - when: {contains: [':/Program Files/Git/']}
+      certain: true
       en:
         title: 'Git Bash converted the container''s path to a Windows path'
         why: 'Git Bash rewrites arguments that start with a slash before kubectl receives them.'
@@ -3897,6 +3964,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/exec/exec.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot exec into a container in a completed pod; current phase is {phase}'
@@ -3969,6 +4037,7 @@
   severity: critical
   site: [api-server, kubelet]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'the server has asked for the client to provide credentials ( pods/'
@@ -4032,6 +4101,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/portforward/portforward.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'unable to create listener: Error listen tcp4 {address}: bind: permission denied'
   en:
@@ -4115,6 +4185,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/util/service_port.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'error: Service {service} does not have a service port {port}'
@@ -4139,6 +4210,7 @@
   source: Mirantis/cri-dockerd streaming/streaming_others.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unable to do port forwarding: socat not found'
@@ -4177,6 +4249,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/drain/filters.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): {pods...}'
@@ -4196,6 +4269,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/drain/filters.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot delete Pods with local storage (use --delete-emptydir-data to override): {pods...}'
@@ -4220,6 +4294,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/drain/filters.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot delete Pods declare no controller (use --force to override): {pods...}'
@@ -4401,6 +4476,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Unable to use a TTY - container {container} did not allocate one'
@@ -4511,6 +4587,7 @@
   severity: critical
   site: [pod, api-server]
   role: cause
+  certain: true
   speakers: any
   tags: [grants]
   signal: rbac-forbidden-app
@@ -4695,6 +4772,7 @@
   severity: warning
   site: [kubectl]
   role: wrapper
+  certain: true
   speakers: any
   tags: [blocks-kubectl]
   covers: [thing-missing]
@@ -4781,6 +4859,7 @@
     fix: 修正拼写，用 `--help` 查看该版本提供的命令，或安装插件。
   variants:
     - when: {contains: ['"init" for "helm"']}
+      certain: true
       en:
         title: 'the subcommand init was removed in Helm 3'
         why: 'The instructions are for Helm 2, in which this command installed Tiller.'
@@ -4851,6 +4930,7 @@
         why: '该参数拼写有误、属于其他子命令，或在该版本的 {tool} 中不存在。命令没有执行。'
         fix: '修正该参数。在命令后加 `--help` 可列出它的参数。'
     - when: {facts: [typed=exec]}
+      certain: true
       en:
         title: 'the flag {flag} is not recognized by {tool}'
         why: 'Every flag that does not follow `--` is read by {tool}, even if it is meant for the container''s command.'
@@ -4869,6 +4949,7 @@
         why: '该参数通常来自 `kubectl run` 的旧教程，而该命令从 1.18 起只创建单个 Pod。'
         fix: '去掉该参数。如需多个副本，把 `run` 换成 `create deployment`，并指定 `--replicas`。'
     - when: {facts: ['says=flag: --short|flag: --export']}
+      certain: true
       en:
         title: 'the flag {flag} is not recognized by {tool}'
         why: 'The flags `version --short` and `get --export` were removed from kubectl.'
@@ -4891,6 +4972,7 @@
   source: spf13/cobra args.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   stated: [tool, command]
   en:
@@ -4906,6 +4988,7 @@
   source: spf13/pflag flag.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   stated: [tool, flag]
   en:
@@ -4921,6 +5004,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/objectpauser.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'rollout status is only available for RollingUpdate strategy type'
@@ -5003,6 +5087,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/cp/cp.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Dropping out copy after {count} retries'
@@ -5142,6 +5227,7 @@
         why: '缺少分隔 kubectl 参数与容器命令的 `--`，或其后没有命令。'
         fix: '把命令写在 `--` 之后，例如 `kubectl exec -it NAME -- sh`。'
     - when: {contains: ['"image" not set']}
+      certain: true
       en:
         title: 'the command does not specify an image'
         why: 'The required flag `--image` is missing. The name in the command only names the new object.'
@@ -5151,6 +5237,7 @@
         why: '缺少必需的 `--image` 参数。命令中的名称只是新对象的名称。'
         fix: '加上 `--image=IMAGE`；如果有 `--`，须写在它之前。'
     - when: {contains: ['"replicas" not set']}
+      certain: true
       en:
         title: 'the command does not specify the number of replicas'
         why: 'The required flag `--replicas` is missing.'
@@ -5160,6 +5247,7 @@
         why: '缺少必需的 `--replicas` 参数。'
         fix: '用 `--replicas=COUNT` 指定数量。'
     - when: {contains: ['Unexpected args'], facts: ['typed=-f|--filename']}
+      certain: true
       en:
         title: 'the command has extra arguments besides its file'
         why: 'Each `-f` takes one path, but a wildcard or an unquoted space produces several.'
@@ -5169,6 +5257,7 @@
         why: '每个 `-f` 只接受一个路径，而通配符或未加引号的空格会产生多个。'
         fix: '用 `-f DIRECTORY` 指定目录，或为每个文件各写一个 `-f`。含空格的路径要加引号。去掉资源类型和名称；复制来的参数要用半角连字符重新输入。'
     - when: {contains: ['.yaml]', '.yml]', '.json]', 'one of -f and -k']}
+      certain: true
       en:
         title: 'the manifest is not passed with `-f`'
         why: 'kubectl reads a manifest only if its path follows `-f`.'
@@ -5178,6 +5267,7 @@
         why: '只有路径写在 `-f` 之后，kubectl 才会读取该清单。'
         fix: '每个清单都写成 `-f FILE`；kustomization 则写成 `-k DIRECTORY`。'
     - when: {contains: ['no need to specify a resource type']}
+      certain: true
       en:
         title: 'the command mixes the forms `TYPE NAME` and `TYPE/NAME`'
         why: 'kubectl reads any argument with a slash as `TYPE/NAME`, so the type is given twice.'
@@ -5187,6 +5277,7 @@
         why: 'kubectl 把带斜杠的参数都当作 `TYPE/NAME`，因此类型被指定了两次。'
         fix: '只使用 `TYPE NAME` 或 `TYPE/NAME` 中的一种。如果斜杠前是命名空间，请改用 `-n` 指定。'
     - when: {contains: ['required resource not specified', 'must specify the type of resource']}
+      certain: true
       en:
         title: 'the command does not specify a resource type'
         why: 'The resource type after the subcommand is missing.'
@@ -5196,6 +5287,7 @@
         why: '子命令之后缺少资源类型。'
         fix: '加上类型，例如 `kubectl get pods`。`kubectl api-resources` 可列出所有类型。'
     - when: {contains: ['by name across all namespaces']}
+      certain: true
       en:
         title: 'a name cannot be combined with `--all-namespaces`'
         why: 'A name identifies an object only within one namespace.'
@@ -5214,6 +5306,7 @@
         why: '缺少对象名称，或名称来自一个空变量。'
         fix: '在类型之后加上名称，或用 `-l KEY=VALUE` 选择对象。'
     - when: {contains: ['list of ports are required']}
+      certain: true
       en:
         title: 'port-forward needs a target and a port'
         why: 'The port or the target is missing from the command.'
@@ -5223,6 +5316,7 @@
         why: '命令中缺少端口或目标。'
         fix: '先写目标，再写本地端口和远端端口，例如 `svc/NAME 8080:80`。'
     - when: {contains: ['via --port flag', '--port must be set']}
+      certain: true
       en:
         title: 'kubectl has no port for the new Service'
         why: 'The object declares no port, and the command has no `--port`.'
@@ -5241,6 +5335,7 @@
         why: '效果缺失或拼写有误，或者键、值不合法。'
         fix: '把污点写成 `KEY=VALUE:NoSchedule`；如需移除，在末尾加 `-`。其他效果还有 PreferNoSchedule 和会驱逐 Pod 的 NoExecute。'
     - when: {contains: ['one of src or dest']}
+      certain: true
       en:
         title: 'kubectl cp needs one local path and one path in a pod'
         why: 'Exactly one path must have a colon, and kubectl also reads a Windows drive letter as a pod name.'
@@ -5294,6 +5389,7 @@
     - {run: 'kubectl describe nodes', en: 'the keys under Taints', zh: 'Taints 下的键'}
   variants:
     - when: {contains: ['node-role.kubernetes.io/master']}
+      certain: true
       en:
         title: 'a node has no master taint to remove'
         why: 'Since Kubernetes 1.25, kubeadm sets only the control-plane taint, which replaced the master taint. Workers have neither.'
@@ -5330,6 +5426,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'zsh: no matches found: {pattern...}'
   en:
@@ -5348,6 +5445,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'selector for *{type} not implemented'
@@ -5368,6 +5466,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   tags: [blocks-kubectl]
   patterns:
@@ -5518,6 +5617,7 @@
   severity: warning
   site: [kubectl]
   role: cause
+  certain: true
   speakers: any
   tags: [blocks-kubectl]
   patterns: 'ephemeral containers are disabled for this cluster'
@@ -5590,6 +5690,7 @@
           en: whether the node's role is listed
           zh: '其中是否有节点的角色'
     - when: {programs: [kubelet]}
+      certain: true
       en:
         title: the API server rejected the kubelet's credentials (401)
         why: The kubelet's client certificate has expired or is from another cluster. On EKS, the node's IAM role usually has no access.
@@ -5747,6 +5848,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
   en:
@@ -5765,6 +5867,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'ports[{index}].name: Invalid value: "{bad}": must be no more than 15 characters'
@@ -5785,6 +5888,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'spec.schedule: Invalid value: "{bad...}": {reason...}'
   en:
@@ -5803,6 +5907,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'may not be specified when `value` is not empty'
   en:
@@ -5842,6 +5947,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'field is immutable when `immutable` is set'
   en:
@@ -5860,6 +5966,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'data[.dockerconfigjson]: Required value'
@@ -5880,6 +5987,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'pathType: Required value: pathType must be specified'
   en:
@@ -5916,6 +6024,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'already has a value ({old}), and --overwrite is false'
   en:
@@ -5954,6 +6063,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: quota-exceeded
   patterns:
@@ -5980,6 +6090,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'error when {doing} "{file}": pods "{refused}" is forbidden: error looking up service account {space}/{account}: {reason...}'
   brief: [Service account not found, 找不到服务账号]
@@ -6023,6 +6134,7 @@
   severity: warning
   site: [api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unable to parse requirement: {reason...}'
@@ -6042,6 +6154,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/cp/cp.go
   severity: warning
   role: cause
+  certain: true
   speakers: [tool]
   patterns:
     - 'tar: {file}: Cannot stat: No such file or directory'
@@ -6089,6 +6202,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'The security token included in the request is expired'

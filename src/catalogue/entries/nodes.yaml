@@ -8,6 +8,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns: 'running with swap on is not supported'
@@ -31,6 +32,7 @@
   severity: critical
   site: [kubelet, runtime]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -69,6 +71,7 @@
     fix: 在该节点上运行 `kubeadm join`（或 `init`）。如果节点已加入过集群，请检查 `--config` 路径并恢复该文件。
   variants:
     - when: {contains: ['permission denied', 'is a directory', 'input/output error']}
+      certain: true
       en:
         title: 'the kubelet cannot read its configuration file'
         why: 'The `--config` path is not a readable file.'
@@ -85,6 +88,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns: 'failed to load kubelet config file, path: {file}, error: {reason...}'
@@ -127,6 +131,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns: 'failed to parse kubelet flag: unknown flag: {flag}'
@@ -181,6 +186,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns: 'the container runtime endpoint address was not specified or empty'
@@ -324,6 +330,7 @@
   severity: critical
   site: [kubelet, runtime]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   superseded_by: node-runtime-down
@@ -346,6 +353,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -422,6 +430,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -444,6 +453,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns: 'invalid kernel flag: {flag}, expected value: {value}, actual value: {actual}'
@@ -463,6 +473,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  tags: [guesses]
   speakers: [node, tool, installer]
   fatal: true
   patterns:
@@ -582,6 +593,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   fatal: true
   patterns:
@@ -604,6 +616,7 @@
   severity: critical
   site: [kubelet, api-server]
   role: wrapper
+  certain: true
   speakers: cluster
   covers: [connection-refused]
   fatal: true
@@ -724,6 +737,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/client-go/tools/clientcmd/client_config.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   fatal: true
   patterns:
@@ -775,6 +789,7 @@
   severity: critical
   site: [kubelet, api-server]
   role: state
+  tags: [guesses]
   speakers: cluster
   superseded_by: [node-unknown-lost-heartbeat, node-not-ready, node-all-notready-same-time]
   patterns:
@@ -802,6 +817,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  tags: [guesses]
   speakers: cluster
   superseded_by: csr-pending
   matches_info: true
@@ -882,6 +898,7 @@
   source: kubernetes/kubernetes pkg/controller/certificates/approver/sarapprove.go
   severity: warning
   role: cause
+  certain: true
   speakers: cluster
   superseded_by: csr-pending
   patterns: 'recognized csr "{csr}" as {kinds...} but subject access review was not approved'
@@ -1005,6 +1022,7 @@
   severity: warning
   site: [runtime]
   role: cause
+  certain: true
   speakers: [tool, installer]
   patterns: 'dial unix {socket}: connect: permission denied'
   unless: ['docker']
@@ -1247,6 +1265,7 @@
       zh: 哪个文件系统的 inode 已耗尽
   variants:
     - when: {contains: ['no pods are active to evict']}
+      certain: true
       en:
         title: 'the node is low on disk space, memory or PIDs, and has no pods left to evict'
         why: 'An eviction threshold is exceeded, but no pods are active, so the usage comes from elsewhere on the machine.'
@@ -1264,6 +1283,7 @@
   severity: warning
   site: [kubelet]
   role: cause
+  tags: [guesses]
   speakers: cluster
   signal: node-memory-pressure
   superseded_by: node-memory-pressure
@@ -1354,6 +1374,7 @@
   severity: info
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   superseded_by: [node-image-gc, node-image-gc-failing]
   patterns:
@@ -1480,6 +1501,7 @@
   severity: info
   site: [node]
   role: cause
+  tags: [guesses]
   speakers: cluster
   matches_info: true
   patterns: 'The tmpfs noswap option is not supported'
@@ -1499,6 +1521,7 @@
   severity: warning
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'has been rebooted, boot id: {boot}'
   en:
@@ -1521,6 +1544,7 @@
   severity: info
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Shutdown manager detected new shutdown event'
@@ -1659,6 +1683,7 @@
   severity: info
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Search Line limits were exceeded, some search paths have been omitted'
@@ -1679,6 +1704,7 @@
   severity: critical
   site: [kubelet]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'kubelet does not have ClusterDNS IP configured'
@@ -1763,6 +1789,7 @@
   severity: info
   site: [runtime]
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
   en:
@@ -2086,6 +2113,7 @@
   source: moby/moby client/request.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'permission denied while trying to connect to the Docker daemon socket'
@@ -2153,6 +2181,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'Thin Pool has {free} free {kind} blocks which is less than minimum required'
   en:
@@ -2174,6 +2203,7 @@
   source: moby/moby daemon/libnetwork/ipamapi/contract.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'could not find an available, non-overlapping IPv4 address pool'
@@ -2197,6 +2227,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'opening tap interface: no such file or directory'
@@ -2583,6 +2614,7 @@
   severity: critical
   site: [node]
   role: state
+  tags: [guesses]
   speakers: cluster
   patterns: 'task {task} blocked for more than {seconds} seconds'
   short_why: [2]
@@ -2630,6 +2662,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'Kernel panic - not syncing: {reason...}'
   en:
@@ -2675,6 +2708,7 @@
   severity: critical
   site: [node]
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns:
     - '[Hardware Error]: {reason...}'
@@ -2703,6 +2737,7 @@
   severity: warning
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'Core temperature above threshold, cpu clock throttled'
@@ -2724,6 +2759,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns: 'VFS: file-max limit {limit} reached'
   en:
@@ -2810,6 +2846,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'EXT4-fs ({device}): Remounting filesystem read-only'
@@ -2870,6 +2907,7 @@
   severity: warning
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '{device}: I/O {tag} QID {queue} timeout'
@@ -2898,6 +2936,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'nfs: server {server} not responding, still trying'
@@ -2951,6 +2990,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'neighbor table overflow'
@@ -3020,6 +3060,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - '{device}: Link is Down'
@@ -3073,6 +3114,7 @@
   severity: warning
   site: [node]
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns: 'unregister_netdevice: waiting for {device} to become free'
   en:
@@ -3127,6 +3169,7 @@
   severity: warning
   site: [node]
   role: cause
+  tags: [guesses]
   speakers: cluster
   patterns:
     - 'Can''t synchronise: no selectable sources'
@@ -3157,6 +3200,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'listen tcp: lookup {host} on … no such host'
@@ -3182,6 +3226,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/logs/logs.go
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: any
   fatal: true
   patterns:
@@ -3212,6 +3257,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'host IP unknown; known addresses: [{addresses...}]'
@@ -3318,6 +3364,7 @@
   severity: critical
   site: [node]
   role: generic
+  tags: [guesses]
   speakers: cluster
   pull_failure: disk
   superseded_by: etcd-nospace-alarm
@@ -3344,6 +3391,7 @@
   severity: warning
   site: [node]
   role: cause
+  certain: true
   speakers: any
   programs: [df]
   requires_program: true
@@ -3366,6 +3414,7 @@
   severity: warning
   site: [etcd]
   role: cause
+  certain: true
   speakers: cluster
   tags: [blocks-api]
   programs: [ls]
@@ -3710,6 +3759,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'device-mapper: thin: {device}: switching pool to out-of-data-space'
@@ -3735,6 +3785,7 @@
   severity: warning
   site: [node]
   role: cause
+  certain: true
   speakers: cluster
   matches_info: true
   patterns:
@@ -3833,6 +3884,7 @@
   source: Azure/AgentBaker parts/linux/cloud-init/artifacts/cse_helpers.sh
   severity: critical
   role: cause
+  certain: true
   speakers: cluster
   patterns:
     - 'processing extension ''vmssCSE'' … exit status=50'

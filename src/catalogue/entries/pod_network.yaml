@@ -219,6 +219,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   matches_info: true
   patterns: 'IP allocation was seeded by different peers'
@@ -240,6 +241,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'dial unix /var/run/antrea/cni.sock'
@@ -261,6 +263,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'ovn-cni-server.sock: connect: connection refused'
@@ -353,6 +356,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Failed to get IP address from CNS … connection refused'
@@ -398,6 +402,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'CmdAdd (shim): failed to send CNI request: … multus.sock: connect: {reason...}'
@@ -441,6 +446,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unable to push CNI event … no ztunnel connection'
@@ -464,6 +470,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'error dialing DHCP daemon: dial unix {socket}: connect: {reason...}'
@@ -728,6 +735,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'InsufficientFreeAddressesInSubnet'
@@ -796,6 +804,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'add cmd: failed to setup network policy'
   en:
@@ -920,6 +929,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed to find plugin "{plugin}" in path [{path}]'
@@ -946,6 +956,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Failed to create pod sandbox: … fork/exec /opt/cni/bin/{plugin}: {reason...}'
@@ -973,6 +984,7 @@
   severity: warning
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'cached result: … unexpected end of JSON input'
   short_why: [2]
@@ -996,6 +1008,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'incompatible CNI versions; config is "{wanted}", plugin supports [{known...}]'
@@ -1089,6 +1102,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot find a network-attachment-definition ({network}) in namespace ({of})'
@@ -1111,6 +1125,7 @@
   severity: critical
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'namespace isolation enabled, annotation violates permission, pod is in namespace {of} but refers to target namespace {target}'
   en:
@@ -1210,6 +1225,7 @@
   severity: warning
   site: [runtime, network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'putEndpointIdTooManyRequests'
@@ -1234,6 +1250,7 @@
   severity: warning
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'iptables modules could not be initialized'
   en:
@@ -1278,6 +1295,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'minimal supported kernel version is {needed}; kernel version that is running is: {version}'
   en:
@@ -1296,6 +1314,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'external facing device could not be determined'
@@ -1317,6 +1336,7 @@
   severity: critical
   site: [network, api-server]
   role: wrapper
+  certain: true
   speakers: any
   covers: [api-service-unreachable, connection-timed-out, time-limit-passed]
   patterns:
@@ -1415,6 +1435,7 @@
   severity: warning
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'drop (Policy denied)'
@@ -1456,6 +1477,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'auto-direct-node-routes cannot be used with tunneling'
   en:
@@ -1494,6 +1516,7 @@
     - kubectl describe {object}
   variants:
     - when: {contains: ['failed to recover state']}
+      certain: true
       en:
         title: containerd cannot start its CRI service because two stored sandboxes have the same name
         why: containerd reloads its sandboxes at startup and exits if it finds a duplicate. Restarting it does not help.
@@ -1655,6 +1678,7 @@
   severity: info
   site: [runtime]
   role: state
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Pod sandbox changed, it will be killed and re-created'
@@ -1774,6 +1798,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   matches_info: true
   patterns: 'Kernel''s RPF check is set to ''loose'' … This would allow endpoints to spoof'
@@ -1857,6 +1882,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Unable to auto-detect an IPv4 address'
@@ -1879,6 +1905,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns: 'failed to acquire lease: node "{node}" pod cidr not assigned'
   en:
@@ -1949,6 +1976,7 @@
   severity: critical
   site: [network]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Error registering network: operation not supported'
@@ -2027,6 +2055,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'specified in the flannel net config doesn''t contain "{range}" PodCIDR of the "{node}" node'
@@ -2048,6 +2077,7 @@
   severity: critical
   site: [network]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Failed to check br_netfilter: {reason...}'

@@ -140,6 +140,7 @@
   severity: warning
   site: [pod, config]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'could not translate host name "{rest}@{host}" to address'
@@ -1566,6 +1567,7 @@
   source: openjdk/jdk src/java.base/share/classes/java/security/cert/PKIXParameters.java
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'error setting certificate verify locations'
@@ -1622,7 +1624,7 @@
   site: [pod]
   role: generic
   speakers: any
-  tags: [port-in-use]
+  tags: [port-in-use, guesses]
   patterns:
     - 'could not bind to distribution port {address}, it is in use'
     - 'eaddrinuse (address already in use)'
@@ -1698,6 +1700,7 @@
   source: torvalds/linux include/uapi/asm-generic/errno.h
   severity: critical
   role: generic
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Address family not supported by protocol'
@@ -1721,6 +1724,7 @@
   source: torvalds/linux include/uapi/asm-generic/errno-base.h; containerd/containerd internal/cri/config/config.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod]
   patterns:
     - 'listen tcp {address}: bind: permission denied'
@@ -1757,6 +1761,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'An attempt was made to access a socket in a way forbidden by its access permissions'
   en:
@@ -1854,6 +1859,7 @@
   source: nodejs/node lib/internal/errors.js; https://github.com/fluent/fluent-bit/issues/1777; https://github.com/fluent/fluent-bit/issues/2474
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   superseded_by: inotify-limit
   patterns:
@@ -1937,6 +1943,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to create CoreCLR, HRESULT: {code}'
@@ -2027,6 +2034,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - "UnauthorizedAccessException: Access to the path '/proc/{path}' is denied"
@@ -2105,6 +2113,7 @@
   source: just-containers/s6-overlay README.md
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'fatal: can only run as pid 1'
@@ -2125,6 +2134,7 @@
   source: ansible-collections/kubernetes.core plugins/module_utils/k8s/runner.py
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Failed to load resource definition: {reason...}'
   en:
@@ -2226,6 +2236,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'open /tmp/k8s-webhook-server/serving-certs/tls.crt: … such file'
@@ -2571,6 +2582,7 @@
   source: kubernetes/kubernetes pkg/kubelet/envvars/envvars.go; openjdk/jdk src/java.base/share/classes/java/lang/NumberFormatException.java
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'invalid literal for int() with base 10: ''tcp://{value}'''
@@ -2645,6 +2657,7 @@
   source: python/cpython Lib/argparse.py
   severity: critical
   role: cause
+  certain: true
   speakers: [pod]
   patterns:
     - 'the following arguments are required: {option...}'
@@ -2706,6 +2719,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - '$''\r'': command not found'
@@ -2732,6 +2746,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'syntax error: unexpected {token...}'
@@ -2788,6 +2803,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'version ''GLIBC_{version}'' not found'
@@ -2927,6 +2943,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not find or load main class {class}'
@@ -2948,6 +2965,7 @@
   variants:
     - when: {contains: ['main class $']}
       brief: [Variable is not expanded, 变量未展开]
+      certain: true
       en:
         title: 'Java received an unexpanded variable in place of its main class'
         why: 'No shell expanded the variable, so Java treats its name as a class. Kubernetes expands only `$(NAME)`, and only for variables that the pod spec defines.'
@@ -2965,6 +2983,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'has been compiled by a more recent version of the Java Runtime (class file version {version}), this'
@@ -3077,6 +3096,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'beans in the application context form a cycle'
@@ -3222,6 +3242,7 @@
   source: smallrye/smallrye-config implementation/src/main/java/io/smallrye/config/_private/ConfigMessages.java
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'The config property {property} is required but it could not be found'
@@ -3380,6 +3401,7 @@
   source: nextcloud/docker docker-entrypoint.sh
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Can''t start Nextcloud because upgrading from {old} to {new} is not supported'
@@ -3476,6 +3498,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not find a production build in the ''{directory}'' directory'
@@ -3552,6 +3575,7 @@
   source: https://github.com/kubernetes/release/issues/3485
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
@@ -3820,6 +3844,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'error:0308010C:digital envelope routines'
@@ -3840,6 +3865,7 @@
   severity: critical
   site: [pod]
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'notsup Unsupported engine'
@@ -3862,6 +3888,7 @@
   severity: info
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'npm warn EBADENGINE Unsupported engine'
@@ -3981,6 +4008,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'validation error for {symbol}'
@@ -4036,6 +4064,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Invalid HTTP_HOST header: ''{host}'''
@@ -4059,6 +4088,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'You need to initialize the database'
@@ -4180,6 +4210,7 @@
   source: pyca/cryptography src/cryptography/fernet.py
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Fernet key must be 32 url-safe base64-encoded bytes'
@@ -4198,6 +4229,7 @@
   source: benoitc/gunicorn gunicorn/arbiter.py
   severity: critical
   role: generic
+  tags: [guesses]
   speakers: any
   patterns:
     - 'was sent SIGKILL! Perhaps out of memory?'
@@ -4339,6 +4371,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'CUDA out of memory'
@@ -4461,6 +4494,7 @@
   source: huggingface/huggingface_hub src/huggingface_hub/utils/_http.py
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot access gated repo'
@@ -4605,6 +4639,7 @@
   severity: critical
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Unable to configure HTTPS endpoint. No server certificate was specified'
   en:
@@ -4623,6 +4658,7 @@
   severity: info
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to determine the https port for redirect'
@@ -4645,6 +4681,7 @@
   severity: warning
   site: [pod]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Allowed memory size of {size} bytes exhausted'
   en:
@@ -5043,6 +5080,7 @@
     fix: 查看后端 Pod 当时是否重启。如果没有，把后端的 keep-alive 超时设得比代理的更长。
   variants:
     - when: {contains: ['reason: overflow', 'reason: local']}
+      certain: true
       en:
         title: 'the proxy aborted the request to {upstream|the backend}'
         why: 'The reset came from the proxy itself. "Overflow" means that a circuit breaker limit was reached.'
@@ -5163,6 +5201,7 @@
   source: git/git remote-curl.c
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'could not read Username for ''{repository}'''
@@ -5257,6 +5296,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, tool]
   patterns:
     - 'lookup docker on … no such host'
@@ -5385,6 +5425,7 @@
   source: jenkinsci/script-security-plugin src/main/java/org/jenkinsci/plugins/scriptsecurity/sandbox/RejectedAccessException.java
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Scripts not permitted to use {method...}'
@@ -5608,6 +5649,7 @@
   severity: warning
   site: [external]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'googleapi: Error 404: Not found: {path}'
@@ -5665,6 +5707,7 @@
   source: unconfirmed
   severity: critical
   role: generic
+  tags: [guesses]
   speakers: any
   patterns:
     - 'signal: killed'

@@ -56,6 +56,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -86,6 +87,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -136,6 +138,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -163,6 +166,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns: "didn't have free ports for the requested pod ports"
@@ -190,6 +194,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -215,6 +220,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -246,6 +252,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -303,6 +310,7 @@
   severity: critical
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -329,6 +337,7 @@
   severity: warning
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'ToBeDeletedByClusterAutoscaler'
@@ -353,6 +362,7 @@
   severity: warning
   site: [scheduler, node]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'node.cilium.io/agent-not-ready'
@@ -408,6 +418,7 @@
   variants:
     - when: {contains: ['scheduler-enforced']}
       brief: [No node matches, 没有匹配的节点]
+      certain: true
       en:
         title: 'no available node matches the node affinity of the pod''s scheduler profile'
         why: 'The scheduler profile applies addedAffinity to all its pods. This rule does not appear in the pod spec.'
@@ -637,6 +648,7 @@
   severity: critical
   site: [scheduler, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'persistentvolumeclaim "{claim}" is being deleted'
@@ -707,6 +719,7 @@
   severity: critical
   site: [scheduler, storage]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
@@ -738,6 +751,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: '0/{count} nodes are available: … node(s) exceed max volume count'
   brief: [Nodes at their volume limit, 节点已达卷数上限]
@@ -762,6 +776,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: '{driver} CSI driver is not installed on the node'
   brief: [CSI driver not registered, CSI 驱动未注册]
@@ -829,6 +844,7 @@
   severity: critical
   site: [scheduler, storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
   brief: [PVC is in use, PVC 被占用]
@@ -849,6 +865,7 @@
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'node(s) had no available disk'
   unless: [trigger scale-up]
@@ -963,6 +980,7 @@
   source: kubernetes-sigs/kueue pkg/scheduler/flavorassigner/flavorassigner.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - "couldn't assign flavors to pod set {podset}: insufficient unused quota for {resource} in flavor {flavor}, {missing} more needed"
@@ -1007,6 +1025,7 @@
   source: kubernetes/kubernetes pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'device class {class} does not exist'
   short_why: [2]
@@ -1050,6 +1069,7 @@
   source: kubernetes/kubernetes pkg/controller/resourceclaim/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'resourceclaim "{claim}" not found'
@@ -1132,6 +1152,7 @@
   source: kubernetes/kubernetes pkg/scheduler/framework/preemption/executor.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Preempted by pod {preemptor} on node {node}'
@@ -1179,6 +1200,7 @@
   severity: info
   site: [scheduler, node]
   role: state
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Preemption is not helpful for scheduling'
@@ -1247,6 +1269,7 @@
   source: kubernetes/autoscaler cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   matches_info: true
   patterns:
@@ -1331,6 +1354,7 @@
   source: kubernetes-sigs/karpenter pkg/controllers/provisioning/scheduling/volumetopology.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'pvc with immediate volume binding mode must be bound'

@@ -110,6 +110,7 @@
   severity: warning
   site: [scheduler, node]
   role: hearsay
+  tags: [guesses]
   speakers: any
   patterns:
     - '资源不足'
@@ -159,6 +160,7 @@
   severity: warning
   site: [pod]
   role: hearsay
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Evicted'
@@ -536,6 +538,7 @@
   source: kubernetes/kubernetes pkg/scheduler/schedule_one.go
   severity: warning
   role: hearsay
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Pending'
@@ -562,6 +565,7 @@
   source: kubernetes/ingress-nginx internal/ingress/controller/config/config.go
   severity: warning
   role: hearsay
+  tags: [guesses]
   speakers: any
   patterns:
     - 'websocket … disconnect'
@@ -643,7 +647,7 @@
   site: [kubectl, api-server]
   role: hearsay
   speakers: any
-  tags: [grants]
+  tags: [grants, guesses]
   patterns:
     - 'forbidden'
     - '没有权限'

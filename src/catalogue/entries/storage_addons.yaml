@@ -88,6 +88,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'precheck new replica failed: … insufficient storage'
@@ -134,6 +135,7 @@
   severity: warning
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Kernel modules {what...} are not loaded'
@@ -268,6 +270,7 @@
   severity: warning
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'deleting-confirmation-flag is set to'
@@ -316,6 +319,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'upgrading from {old} to {new} for minor version is not supported'
@@ -585,6 +589,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'missing ID field ''{field}'' in secrets'
@@ -607,6 +612,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'subvolume group ''{group}'' does not exist'
   en:
@@ -676,6 +682,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'RBD image feature set mismatch'
@@ -867,6 +874,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'missing configuration for cluster ID "{cluster}"'
@@ -889,6 +897,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'skipping OSD configuration as no devices matched the storage settings for this node "{node}"'
@@ -977,6 +986,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'OSD count {count} < osd_pool_default_size {copies}'
   en:
@@ -1048,6 +1058,7 @@
   severity: warning
   site: [storage]
   role: state
+  tags: [guesses]
   speakers: any
   patterns:
     - 'osds down'
@@ -1122,6 +1133,7 @@
   severity: warning
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - '{count} nearfull osd(s)'
@@ -1186,6 +1198,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program'
@@ -1218,6 +1231,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   superseded_by: nfs-statd
   patterns:
@@ -1240,6 +1254,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'preserving times for ''{file}'': Operation not permitted'
@@ -1359,6 +1374,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'mount.nfs: Failed to resolve server {server}: {reason...}'
@@ -1384,6 +1400,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'rpc.statd is not running but is required for remote locking'
@@ -1429,6 +1446,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unable to create directory to provision new pv: mkdir {path}: read-only file system'
@@ -1451,6 +1469,7 @@
   severity: critical
   site: [kubelet, storage]
   role: generic
+  tags: [guesses]
   speakers: any
   patterns:
     - 'Stale file handle'
@@ -1599,6 +1618,7 @@
   severity: critical
   site: [storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns: 'failed to get an available volume in EC2: … InvalidVolume.NotFound'
   en:
@@ -1668,6 +1688,7 @@
   severity: warning
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'resize volume "{volume}" by resizer "{driver}" failed: … VolumeModificationRateExceeded'
@@ -1693,6 +1714,7 @@
   severity: critical
   site: [storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'AttachmentLimitExceeded'
@@ -1720,6 +1742,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - '{type} disk type cannot be used by {model} machine type'
@@ -1815,6 +1838,7 @@
   severity: warning
   site: [storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'disk({disk}) is still attached to node({holder}) on lun({lun})'
@@ -1954,6 +1978,7 @@
   severity: critical
   site: [storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns: 'access denied by server while mounting 127.0.0.1:'
   short_why: [2]
@@ -2031,6 +2056,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'provision volume … Availability zone ''{zone}'' is invalid'
   en:
@@ -2051,6 +2077,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'VolumeSizeExceedsAvailableQuota'
@@ -2148,6 +2175,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Resource ''{resource}'' was disallowed by policy'
@@ -2194,6 +2222,7 @@
   source: kubernetes-sigs/azuredisk-csi-driver pkg/azuredisk/azure_managedDiskController.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'disk resize is only supported on Unattached disk'
   en:
@@ -2213,6 +2242,7 @@
   source: kubernetes-sigs/azuredisk-csi-driver pkg/azuredisk/azure_controller_common.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed due to conflict with a concurrent request'
@@ -2254,6 +2284,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'API has not been used in project {project} before or it is disabled'
@@ -2402,6 +2433,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'ServerFaultCode: Permission to perform this operation was denied'
@@ -2494,6 +2526,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'ServerFaultCode: createSpecs.datastores is empty'
   en:
@@ -2513,6 +2546,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'no file service enabled vsan datastore'
   en:
@@ -2580,6 +2614,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'provision volume … Not enough suitable pools available'
@@ -2666,6 +2701,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Message: ''Not enough available nodes'''
@@ -2687,6 +2723,7 @@
   source: minio/minio cmd/api-errors.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'XMinioStorageFull: Storage backend has reached its minimum free drive threshold'
@@ -3026,6 +3063,7 @@
   source: vmware-tanzu/velero pkg/nodeagent/node_agent.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'daemonset pod not found in running state in node {machine}'
@@ -3129,6 +3167,7 @@
   source: vmware-tanzu/velero pkg/restore/restore.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'could not restore, {kind} "{kept}" already exists'
@@ -3171,6 +3210,7 @@
   source: restic/restic internal/repository/lock_file.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'repository is already locked by {holder...}'
@@ -3215,6 +3255,7 @@
   source: cloudnative-pg/cloudnative-pg pkg/management/postgres/restore.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'no target backup found'
   en:

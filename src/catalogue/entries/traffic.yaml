@@ -105,6 +105,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'connect() failed (111: Connection refused) while connecting to upstream … upstream: "http://127.0.0.1:8181'
@@ -132,6 +133,7 @@
   severity: info
   site: [entry]
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns:
@@ -157,7 +159,7 @@
   severity: critical
   site: [entry]
   role: generic
-  tags: [symptom]
+  tags: [symptom, guesses]
   speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns:
@@ -281,6 +283,7 @@
   severity: critical
   site: [entry, config]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   superseded_by: [ingress-tls-missing, certmanager-not-ready]
   patterns:
@@ -333,6 +336,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'SSL certificate for server "{host}" is about to expire'
   en:
@@ -353,6 +357,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'SSL certificate "{namespace}/{secret}" does not contain a Common Name or Subject Alternative Name for server "{host}"'
@@ -377,7 +382,7 @@
   call_label: [cannot connect, 无法连接]
   site: [entry, service]
   role: cause
-  tags: [callee-failed]
+  tags: [callee-failed, guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream timed out (110: Connection timed out) while connecting to upstream'
@@ -407,6 +412,7 @@
   severity: warning
   site: [pod, dns]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   superseded_by: dns-every-lookup-fails
   patterns:
@@ -518,6 +524,7 @@
   source: nginx/nginx src/http/modules/ngx_http_auth_request_module.c
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'auth request unexpected status: {code}'
@@ -538,6 +545,7 @@
   source: nginx/nginx src/http/modules/ngx_http_access_module.c
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'access forbidden by rule'
   en:
@@ -556,6 +564,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
   en:
@@ -576,6 +585,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - '{annotation} annotation contains invalid word'
@@ -596,6 +606,7 @@
       zh: 控制器 ConfigMap 的名称
   variants:
     - when: {contains: ['contains invalid word']}
+      certain: true
       en:
         title: 'the ingress controller blocks a word in {annotation}'
         why: 'The annotation contains a word from the controller''s `annotation-value-word-blocklist`.'
@@ -643,6 +654,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'path {path} cannot be used with pathType {type}'
   en:
@@ -682,6 +694,7 @@
   source: https://github.com/absmach/supermq-devops/issues/83; https://github.com/nginx/kubernetes-ingress/issues/1243
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'All hosts are taken by other resources'
   en:
@@ -750,6 +763,7 @@
   source: kubernetes/ingress-nginx internal/ingress/controller/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'cannot merge alternative backend {backend} into hostname {host} that does not exist'
   en:
@@ -816,6 +830,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'middleware "{middleware}" does not exist'
@@ -861,6 +876,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - '{what} not in the parent resource namespace {namespace}'
@@ -883,6 +899,7 @@
   severity: critical
   site: [entry, service]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Cannot create service … service port not found'
@@ -937,6 +954,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - "EntryPoint doesn't exist"
@@ -957,6 +975,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'error while adding rule {matcher}: unexpected number of parameters; {reason...}'
@@ -998,6 +1017,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'externalName services not allowed: {namespace}/{service}'
@@ -1085,6 +1105,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'has no healthy etcd endpoint available'
   en:
@@ -1105,6 +1126,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Spec.Routes unresolved service reference: {reason...}'
@@ -1128,6 +1150,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
   en:
@@ -1148,6 +1171,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
   en:
@@ -1232,6 +1256,7 @@
   source: unconfirmed
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'RL request_rate_limited'
@@ -1312,6 +1337,7 @@
   source: envoyproxy/envoy docs/root/configuration/http/http_conn_man/response_code_details.rst
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'UT response_timeout'
@@ -1336,6 +1362,7 @@
   source: https://www.kancloud.cn/linimbus/envoyproxy/498788
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream_reset_before_response_started{{overflow'
@@ -1424,6 +1451,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure, transport failure reason: TLS_error'
@@ -1604,6 +1632,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'not permitted by any ReferenceGrant'
@@ -1629,6 +1658,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'No listeners included by this parent ref allowed this attachment'
@@ -1654,6 +1684,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'There were no hostname intersections between'
@@ -1701,6 +1732,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'All listeners for a given port must use a unique hostname'
@@ -1868,6 +1900,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Waiting for DNS-01 challenge propagation: dial tcp {server}:53: {reason...}'
@@ -1917,6 +1950,7 @@
   source: letsencrypt/boulder bdns/problem.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'networking error looking up {type} for {host}'
@@ -2096,6 +2130,7 @@
   source: cert-manager/cert-manager pkg/controller/certificaterequests/sync.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Referenced "{kind}" not found: … "{issuer}" not found'
@@ -2166,6 +2201,7 @@
   source: cert-manager/cert-manager pkg/issuer/ca/setup.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error getting keypair for CA issuer: certificate is not a CA'
@@ -2232,6 +2268,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'requires permission ''com.cloudflare.api.{right}'''
   en:
@@ -2390,6 +2427,7 @@
   source: cert-manager/cert-manager pkg/controller/certificates/keymanager/keymanager_controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'User intervention required: existing private key in Secret "{secret}" does not match requirements'
   en:
@@ -2409,6 +2447,7 @@
   source: cert-manager/cert-manager pkg/controller/certificate-shim/sync.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Could not determine issuer for ingress due to bad annotations: {reason...}'
@@ -2609,6 +2648,7 @@
   source: kubernetes-sigs/external-dns provider/awssd/aws_sd.go; kubernetes-sigs/external-dns endpoint/endpoint.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   matches_info: true
   patterns: 'because owner id does not match, found: "{found}", required: "{required}"'
@@ -2669,6 +2709,7 @@
   source: kubernetes-sigs/external-dns provider/pihole/client.go; kubernetes-sigs/external-dns docs/tutorials/pihole.md
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'unsupported endpoint {record} TXT'
@@ -2780,6 +2821,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed to allocate IP for "{service}": ["{address}"] is not allowed in config'
@@ -2844,6 +2886,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
   en:
@@ -2862,6 +2905,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'speaker''s node has labeled ''node.kubernetes.io/exclude-from-external-load-balancers'''
@@ -2884,6 +2928,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'skipping should announce … no available nodes'
@@ -2953,6 +2998,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Failed build model due to couldn''t find all security groups: {reason...}'
@@ -3017,6 +3063,7 @@
   severity: warning
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'deletion_protection is enabled, cannot delete the ingress: {balanced}'
@@ -3039,6 +3086,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'invalid ingress class: {resource} "{class}" not found'
   en:
@@ -3083,6 +3131,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'no certificate found for host: {host}'
@@ -3106,6 +3155,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'expected exactly one securityGroup tagged with {tag} for eni {eni}'
@@ -3151,6 +3201,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'cannot resolve pod ENI for pods: {pods...}'
   en:
@@ -3195,6 +3246,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'minimum field value of 1, CreateTargetGroupInput.Port'
@@ -3216,6 +3268,7 @@
   source: https://github.com/cert-manager/cert-manager/issues/3645; https://github.com/cert-manager/cert-manager/pull/3113
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'failed calling webhook "{webhook}": … Address is not allowed'
   short_why: [1, 2]
@@ -3254,6 +3307,7 @@
   source: aws/amazon-vpc-cni-k8s pkg/awsutils/awsutils.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'UnauthorizedOperation: You are not'
@@ -3273,6 +3327,7 @@
   severity: critical
   site: [entry]
   role: wrapper
+  certain: true
   speakers: [pod, controller, tool, installer]
   covers: [not-supported]
   superseded_by: aws-lb-no-node-port
@@ -3322,6 +3377,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
   en:
@@ -3342,6 +3398,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
   en:
@@ -3362,6 +3419,7 @@
   severity: critical
   site: [entry]
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … An active proxy-only subnetwork is required in the same region and VPC'
@@ -3647,6 +3705,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'RBAC: access denied'
@@ -3669,6 +3728,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  tags: [guesses]
   speakers: [pod, controller, tool, installer]
   patterns: 'maybe a NetworkPolicy is blocking HBONE port 15008'
   en:
@@ -3732,6 +3792,7 @@
   source: istio/istio pkg/config/analysis/msg/messages.gen.go
   severity: warning
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'Error [IST{code}] ({thing...}) {finding...}'
@@ -3776,6 +3837,7 @@
   source: linkerd/linkerd2 pkg/issuercerts/issuercerts.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - '{certificate} not valid anymore. Expired on {date}'
@@ -3796,6 +3858,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'unauthorized request on route'
@@ -3879,6 +3942,7 @@
   source: oauth2-proxy/oauth2-proxy pkg/providers/oidc/provider.go
   severity: critical
   role: cause
+  certain: true
   speakers: [pod, controller, tool, installer]
   patterns:
     - 'issuer did not match the issuer returned by provider, expected "{expected}" got "{got}"'

@@ -8,6 +8,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   superseded_by: mount-missing-secret-cm
   patterns:
@@ -33,6 +34,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   superseded_by: mount-missing-secret-cm
   patterns:
@@ -58,6 +60,7 @@
   severity: critical
   site: [kubelet, config]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'references non-existent secret key: {key}'
@@ -168,6 +171,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : mkdir {path}: read-only file system'
   brief: [Node file system is read-only, 节点的文件系统只读]
@@ -264,6 +268,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'volume {volume} has volumeMode Block, but is specified in volumeMounts'
@@ -313,6 +318,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'Default StorageClass was not found'
   en:
@@ -407,6 +413,7 @@
   severity: critical
   site: [controllers, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'CSI does not support ReadOnlyMany and ReadWriteOnce on the same PersistentVolume'
@@ -426,6 +433,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Cannot bind to requested volume "{volume}": {reason...}'
@@ -520,6 +528,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: "selfLink was empty, can't make reference"
   en:
@@ -542,6 +551,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Volume capabilities {mode...} not supported. Only AccessModes'
@@ -624,6 +634,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'provision volume … invalid parameter {parameter} in storage class'
@@ -648,6 +659,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'claim.Spec.Selector is not supported'
@@ -716,6 +728,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'need {wanted} zones from topology, only got {count} unique zones'
   en:
@@ -737,6 +750,7 @@
   source: kubernetes/kubernetes pkg/apis/storage/validation/validation.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'StorageClass "{class}" is invalid: … updates to … are forbidden'
   en:
@@ -871,6 +885,7 @@
   severity: critical
   site: [storage]
   role: wrapper
+  certain: true
   speakers: any
   covers: [named-object-missing]
   patterns:
@@ -898,6 +913,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Failed to get target node: node "{selected}" not found'
@@ -923,6 +939,7 @@
   severity: critical
   site: [node]
   role: cause
+  certain: true
   speakers: any
   patterns: 'Node has reached its volume attachment limit, rejecting pod'
   en:
@@ -943,6 +960,7 @@
   severity: critical
   site: [controllers, storage]
   role: cause
+  certain: true
   speakers: any
   superseded_by: volume-multi-attach
   patterns:
@@ -968,6 +986,7 @@
   severity: critical
   site: [controllers, storage]
   role: cause
+  certain: true
   speakers: any
   superseded_by: volume-multi-attach
   patterns:
@@ -1093,6 +1112,7 @@
   severity: critical
   site: [controllers, storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'AttachVolume.… PersistentVolume "{volume}" is marked for deletion'
   en:
@@ -1165,6 +1185,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'volume mode "{mode}" not supported by driver {driver}'
   en:
@@ -1230,6 +1251,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   superseded_by: pvc-unbound
   patterns:
@@ -1362,6 +1384,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'MountVolume.{step} failed for volume "{volume}" … executable file not found in $PATH'
@@ -1412,6 +1435,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  tags: [guesses]
   speakers: any
   patterns:
     - 'mount: transport endpoint is not connected'
@@ -1531,6 +1555,7 @@
   severity: critical
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed to mount the volume as "{wanted}", it already contains {found...}. Mount error:'
@@ -1686,6 +1711,7 @@
   severity: warning
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'UnmountVolume.TearDown failed … volume not mounted'
@@ -1707,6 +1733,7 @@
   severity: warning
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed to open volume data file [{path}]'
@@ -1762,6 +1789,7 @@
   severity: warning
   site: [kubelet, storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Setting volume ownership for {path} is taking longer than expected'
@@ -1787,6 +1815,7 @@
   severity: critical
   site: [kubelet, storage]
   role: wrapper
+  certain: true
   speakers: any
   covers: [errno-not-permitted, access-refused, file-not-permitted]
   patterns:
@@ -1880,6 +1909,7 @@
   source: kubernetes-csi/external-resizer pkg/controller/controller.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'resize volume "{volume}" by resizer "{driver}" failed: … context deadline exceeded'
   en:
@@ -1943,6 +1973,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot find default snapshot class'
@@ -1965,6 +1996,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns: 'volumesnapshotclass.snapshot.storage.k8s.io "{class}" not found'
   en:
@@ -1985,6 +2017,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'cannot find CSI PersistentVolumeSource for volume {volume}'
@@ -2006,6 +2039,7 @@
   severity: critical
   site: [storage]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'VolumeSnapshotContent is missing'
@@ -2077,6 +2111,7 @@
   source: kubernetes-csi/external-provisioner pkg/controller/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'requested volume size {size} is less than the size {least} for the source snapshot {source}'
@@ -2147,6 +2182,7 @@
   source: kubernetes-sigs/secrets-store-csi-driver pkg/secrets-store/utils.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed to get secretproviderclass {class}, error: SecretProviderClass … not found'
@@ -2187,6 +2223,7 @@
   source: kubernetes-sigs/secrets-store-csi-driver pkg/secrets-store/provider_client.go; kubernetes-sigs/secrets-store-csi-driver pkg/secrets-store/nodeserver.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'failed to mount secrets store objects for pod … error connecting to provider "{provider}": provider not found'

@@ -8,6 +8,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: quota-exceeded
   patterns:
@@ -32,6 +33,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   superseded_by: quota-requires-limits
   patterns:
@@ -55,6 +57,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'status unknown for quota: {quota}, resources: {resources...}'
   en:
@@ -74,6 +77,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'insufficient quota to match these scopes: {scopes...}'
@@ -96,6 +100,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'maximum {resource} usage per {scope} is {allowed}, but limit is {wanted}'
@@ -122,6 +127,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'minimum {resource} usage per {scope} is {allowed}, but request is {wanted}'
@@ -171,6 +177,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns: 'error looking up service account {where}/{account}: serviceaccount "{name}" not found'
   brief: [Service account not found, 找不到服务账号]
@@ -191,6 +198,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/priority/admission.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'no PriorityClass with name {class} was found'
   en:
@@ -210,6 +218,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/runtimeclass/admission.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'pod rejected: RuntimeClass "{class}" not found'
@@ -251,6 +260,7 @@
   source: kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'object is being deleted: pods "{pod}" already exists'
@@ -274,6 +284,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Error creating: … violates PodSecurity "restricted:{version}": {breaches...}'
@@ -300,6 +311,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Error creating: … violates PodSecurity "baseline:{version}": {reason...}'
@@ -325,6 +337,7 @@
   source: kyverno/kyverno pkg/webhooks/utils/block.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'admission webhook "validate.kyverno.svc-fail" denied the request: … was blocked due to the following policies {policy}: {reason...}'
@@ -348,6 +361,7 @@
   source: kyverno/kyverno pkg/engine/handlers/validation/validate_resource.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'validation error: {reason...} rule {rule_name} failed at path'
@@ -370,6 +384,7 @@
   source: kyverno/kyverno pkg/event/events.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'policy {policy}/{rule} fail: {reason...}'
@@ -395,6 +410,7 @@
   source: open-policy-agent/gatekeeper pkg/webhook/policy.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'admission webhook "validation.gatekeeper.sh" denied the request: [denied by {constraint}] {reason...}'
@@ -419,6 +435,7 @@
   source: open-policy-agent/gatekeeper pkg/audit/manager.go; open-policy-agent/gatekeeper pkg/webhook/policy.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'Resource Namespace: {place}, Constraint: {constraint}, Message: {reason...}'
   en:
@@ -460,6 +477,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'rego_parse_error: {reason...}'
@@ -481,6 +499,7 @@
   source: unconfirmed
   severity: critical
   role: cause
+  certain: true
   speakers: any
   tags: [grants]
   patterns:
@@ -524,6 +543,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/podnodeselector/admission.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'pod node label selector conflicts with its namespace node label selector'
@@ -545,6 +565,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/network/denyserviceexternalips/admission.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'Use of external IPs is denied by admission control'
   en:
@@ -612,6 +633,7 @@
   severity: critical
   site: [controllers, api-server]
   role: cause
+  tags: [guesses]
   speakers: any
   superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-blocks-own-recovery]
   patterns:
@@ -688,6 +710,7 @@
   source: kubernetes/kubernetes pkg/controller/deployment/deployment_controller.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'This deployment is selecting all pods. A non-empty selector is required'
@@ -728,6 +751,7 @@
   source: kubernetes/kubernetes pkg/controller/deployment/rollback.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'The rollback revision contains the same template as current deployment "{deployment}"'
@@ -885,6 +909,7 @@
   source: kubernetes/kubernetes pkg/controller/job/pod_failure_policy.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns: 'Pod {pod} has condition {condition} matching {action} rule at index {index}'
   en:
@@ -925,6 +950,7 @@
   source: kubernetes/kubernetes pkg/controller/job/job_controller.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns: 'Too many succeeded pods running after completion count reached'
   en:
@@ -993,6 +1019,7 @@
   severity: info
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Not starting job because prior execution is running and concurrency policy is Forbid'
@@ -1077,6 +1104,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'unparseable schedule: "{schedule...}" : {reason...}'
@@ -1101,6 +1129,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   patterns: 'invalid timeZone: "{zone}": {reason...}'
   brief: [Unknown time zone, 未知时区]
@@ -1122,6 +1151,7 @@
   severity: info
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   patterns: 'CRON_TZ or TZ used in schedule "{schedule...}" is not officially supported'
   en:
@@ -1222,6 +1252,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   tags: [of-autoscaler]
   patterns:
@@ -1330,6 +1361,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   event_reasons: [FailedGetScale]
   patterns:
@@ -1354,6 +1386,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   tags: [of-autoscaler]
   patterns: 'pods by selector {selector} are controlled by multiple HPAs: [{autoscalers...}]'
@@ -1542,6 +1575,7 @@
   source: kubernetes/autoscaler vertical-pod-autoscaler/pkg/updater/restriction/pods_restriction_factory.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   matches_info: true
   patterns:
@@ -1562,6 +1596,7 @@
   source: kubernetes/autoscaler vertical-pod-autoscaler/pkg/updater/restriction/pods_eviction_restriction.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns: 'Pod was evicted by VPA Updater to apply resource recommendation'
   en:
@@ -1605,6 +1640,7 @@
   source: kubernetes/kubernetes pkg/controller/disruption/disruption.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Pods selected by this PodDisruptionBudget (selector: {selector...}) were found to be unmanaged'
@@ -1628,6 +1664,7 @@
   source: kubernetes/kubernetes pkg/registry/core/pod/storage/eviction.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   superseded_by: pdb-blocks-drain
   patterns:
@@ -1652,6 +1689,7 @@
   aliases: drain-several-budgets
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'matches multiple PodDisruptionBudgets. Chose "{budget}" arbitrarily'
@@ -1677,6 +1715,7 @@
   severity: warning
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   superseded_by: namespace-terminating-stuck
   patterns: 'Some content in the namespace has finalizers remaining: {finalizers...}'
@@ -1720,6 +1759,7 @@
   severity: critical
   site: [controllers]
   role: cause
+  certain: true
   speakers: any
   superseded_by: [namespace-terminating-stuck, apiservice-unavailable]
   patterns:
@@ -1742,6 +1782,7 @@
   source: kubernetes/kubernetes pkg/controller/garbagecollector/graph_builder.go
   severity: warning
   role: cause
+  certain: true
   speakers: any
   patterns: 'ownerRef [{owner...}] does not exist in namespace "{where}"'
   en:
@@ -1763,6 +1804,7 @@
   source: kubernetes/kubernetes plugin/pkg/admission/gc/gc_admission.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   tags: [grants]
   patterns:
@@ -1804,6 +1846,7 @@
   source: kubernetes/kubernetes pkg/controller/cronjob/cronjob_controllerv2.go; kubernetes/kubernetes pkg/controller/statefulset/stateful_pod_control.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   event_reasons: [FailedGet, FailedDelete]
   patterns:
@@ -1883,6 +1926,7 @@
   source: kubernetes/kubernetes pkg/controller/podgc/gc_controller.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns: 'PodGC: node no longer exists'
   en:
@@ -1986,6 +2030,7 @@
   source: kubernetes/kubernetes pkg/registry/core/service/ipallocator/controller/repair.go
   severity: critical
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'Service CIDR {range} is full; you must widen the CIDR in order to create new services'
@@ -2043,6 +2088,7 @@
   source: kubernetes/kubernetes pkg/controller/endpointslicemirroring/reconciler.go
   severity: info
   role: cause
+  certain: true
   speakers: any
   patterns:
     - 'can be mirrored to EndpointSlices per Endpoints subset'

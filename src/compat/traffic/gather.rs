@@ -14,10 +14,10 @@ use crate::layout::traffic::behind::{Behind, Index};
 use crate::layout::traffic::ports::{exposure, ports, target};
 use crate::layout::traffic::routes::{Backend, address, backends, hosts, is_way_in};
 use crate::model::cluster::Other;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::model::query::workload::group_name;
 
 /// A Service with its pods.
 #[derive(Debug)]
@@ -137,7 +137,7 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
         }
         Behind::Pods(pods) => pods,
     };
-    let mut names: Vec<&str> = pods.iter().map(|pod| group_name(pod)).collect();
+    let mut names: Vec<&str> = pods.iter().map(|pod| WorkloadId::around(pod).name()).collect();
     names.dedup();
     names.sort_unstable();
     names.dedup();

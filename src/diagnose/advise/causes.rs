@@ -123,7 +123,7 @@ impl<'a> Case<'a> {
             let sentences = causes
                 .iter()
                 .take(MAX_CAUSES_IN_FIX)
-                .map(|cause| say!(fix_if, cause = self.text(&cause.cause), fix = self.text(&cause.fix)));
+                .map(|cause| Wording::Cause(Box::new(say!(fix_if, cause = self.text(&cause.cause), fix = self.text(&cause.fix)))));
             sentences.reduce(|all, next| all.then(&next))?
         };
         Some(list.always.iter().fold(fix, |fix, always| fix.then(&self.text(always))))

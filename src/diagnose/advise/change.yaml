@@ -41,3 +41,4 @@ zh:
   at: '{time} 时'
   just_now: '1 分钟内'
   check_blamed: '错误指向最近一次发布修改的 {field}，请先检查这个值。'
+guesses: [previous_works]

@@ -5,7 +5,7 @@ use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_comparison as texts;
 use crate::model::comparison::{Baseline, Comparer};
-use crate::model::query::workload::{pods_of_workload, workload_name};
+use crate::model::identity::WorkloadId;
 use crate::model::rollout::template::Difference;
 
 pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, pod: &Pod, root: &mut Candidate) {
@@ -36,7 +36,7 @@ pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, pod: &Pod, roo
 }
 
 fn has_other_revision(cluster: &Cluster, pod: &Pod) -> bool {
-    pods_of_workload(cluster, pod.id.namespace.as_deref(), workload_name(pod)).any(|other| other.revision() != pod.revision())
+    WorkloadId::of_replica(pod).replicas(cluster).any(|other| other.revision() != pod.revision())
 }
 
 fn settle(root: &mut Candidate, baseline: Baseline<'_>, difference: &Difference<'_>, fact: Wording) {

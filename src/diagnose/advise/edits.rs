@@ -11,7 +11,7 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_edits as texts;
 use crate::model::component::Role;
 use crate::model::graph::Relation;
-use crate::model::query::workload::{pods_of_workload, workload_name};
+use crate::model::identity::WorkloadId;
 use crate::model::rollout::just_precedes;
 use crate::model::status::SWITCHES;
 use crate::model::writes::{Write, writer_of};
@@ -101,7 +101,7 @@ fn started_apart(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
             && !root.is_about(&sibling.id)
             && has_succeeded(input, pod, sibling)
     };
-    let mut siblings = pods_of_workload(input, pod.id.namespace.as_deref(), workload_name(pod)).filter(works);
+    let mut siblings = WorkloadId::of_replica(pod).replicas(input).filter(works);
     let (own, other) = (start_of(pod)?, start_of(siblings.next()?)?);
     let is_between = |time: Stamp| own.min(other) < time && time <= own.max(other);
     let edit_time = |id: &ObjectRef| Some(input.others.get(id)?.last_edit()?.1);

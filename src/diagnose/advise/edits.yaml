@@ -19,3 +19,4 @@ zh:
   started_after: '该 Pod 在 {object} 被修改之后启动，而正常的副本在此之前启动。请先不要重启正常的 Pod。'
   started_before: '该 Pod 在 {object} 被修改之前启动，而正常的副本在此之后启动，因此该 Pod 可能仍在使用旧值。'
   started_later: '该 Pod 启动于 {started}，而正常的副本启动于 {earlier}，因此它可能从 {objects} 读到了较新的值。请先不要重启正常的 Pod。'
+guesses: [started_before, started_later]

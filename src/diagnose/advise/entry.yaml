@@ -40,3 +40,4 @@ zh:
   why_doubted: 这条报错中有几个词与一条已知消息相同，但输入的其余部分无法证实两者含义一致。
   fix_doubted: 做出更改之前，先查看这条报错前后的日志，并在该程序的文档中搜索报错原文。
   resembles: 那条已知消息的含义是：{guess}。{why}
+guesses: [title_possibly]

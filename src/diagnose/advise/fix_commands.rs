@@ -47,14 +47,10 @@ fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
     // The context of other outputs may have been chosen after this one was printed.
     let may_be_elsewhere = cluster.name.is_some() && origin.is_some_and(|origin| origin.lacks_context)
         || line.is_some_and(|line| cluster.provenance.may_be_of_other_cluster(line));
-    if may_be_elsewhere || !change.commands.iter().all(Command::is_safe_to_suggest) {
+    if may_be_elsewhere || change.commands.is_empty() || !change.commands.iter().all(Command::is_safe_to_suggest) {
         return None;
     }
-    let run = match change.commands.as_slice() {
-        [] => return None,
-        [command] => say!(run, command),
-        [command, then, ..] => say!(run_both, command, then),
-    };
+    let run = Wording::Change(change.commands.clone());
     Some(match origin.and_then(|origin| origin.typed.ssh_host.as_ref()) {
         Some(host) => run.then(&say!(run_on_host, host)),
         None => run,

@@ -6,3 +6,4 @@ zh:
   why_port_typically: 端口 {port} 通常属于 {server}。
   why_pod_node: '{host} 是节点 {node} 上的 Pod {pod}。'
   why_service: '{host} 是 Service {service}。'
+guesses: [why_port_typically]

@@ -1,4 +1,4 @@
-//! Decides whether dangerous advice is given. Every fix passes through here, and every command through `command::fit`.
+//! Decides whether dangerous advice is given. Every fix passes through here, and every command through `Suggestion::fitted`.
 
 use crate::diagnose::hazard::{Hazard, Needs};
 use crate::diagnose::prelude::*;

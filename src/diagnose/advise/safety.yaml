@@ -20,3 +20,4 @@ zh:
   why_not_erase_component: 暂时不要清除任何数据：输入中看不出该组件已停止工作。
   shows: 该节点是否仍在上报状态
   component_down: 该组件是否已停止工作
+guesses: [why_not_reset]

@@ -87,7 +87,7 @@ fn carried_on(input: &Input<'_>, at: usize, message: &Message<'_>, chain: &Chain
 /// Whether an installer logged the line as a warning and then continued. Such a line is not why the run failed.
 fn installer_went_on(input: &Input<'_>, at: usize, message: &Message<'_>) -> bool {
     let span = message.statement.span;
-    let mut later = input.messages.iter().skip(at + 1).take_while(|it| it.statement.span.source == span.source);
+    let mut later = input.messages.iter().skip(at + 1).take_while(|it| input.provenance.timing.are_in_one_text(it.statement.span, span));
     let is_warning = message.statement.carrier == Carrier::Log && message.statement.level == Level::Warning;
     is_warning
         && matches!(message.speaker, None | Some(Speaker::Installer))

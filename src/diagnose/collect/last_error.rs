@@ -32,6 +32,6 @@ fn ends_last_command(provenance: &Provenance, message: &Message<'_>) -> bool {
     let Some(origin) = message.origin.filter(|it| !it.command.is_empty() && !it.collected) else { return false };
     let line = message.statement.span;
     matches!(message.speaker, Some(Speaker::Tool | Speaker::Installer))
-        && provenance.origins_after(line).all(|later| later.command_line == origin.command_line)
+        && provenance.origins_after(line).all(|later| (later.start.source, later.command_line) == (line.source, origin.command_line))
         && provenance.series(line).is_none_or(|series| series.lines_after == 0)
 }

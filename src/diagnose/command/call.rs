@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::command_line::clients::DISTRIBUTIONS;
 use crate::diagnose::command::Command;
 
@@ -19,12 +21,12 @@ pub(crate) enum Program {
     Other,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Call {
     pub(super) words: Vec<Word>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Word {
     /// The blanks and operators between the previous word and this one.
     pub before: String,
@@ -35,7 +37,7 @@ pub(super) struct Word {
     pub role: Role,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Role {
     /// The program or one of its arguments.
     Argument,
@@ -79,6 +81,11 @@ impl Call {
     /// All its words, without quotes.
     pub(crate) fn texts(&self) -> impl Iterator<Item = &str> {
         self.words.iter().map(|word| word.text.as_str())
+    }
+
+    /// As it is written, without the operator before it.
+    pub(super) fn spelling(&self) -> String {
+        self.words.iter().map(|word| word.spelling.as_str()).collect::<Vec<_>>().join(" ")
     }
 
     /// The word after an option.

@@ -6,7 +6,7 @@ use crate::base::command_line::{CommandLine, without_pod_kind};
 use crate::base::kind::Kind;
 use crate::base::shell;
 use crate::diagnose::command::Command;
-use crate::diagnose::command::call::Program;
+use crate::diagnose::command::call::{Call, Program};
 
 /// Options that change only the length, order or labels of an output, or select the cluster.
 const IRRELEVANT: &[&str] = &[
@@ -25,7 +25,14 @@ const IRRELEVANT: &[&str] = &[
 
 impl Command {
     pub(crate) fn request(&self) -> Request {
-        Request::parse(&self.render())
+        Request::new(&self.as_typed())
+    }
+
+    /// Its first call and the pipes after it, as if the user had typed them.
+    pub(crate) fn as_typed(&self) -> CommandLine {
+        let Some([first, pipes @ ..]) = self.statements().next() else { return CommandLine::default() };
+        let words: Vec<String> = first.texts().map(str::to_owned).collect();
+        CommandLine::from_words(&words, pipes.iter().filter(|call| call.follows("|")).map(Call::spelling).collect())
     }
 
     /// Since 1.36, kubectl omits the events when it describes several objects, unless they are requested.

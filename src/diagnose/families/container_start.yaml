@@ -47,3 +47,4 @@ zh:
   container_runtime_reported: 容器运行时报错
   why_container_fails: 容器在程序启动之前就失败了。容器运行时报告：`{said}`。
   fix_fix_error: 修复容器运行时报告的错误；kubelet 会自动重试。
+guesses: [why_image_no, why_container_user, why_file_mounted]

@@ -8,3 +8,4 @@ zh:
   log_shows_failed: 它自己的日志表明域名解析失败
   running_but_returns: 它在运行但返回 503，很可能是因为没有 DNS，无法访问依赖的服务
   applications_cannot_reach: 没有 DNS，程序无法按名称访问服务；如果 DNS 恢复后仍未就绪，再单独检查它
+guesses: [running_but_returns]

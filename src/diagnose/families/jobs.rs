@@ -6,7 +6,6 @@ use crate::diagnose::read::recency::newest_event;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::workload_of;
 use crate::model::workload::Outcome;
 
 /// Why a Job failed, and the line that says so. Source: the Job controller's reasons `BackoffLimitExceeded` and `DeadlineExceeded`.
@@ -30,12 +29,6 @@ pub fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
 /// Whether a Job has completed.
 pub fn is_complete(job: &Other) -> bool {
     job.outcome() == Some(Outcome::Complete)
-}
-
-/// The workload of a pod; the same for all runs of a `CronJob`.
-pub fn job_family(pod: &Pod) -> String {
-    let name = workload_of(pod);
-    scheduled_run(&name).map_or(name.clone(), |(cron, _)| cron.to_owned())
 }
 
 /// `nightly-29923320` → (`nightly`, the minute of its schedule). Source: the `CronJob` controller names a Job after it.

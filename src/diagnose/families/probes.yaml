@@ -32,3 +32,4 @@ zh:
   fix_set_scheme: '如果该端口使用 HTTPS，在探针中设置 `scheme: HTTPS`；否则查看程序要求的请求头或主机名。'
   fix_find_failing: 在程序日志中查看哪项检查失败。存活探针不应检查其他服务：重启并不能让它们恢复。
   fix_fix_pod: 修复该节点的 Pod 网络。
+guesses: [why_probe_gets_usually, why_application_running, why_nothing_listening, why_probe_timed]

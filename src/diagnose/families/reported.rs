@@ -6,7 +6,7 @@ use crate::diagnose::read::Message;
 use crate::model::statement::Carrier;
 
 /// Programs and verbs of kubectl that only look at something.
-pub(crate) const CHECKS: [&str; 17] = [
+const CHECKS: [&str; 17] = [
     "ls",
     "stat",
     "cat",

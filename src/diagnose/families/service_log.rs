@@ -77,7 +77,7 @@ fn matters(cluster: &Cluster, unit: &Unit, line: Span) -> bool {
     }
     // A node stays Ready for a while, so only a later list contradicts `systemctl`.
     let ready = cluster.nodes.get(&node.name).filter(|it| it.is_ready() == Some(true)).and_then(|it| it.status.as_ref());
-    let is_ready = ready.is_some_and(|it| !has_status || is_collected || it.span.source == line.source && it.span.start > line.start);
+    let is_ready = ready.is_some_and(|it| !has_status || is_collected || cluster.provenance.timing.follows(it.span, line));
     let carries_node = matches!(duty, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
     !(carries_node && is_ready) && (has_status || !starts_after(cluster, unit.host.as_deref(), line))
 }

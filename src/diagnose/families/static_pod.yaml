@@ -37,3 +37,4 @@ zh:
   why_container_probably_months: 容器很可能已持续失败数月，而 Pod 只创建了 {days} 天。
   why_container_probably_longer: 容器持续失败的时间很可能超过了 Pod 的存在时间（{days} 天）。
   why_kubelet_waits: kubelet 在两次启动之间最长等待 5 分钟，{count} 次重启大约需要 {at_least} 天，除非 kubelet 自身经常重启。
+guesses: [why_container_probably_months, why_container_probably_longer, why_kubelet_waits]

@@ -66,3 +66,4 @@ zh:
   fix_check_log_failed: 查看上次退出前的日志，最后几行通常就是原因。
   why_usually_indicates: 这通常表示应用自身出错。
   fix_fix_error: 修复日志中的错误。
+guesses: [why_container_exited, why_command_exists, why_command_not, why_process_hit, why_container_killed, why_container_stopped, why_process_exited, why_often_indicates, why_usually_indicates]

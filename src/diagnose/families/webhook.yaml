@@ -14,3 +14,4 @@ zh:
   why_unless_webhook: 除非其 failurePolicy 为 Ignore，否则在它恢复响应之前，匹配其规则的请求都会被拒绝。可能包括新建的 Pod。
   shows_ready_pods: '{service} 是否有就绪的 Pod'
   shows_rules_namespaceselector: 它的规则、namespaceSelector、failurePolicy 与超时
+guesses: [why_webhook_failurepolicy]

@@ -40,3 +40,4 @@ zh:
   rare_route: '{name} 的多数请求正常，但发往 {route} 的 {n} 个请求全部失败（HTTP {status}）'
   dump_without_pods: '这份转储中没有 Pod'
   dump_without_application: '这份转储中没有应用，只有 kube-system 的 Pod'
+guesses: [warning_may_temporary]

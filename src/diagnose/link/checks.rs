@@ -1,6 +1,7 @@
 //! A check that the user ran after seeing a fault, such as `ls` or `kubectl exec`, fails because of that fault. It is no second incident.
 
-use crate::diagnose::families::reported::{CHECKS, is_failed_check};
+use crate::base::command_line::{CommandLine, without_pod_kind};
+use crate::diagnose::families::reported::is_failed_check;
 use crate::diagnose::link::Edge;
 use crate::diagnose::link::faults::{Explanation, Fault, Faults, MAX_CAUSES};
 use crate::diagnose::prelude::*;
@@ -18,15 +19,20 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     let mut edges = Vec::new();
     for effect in faults.all.iter().filter(|fault| of_check(fault)).take(MAX_CAUSES) {
         let Some(message) = effect.lead(input) else { continue };
-        let command = Command::parse(message.origin.map_or("", |origin| &origin.command));
-        let operands = operands(&command);
+        let Some(command) = message.origin.map(|origin| &origin.typed) else { continue };
+        let operands = operands(command);
         let causes = faults.all.iter().filter(|cause| cause.is_alarm() && !of_check(cause)).take(MAX_CAUSES);
         // An error from inside the pod can be the reason for its state, but kubectl's own error cannot.
         let is_refused = message.statement.carrier == Carrier::Answer;
-        let stops_pod = |cause: &Fault<'_>, name: &str| {
-            input
-                .pod_named(message.origin.and_then(|origin| origin.typed.option("namespace")), name)
-                .is_some_and(|pod| cause.wholes.contains(&whole_of(input, &pod.id)))
+        let stops_pod = |cause: &Fault<'_>, operand: &str| {
+            let target = ObjectRef::pod(command.option("namespace"), operand);
+            match input.pod_named(target.namespace.as_deref(), &target.name).filter(|_| target.kind == Kind::Pod) {
+                Some(pod) => cause.wholes.contains(&whole_of(input, &pod.id)),
+                None => cause
+                    .wholes
+                    .iter()
+                    .any(|own| (&own.kind, &own.name) == (&target.kind, &target.name) && own.may_share_namespace(&target)),
+            }
         };
         let is_about = |cause: &Fault<'_>, operand: &str| {
             is_refused && faults.stops(cause) && stops_pod(cause, operand)
@@ -39,15 +45,13 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
 }
 
 /// The names, hosts and paths in a command, without its namespace and its resource.
-fn operands(command: &Command) -> Vec<&str> {
-    let words: Vec<&str> = command.words().collect();
-    let is_operand = |[before, word]: &&[&str; 2]| {
-        !matches!(*before, "-n" | "--namespace" | "-c" | "-o" | "get" | "describe" | "--")
-            && !word.starts_with('-')
-            && !CHECKS.contains(word)
-    };
-    let without_scheme = words.array_windows().filter(is_operand).map(|[_, word]| word.split_once("://").map_or(*word, |(_, rest)| rest));
-    without_scheme.map(|word| word.trim_end_matches('/')).filter(|word| word.len() >= MIN_OPERAND_LEN).collect()
+fn operands(command: &CommandLine) -> Vec<&str> {
+    let has_resource =
+        matches!(command.verb.as_str(), "get" | "describe") && command.operands.first().is_some_and(|word| !word.contains('/'));
+    let own = command.operands.iter().skip(usize::from(has_resource));
+    let passed_on = command.passed_on.iter().skip(1).filter(|word| !word.starts_with('-'));
+    let without_scheme = own.chain(passed_on).map(|word| word.split_once("://").map_or(word.as_str(), |(_, rest)| rest));
+    without_scheme.map(|word| without_pod_kind(word).trim_end_matches('/')).filter(|word| word.len() >= MIN_OPERAND_LEN).collect()
 }
 
 /// Whether a message has a name as a word of its own, or a path that begins with this directory.

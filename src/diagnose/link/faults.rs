@@ -8,9 +8,9 @@ use crate::diagnose::phase;
 use crate::diagnose::prelude::*;
 use crate::model::component::Role;
 use crate::model::health::Health;
-use crate::model::identity::{Backends, Basis, role_of, runs_pods, whole_of};
+use crate::model::identity::{Backends, Basis, WorkloadId, role_of, runs_pods, whole_of};
 use crate::model::query::pods::on_lost_node;
-use crate::model::query::workload::{group_name, replica_set};
+use crate::model::query::workload::replica_set;
 
 /// An effect needs one cause and a few alternatives, so only the strongest faults of one object, kind or role are compared with it.
 pub(super) const MAX_CAUSES: usize = 64;
@@ -210,8 +210,10 @@ impl<'a> Faults<'a> {
 
     /// Whether this pod or one of its replicas serves.
     pub(super) fn has_serving_replica(&self, pod: &Pod) -> bool {
-        let name = group_name(pod);
-        self.input.pods_related(pod.id.namespace.as_deref(), name).any(|replica| group_name(replica) == name && self.is_serving(replica))
+        let name = WorkloadId::around(pod).name();
+        self.input
+            .pods_related(pod.id.namespace.as_deref(), name)
+            .any(|replica| WorkloadId::around(replica).name() == name && self.is_serving(replica))
     }
 
     /// A pod on a silent node keeps the readiness that was last reported.

@@ -18,8 +18,11 @@ const MAX_QUOTES: usize = 7;
 /// One candidate for all messages with the same meaning and the same values, led by the clearest.
 pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate>) -> Vec<Candidate> {
     let clarity = |it: &Candidate| {
-        let statement = &input.message(*it.messages.first()?)?.statement;
-        Some((Reverse(it.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), statement.span))
+        let message = input.message(*it.messages.first()?)?;
+        let statement = &message.statement;
+        // The order of the files in an archive is arbitrary.
+        let collected_subject = message.is_collected().then(|| it.subject.clone());
+        Some((Reverse(it.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), collected_subject, statement.span))
     };
     candidates.order_by_key(clarity);
     // A summary of a message lacks its values, and adds nothing if the message itself is there.

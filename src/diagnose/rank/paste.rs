@@ -27,7 +27,7 @@ pub(super) fn later_cause(input: &Input<'_>, roots: &[&Candidate], first: usize)
     // Only the first specific cause can pass, so none passes a finding that compared objects.
     let (at, cause) = roots.iter().enumerate().find(|(_, root)| root.is_specific_cause())?;
     let found = cause.evidence.iter().map(|line| line.span).max()?;
-    let is_ordered = found.source == seen.source || input.provenance.is_sequence;
+    let is_ordered = input.provenance.timing.are_in_one_text(found, seen) || input.provenance.timing.is_sequence;
     let is_later_output = found > seen && input.provenance.origin(found) != input.provenance.origin(seen);
     (is_ordered && is_later_output && !input.provenance.is_collected(found) && could_explain(input, cause, symptom)).then_some(at)
 }

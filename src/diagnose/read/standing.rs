@@ -32,10 +32,10 @@ use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::failed_read::pod_not_found;
 use crate::model::health::Health;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::{replica_set, workload_name};
-use crate::model::replaced::family_of;
+use crate::model::query::workload::replica_set;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 use crate::model::status::END_TIMES;
 use crate::model::status::conditions::is_summary;
@@ -290,13 +290,15 @@ fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
 /// After a rollout, the successor has another spec, so the errors of the old pod say nothing about it.
 /// Nor do they if the old pod started and its successor has not.
 fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
-    let (namespace, workload) = gone.workload();
+    let workload = WorkloadId::of(gone);
     let old = Pod::new(gone.clone());
     let is_successor = |pod: &Pod| {
         let is_same_revision = replica_set(&old).zip(replica_set(pod)).is_none_or(|(old, new)| old == new);
-        pod.id.kind == gone.kind && (workload_name(pod) == workload || family_of(&pod.id) == family_of(gone)) && is_same_revision
+        pod.id.kind == gone.kind
+            && (workload.is_same(WorkloadId::of_replica(pod)) || workload == WorkloadId::of(&pod.id))
+            && is_same_revision
     };
     let is_earlier_stage = |pod: &Pod| pod.state().is_starting() && cluster.events_about(gone).any(|it| it.reason == "Started");
-    let mut namesakes = cluster.noteworthy_starting(namespace, family_of(gone));
+    let mut namesakes = cluster.noteworthy_starting(workload.namespace(), workload.name());
     namesakes.any(|pod| is_successor(pod) && pod.is_well() == Some(false) && !is_earlier_stage(pod))
 }

@@ -2,9 +2,9 @@
 
 use crate::base::command_line::CommandLine;
 use crate::base::span::Span;
-use crate::diagnose::commands::withdraw_commands;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Step;
+use crate::diagnose::fix::Fix;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::restart::{is_change, is_restart};
 use crate::diagnose::texts::recovery_story as texts;
@@ -20,13 +20,11 @@ pub(in crate::diagnose) fn withdraw_outdated_changes(cluster: &Cluster, diagnosi
         let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
         let last_proof = root.evidence.iter().map(|line| line.span).max().unwrap_or_default();
         let is_outdated = |command: &Command| command.is_mutating() && has_changed_target(cluster, &changes, command, last_proof);
-        let is_current = |step: &Step| !is_outdated(&Command::parse(&step.command));
+        let is_current = |step: &Step| !is_outdated(&step.suggestion().command);
         incident.settle.retain(is_current);
         root.next.retain(is_current);
-        let before = root.fix.clone();
-        withdraw_commands(&mut root.fix, &is_outdated);
-        if root.fix != before {
-            root.fix = say!(changed_since).phrase();
+        if root.typed_fix().has_command(&is_outdated) {
+            root.set_fix(Fix::of_advice(&say!(changed_since).phrase()));
             root.evidence.clear_edits();
             if let Some(essentials) = root.essentials_mut() {
                 essentials.awaits_check = true;
@@ -43,7 +41,7 @@ fn has_changed_objects(cluster: &Cluster, origin: &Origin) -> bool {
 }
 
 fn has_changed_target(cluster: &Cluster, changes: &[&Origin], command: &Command, last_proof: Span) -> bool {
-    let Some(id) = target(&CommandLine::parse(&command.render())) else { return false };
+    let Some(id) = target(&command.as_typed()) else { return false };
     // A later row of a table does not show the fields that the command relies on.
     let printed = cluster.graph.spec(&id).filter(|spec| spec.is_complete()).map_or(last_proof, |spec| spec.span);
     changes.iter().any(|change| change.start > printed && may_change(&change.typed, &id))

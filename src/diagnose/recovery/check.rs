@@ -1,7 +1,6 @@
 //! The commands that would show an incident's repair. They name workloads, because a repair replaces pods.
 
 use crate::base::strings::MASK;
-use crate::diagnose::command::fit_all;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::finding::{Finding, Step};
@@ -52,14 +51,13 @@ pub(super) fn check<'f, 'a: 'f>(cluster: &Cluster, root: &Finding, failures: imp
             Output::Access => vec![command!("kubectl get pods").suggest(say!(shows_access))],
             Output::Rerun(origin) => rerun(origin).into_iter().collect(),
         };
-        for step in suggestions.iter().map(Suggestion::step) {
+        for step in suggestions.iter().filter_map(|suggestion| suggestion.fitted(cluster, None)) {
             if steps.iter().all(|known| known.command != step.command) {
                 steps.push(step);
             }
         }
     }
     steps.truncate(MAX_COMMANDS);
-    fit_all(cluster, &mut steps);
     steps
 }
 

@@ -11,8 +11,7 @@ use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::recovery::{EarlierIncident, State};
 use crate::model::health::Health;
-use crate::model::identity::backends;
-use crate::model::object_ref::Family;
+use crate::model::identity::{WorkloadId, backends};
 use crate::model::statement::Carrier;
 
 /// This many objects of a root are searched for new pods.
@@ -41,18 +40,18 @@ pub(super) struct Present<'a> {
     pub input: &'a Input<'a>,
     pub later: Later<'a>,
     /// By each of their objects, with their indices among the candidates.
-    pub alarms: &'a BTreeMap<Family<'a>, BTreeMap<usize, &'a Candidate>>,
+    pub alarms: &'a BTreeMap<WorkloadId<'a>, BTreeMap<usize, &'a Candidate>>,
     /// The objects with a field that a newer output has changed.
-    pub changed: BTreeSet<Family<'a>>,
+    pub changed: BTreeSet<WorkloadId<'a>>,
     pub restarts: &'a Restarts<'a>,
     /// The rule and subject of each earlier finding.
-    pub known: &'a BTreeSet<(&'a str, Family<'a>)>,
+    pub known: &'a BTreeSet<(&'a str, WorkloadId<'a>)>,
 }
 
 impl Present<'_> {
     /// The alarms about a finding's workload or object.
     pub(super) fn about<'s>(&'s self, finding: &'s Finding) -> impl Iterator<Item = (usize, &'s Candidate)> {
-        let near = self.alarms.get(&finding.subject.family()).into_iter().flatten().map(|(at, alarm)| (*at, *alarm));
+        let near = WorkloadId::of(&finding.subject).values_in(self.alarms).flatten().map(|(at, alarm)| (*at, *alarm));
         near.filter(|(_, alarm)| finding.subject.kind != Kind::Cluster || alarm.id == finding.rule)
     }
 
@@ -78,7 +77,7 @@ impl Present<'_> {
     }
 
     pub(super) fn is_known(&self, alarm: &Candidate) -> bool {
-        alarm.objects().any(|id| self.known.contains(&(alarm.id, id.family())))
+        alarm.objects().any(|id| self.known.contains(&(alarm.id, WorkloadId::of(id))))
     }
 
     /// Whether only old lines raise a new alarm: a deletion had just begun and the text now has a later time, or a Service had no
@@ -136,7 +135,10 @@ impl Present<'_> {
         if reviewed.state.is_none() && !self.must_be_kept(&reviewed, root) {
             // An incident never vanishes without its proof, unless it was only a suspicion.
             let has_vanished = self.about(root).next().is_none() && !reviewed.cause.is_empty() && root.confidence > Confidence::Possible;
-            reviewed.state = Some(has_vanished.then_some(State::Unconfirmed)?);
+            if !has_vanished {
+                return None;
+            }
+            reviewed.state = self.shows_change(&reviewed, root).then_some(State::Unconfirmed);
         }
         Some(reviewed)
     }
@@ -165,26 +167,40 @@ impl Present<'_> {
             _ if is_served && (cause.is_empty() || has_vanished) => Some(State::Resolved),
             _ if has_vanished => Some(State::Gone),
             _ if restart.is_some() || is_seen_in_other_form || is_same_pod || cause.is_empty() => None,
-            _ => (have_effects_ended || self.may_be_changed(reviewed, root)).then_some(State::Unconfirmed),
+            _ => (have_effects_ended || self.looks_repaired(reviewed, root)).then_some(State::Unconfirmed),
         }
     }
 
-    /// Whether the newer outputs show anything of an incident that differs and looks well.
-    fn may_be_changed(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+    /// Whether the text shows a change to an incident's objects. One that is printed for the first time has not changed.
+    fn shows_change(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+        !reviewed.successors.is_empty() || self.has_changed_objects(reviewed, root) || self.has_change_command(root)
+    }
+
+    fn has_changed_objects(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
         let later = &self.later;
         let has_recovered =
             |id: &ObjectRef| id.kind == Kind::Pod && later.then.health(id) == Health::Harmed && later.has_ready_pods(id).works();
+        WorkloadId::of(&root.subject).is_in(&self.changed)
+            || later.is_edited(&root.subject)
+            || root.objects().take(MAX_OBJECTS).any(|id| later.has_new_healthy_pod(id))
+            || reviewed.earlier.members().flat_map(|member| member.objects().take(MAX_OBJECTS)).any(has_recovered)
+    }
+
+    fn has_change_command(&self, root: &Finding) -> bool {
+        root.evidence.iter().next().is_some_and(|line| self.restarts.has_change_after(line.span))
+    }
+
+    /// Whether an incident's objects have changed, and the newer outputs show nothing wrong with them.
+    fn looks_repaired(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+        let later = &self.later;
         let was_read_again = |(failure, _): &Tested<'_>| match failure {
             Failure::Logged(pod, ..) | Failure::Requests(pod, _) => later.has_active_log(pod),
             _ => false,
         };
+        let has_quiet_log = reviewed.cause.iter().any(was_read_again) && !reviewed.members.contains(&Some(false));
         let is_printed_sound =
             root.subject.kind != Kind::Pod && later.sighting(&root.subject).is_some() && self.same_as(root).next().is_none();
-        is_printed_sound
-            || self.changed.contains(&root.subject.family())
-            || root.objects().take(MAX_OBJECTS).any(|id| later.has_new_healthy_pod(id))
-            || reviewed.earlier.members().flat_map(|member| member.objects().take(MAX_OBJECTS)).any(has_recovered)
-            || (reviewed.cause.iter().any(was_read_again) && !reviewed.members.contains(&Some(false)))
+        self.has_changed_objects(reviewed, root) || (self.has_change_command(root) && (has_quiet_log || is_printed_sound))
     }
 
     /// Whether an open incident says more than the current findings, because its lines were replaced or have aged.

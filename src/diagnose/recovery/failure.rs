@@ -12,7 +12,7 @@ use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::check::Output;
 use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::model::health::Health;
-use crate::model::identity::{runs_pods, whole_of};
+use crate::model::identity::{WorkloadId, runs_pods, whole_of};
 use crate::model::log_fact::LogText;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
 use crate::model::provenance::Origin;
@@ -86,10 +86,10 @@ pub(crate) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: us
     let mut families = BTreeSet::new();
     let mut failures = Vec::new();
     for id in finding.objects().take(limit).filter(|id| id.kind == subject.kind || !is_shown) {
-        if !families.contains(&id.family())
+        if !families.contains(&WorkloadId::of(id))
             && let Some(failure) = of_state(cluster, id, is_of_run)
         {
-            families.insert(id.family());
+            families.insert(WorkloadId::of(id));
             failures.push(failure);
         }
     }
@@ -207,11 +207,12 @@ impl<'a> Needs<'a> {
         let looks_well = |failure: &Failure<'_>| matches!(failure, Failure::Object(id) if cluster.health(id) != Health::Harmed);
         let is_untestable = needs.cause.is_empty() || (needs.cause.iter().all(looks_well) && rests_on_events(cluster, root));
         let mut of_effects = Vec::new();
+        let workload = WorkloadId::of(&root.subject);
         for effect in members.take(limit).filter(|effect| effect.severity > Severity::Info) {
-            let is_own = effect.subject.family() == root.subject.family();
+            let is_own = WorkloadId::of(&effect.subject).is_same(workload);
             for failure in failures_of(cluster, effect, limit) {
                 match failure {
-                    Failure::Requests(ref pod, _) if !(is_logged && is_own && pod.family() == root.subject.family()) => {
+                    Failure::Requests(ref pod, _) if !(is_logged && is_own && WorkloadId::of(pod).is_same(workload)) => {
                         needs.requests.push(failure);
                     }
                     Failure::Requests(..) | Failure::Start(_) | Failure::Crash(_) if is_own => of_effects.push(failure),

@@ -12,11 +12,14 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_secs};
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::health::Health;
-use crate::model::identity::runs_pods;
+use crate::model::identity::{WorkloadId, runs_pods};
 use crate::model::log_fact::LogText;
 use crate::model::provenance::Origin;
 use crate::model::query::pods::{on_lost_node, pod_line};
 use crate::model::scope::Listing;
+
+/// The parts of an object that a user edits.
+const DECLARED: [&str; 6] = ["spec", "data", "rules", "subjects", "metadata.annotations", "metadata.labels"];
 
 pub(crate) enum Outcome {
     /// The line that proves it, and what that shows.
@@ -59,8 +62,9 @@ impl<'a> Later<'a> {
 
     /// The current pods of a workload, or of a pod's workload. One of the two states may lack the namespace.
     pub(super) fn pods(&self, id: &ObjectRef) -> Vec<&'a Pod> {
-        let (namespace, name) = id.family();
-        let is_own = |pod: &&Pod| pod.id.family().1 == name || pod.owner.as_ref().is_some_and(|owner| owner.value.name == name);
+        let workload = WorkloadId::in_cluster(self.then, id);
+        let (namespace, name) = (workload.namespace(), workload.name());
+        let is_own = |pod: &&Pod| workload.has_pod(pod);
         let mut pods: Vec<&Pod> = self.now.pods_starting(namespace, name).filter(is_own).collect();
         if pods.is_empty() {
             pods.extend(self.now.pods_anywhere_starting(name).filter(|pod| pod.id.may_share_namespace(id)).filter(is_own));
@@ -68,11 +72,29 @@ impl<'a> Later<'a> {
         pods
     }
 
-    /// Whether a newer output shows a healthy pod of this workload that was not one before.
+    /// Whether a newer output shows a healthy pod of this workload that was not one before. A pod that is merely listed for the first
+    /// time may have been healthy all along.
     pub(super) fn has_new_healthy_pod(&self, id: &ObjectRef) -> bool {
-        let was_healthy = |pod: &Pod| self.then.health(&pod.id) == Health::Healthy;
-        runs_pods(&id.kind)
-            && self.pods(id).into_iter().any(|pod| self.is_healthy(pod) && self.sighting(&pod.id).is_some() && !was_healthy(pod))
+        if !runs_pods(&id.kind) {
+            return false;
+        }
+        let has_failed = self.then.health(id) == Health::Harmed || (id.kind == Kind::Pod && !self.now.pods.contains_key(id));
+        let is_new = |pod: &Pod| match self.then.pods.get(&pod.id) {
+            Some(_) => self.then.health(&pod.id) != Health::Healthy,
+            None => has_failed || self.then.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some(),
+        };
+        self.pods(id).into_iter().any(|pod| self.is_healthy(pod) && self.sighting(&pod.id).is_some() && is_new(pod))
+    }
+
+    /// Whether an object was printed in full twice, and declares something else now.
+    pub(super) fn is_edited(&self, id: &ObjectRef) -> bool {
+        let Some((old, new)) = self.then.graph.spec(id).zip(self.now.graph.spec(id)) else { return false };
+        let differs = |path: &&str| match (old.root.at(path), new.root.at(path)) {
+            (Some(before), Some(after)) => !before.has_values_of(after),
+            (before, after) => before.is_some() != after.is_some(),
+        };
+        let are_comparable = old.is_complete() && new.is_complete() && old.form == new.form;
+        are_comparable && (self.has)(new.span) && DECLARED.iter().any(differs)
     }
 
     /// A pod on a lost node keeps its last status, and `Completed` also appears in a loop of exits and beside a running sidecar.
@@ -98,10 +120,14 @@ impl<'a> Later<'a> {
             if !is_leaving && !is_replaced {
                 let is_starting = !self.then.pods.contains_key(&pod.id) && !pod.has_restarted() && !pod.state().is_failing();
                 let fails = self.sighting(&pod.id).is_some() && !is_starting && pod.state() != PodState::Creating;
-                return Err(if fails { Outcome::Fails } else { Outcome::Unproved(say!(lacks_pods, name = id.family().1)) });
+                return Err(if fails { Outcome::Fails } else { Outcome::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name())) });
             }
         }
-        if healthy.is_empty() { Err(Outcome::Unproved(say!(lacks_pods, name = id.family().1))) } else { Ok(healthy) }
+        // A pod that had been replaced already, such as an evicted one, is not repaired by printing its replacement again.
+        if self.now.pods.get(id).is_some_and(Pod::has_finished) && self.then.pods.get(id).is_some_and(Pod::has_finished) {
+            healthy.retain(|pod| !self.then.pods.contains_key(&pod.id) || self.then.health(&pod.id) != Health::Healthy);
+        }
+        if healthy.is_empty() { Err(Outcome::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name()))) } else { Ok(healthy) }
     }
 
     fn absence(&self, id: &ObjectRef) -> Outcome {
@@ -117,7 +143,7 @@ impl<'a> Later<'a> {
             Ok(pods) => pods,
             Err(outcome) => return outcome,
         };
-        let (name, line) = (id.family().1, pods.first().map(|pod| pod_line(pod)).unwrap_or_default());
+        let (name, line) = (WorkloadId::of(id).name(), pods.first().map(|pod| pod_line(pod)).unwrap_or_default());
         match pods.iter().filter(|pod| !pod.has_finished()).count() {
             0 => Outcome::Works(line, say!(completed, name)),
             n => Outcome::Works(line, say!(ready, name, n)),
@@ -129,7 +155,7 @@ impl<'a> Later<'a> {
         let Some((secs, line)) = running.map(|pod| (self.run_secs(pod), pod_line(pod))).min() else {
             return self.has_ready_pods(&crashed.id);
         };
-        let (name, needed) = (crashed.id.family().1, needed_run_secs(crashed));
+        let (name, needed) = (WorkloadId::of(&crashed.id).name(), needed_run_secs(crashed));
         match secs {
             Some(secs) if secs >= needed => Outcome::Works(line, say!(has_run, name, time = age(secs))),
             Some(secs @ 1..) => Outcome::Unproved(say!(short_run, name, time = age(secs), needed = age(needed))),

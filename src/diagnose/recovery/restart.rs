@@ -6,6 +6,7 @@ use crate::base::command_line::CommandLine;
 use crate::base::span::Span;
 use crate::base::strings::without_ordinal;
 use crate::diagnose::prelude::*;
+use crate::model::identity::WorkloadId;
 use crate::model::provenance::Origin;
 use crate::model::spec::may_be_same_namespace;
 
@@ -29,6 +30,11 @@ impl<'a> Restarts<'a> {
             }
         }
         restarts
+    }
+
+    /// Whether the user has changed anything after a line, other than by a restart, and has then looked again.
+    pub(super) fn has_change_after(&self, line: Span) -> bool {
+        self.last_change > Some(line)
     }
 
     /// The output of a command that has restarted one of these objects, if nothing else was changed after these lines.
@@ -55,8 +61,19 @@ pub(super) fn is_change(origin: &Origin) -> bool {
 
 /// Without names, a command restarts all workloads of its kind or selector.
 fn may_restart(command: &CommandLine, id: &ObjectRef) -> bool {
-    let words = command.operands.iter().skip(usize::from(command.verb == "rollout")).flat_map(|operand| operand.split('/'));
-    let mut names = words.skip(1).map(|name| ObjectRef::pod(None, name)).peekable();
-    let is_own = |named: ObjectRef| named.family().1 == id.family().1 || without_ordinal(&id.name) == Some(named.name.as_str());
-    may_be_same_namespace(command.option("namespace"), id.namespace.as_deref()) && (names.peek().is_none() || names.any(is_own))
+    let mut kind = None;
+    let mut named = Vec::new();
+    for operand in command.operands.iter().skip(usize::from(command.verb == "rollout")) {
+        let (kind, name) = match (operand.split_once('/'), &kind) {
+            (Some((own, name)), _) => (Kind::parse(own), name),
+            (None, Some(kind)) => (Kind::clone(kind), operand.as_str()),
+            (None, None) => {
+                kind = Some(Kind::parse(operand));
+                continue;
+            }
+        };
+        named.push(ObjectRef { kind, namespace: id.namespace.clone(), name: name.to_owned() });
+    }
+    let is_own = |named: &ObjectRef| WorkloadId::of(named).is_same(WorkloadId::of(id)) || without_ordinal(&id.name) == Some(&named.name);
+    may_be_same_namespace(command.option("namespace"), id.namespace.as_deref()) && (named.is_empty() || named.iter().any(is_own))
 }

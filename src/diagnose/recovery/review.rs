@@ -12,8 +12,7 @@ use crate::diagnose::recovery::decision::{Present, Reviewed};
 use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::recovery::restart::Restarts;
 use crate::model::health::Health;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::Family;
+use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::statement::Carrier;
 
 #[derive(Default)]
@@ -43,18 +42,19 @@ pub(in crate::diagnose) fn review<'a>(
         return review;
     }
     let restarts = &Restarts::new(input.cluster);
-    let known = &earlier.iter().flat_map(EarlierIncident::members).map(|member| (member.rule.as_str(), member.subject.family())).collect();
-    let mut alarms: BTreeMap<Family<'_>, BTreeMap<usize, &Candidate>> = BTreeMap::new();
+    let known =
+        &earlier.iter().flat_map(EarlierIncident::members).map(|member| (member.rule.as_str(), WorkloadId::of(&member.subject))).collect();
+    let mut alarms: BTreeMap<WorkloadId<'_>, BTreeMap<usize, &Candidate>> = BTreeMap::new();
     for (at, alarm) in candidates.iter().enumerate().filter(|(_, candidate)| candidate.is_alarm()) {
         for id in alarm.objects() {
-            alarms.entry(id.family()).or_default().insert(at, alarm);
+            alarms.entry(WorkloadId::of(id)).or_default().insert(at, alarm);
         }
     }
     let mut corrections = Corrections::default();
     for incidents in earlier.chunk_by(|one, other| std::ptr::eq(one.state, other.state)) {
         let Some(state) = incidents.first().map(|first| first.state) else { continue };
         let changed = input.changes.iter().filter(|change| change.object.kind != Kind::Pod && state.precedes(change.to.span));
-        let changed = changed.map(|change| change.object.family()).collect();
+        let changed = changed.map(|change| WorkloadId::of(&change.object)).collect();
         let later = Later::new(&state.cluster, input.cluster, |line| state.precedes(line));
         let present = Present { input, later, alarms: &alarms, changed, restarts, known };
         review.add(&present, incidents, &mut corrections);
@@ -97,20 +97,21 @@ impl<'a> Review<'a> {
                 // A proxy logs the requests to a Service, and is none of the incident's objects.
                 self.outdated.requests.extend(member.evidence.iter().map(|line| line.span));
                 for id in member.objects() {
-                    concerned.extend(later.then.graph.services_behind(later.then, id).into_iter().chain([id]).map(ObjectRef::family));
+                    concerned.extend(later.then.graph.services_behind(later.then, id).into_iter().chain([id]).map(WorkloadId::of));
+                    concerned.extend(later.then.pods.get(id).map(WorkloadId::around));
                 }
             }
-            concerned.extend(incident.incident.affected.iter().map(ObjectRef::family));
+            concerned.extend(incident.incident.affected.iter().map(WorkloadId::of));
             self.incidents.push(reviewed);
         }
         // Only the failed requests in an old log make such an error look harmful.
         let are_outages_old = !input.outages.is_empty() && input.outages.iter().all(|outage| !present.has_newer_requests(outage));
-        for (at, alarm) in concerned.iter().filter_map(|family| present.alarms.get(family)).flatten() {
+        for (at, alarm) in concerned.iter().flat_map(|workload| workload.values_in(present.alarms)).flatten() {
             if !present.is_seen_again(alarm) || (are_outages_old && was_background(present, alarm)) {
                 corrections.obsolete.insert(*at);
             }
         }
-        let is_concerned = |id: &ObjectRef| concerned.contains(&id.family());
+        let is_concerned = |id: &ObjectRef| WorkloadId::of(id).is_in(&concerned);
         let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
         self.outdated.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
         let objects = input.pods.keys().chain(input.others.keys());

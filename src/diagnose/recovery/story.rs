@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::time::age;
-use crate::diagnose::commands::withdraw_commands;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::finding::{Evidence, Finding, Step};
@@ -36,11 +35,11 @@ pub(in crate::diagnose) fn add_earlier(cluster: &Cluster, diagnosis: &mut Diagno
     let is_quiet = diagnosis.incidents.is_empty();
     match notes.first_mut() {
         Some((false, _, note)) if is_quiet && matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled)) => {
-            (diagnosis.limit, diagnosis.doubt) = (Some(Limit::Unsettled), Some(note.title.clone()));
+            (diagnosis.limit, diagnosis.doubt) = (Some(Limit::Unsettled), Some(note.make_doubt()));
         }
         Some((true, State::Resolved, note)) if Verdict::from_diagnosis(diagnosis) == Verdict::Healthy && diagnosis.doubt.is_none() => {
             note.title = say!(resolved, what = note.past_incident().map(|past| past.headline.clone()).unwrap_or_default()).phrase();
-            diagnosis.doubt = Some(note.title.clone());
+            diagnosis.doubt = Some(note.make_doubt());
         }
         _ => {}
     }
@@ -113,9 +112,11 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
         incident.settle.clear();
         root.next.clear();
         // The restart has added a revision, so that a plain rollback would now return to the broken one.
-        withdraw_commands(&mut root.fix, &|command| {
+        let mut fix = root.typed_fix().into_owned();
+        fix.withdraw(&|command| {
             is_relative_undo(command) || reviewed.successors.keys().any(|old| command.words().any(|word| word == old.name))
         });
+        root.set_fix(fix);
     }
     root.why = root.why.wording().then(&remark).phrase();
     if let Some(essentials) = root.essentials_mut() {

@@ -34,3 +34,4 @@ zh:
   note_newer: 较新的输出
   note_restart: 重启
   changed_since: '输入中后续的命令可能已经修复了此问题。请先确认其结果，再做其他更改。'
+guesses: [changed_since]

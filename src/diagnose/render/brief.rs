@@ -7,7 +7,6 @@ use crate::base::i18n::Phrase;
 use crate::base::strings::truncate;
 use crate::catalogue::brief::{MAX_BRIEF_CHARS, main_part};
 use crate::catalogue::chain::Fit;
-use crate::diagnose::advise::confidence::is_hedged;
 use crate::diagnose::prelude::*;
 use crate::diagnose::render::title::capitalize;
 use crate::diagnose::texts::BRIEFS;
@@ -24,7 +23,7 @@ pub(super) fn brief(root: &Candidate) -> Option<Phrase> {
     let words = of_why.or_else(|| words_of(root, &root.title))?;
     let is_guess = root.confidence == Confidence::Possible || root.chain().is_some_and(|chain| chain.fit == Fit::Similar);
     // The words of a title that hedges have its hedge.
-    Some(if is_guess && !is_hedged(&root.title) { phrase!("{words} (possibly)", "{words}（可能）", words = words) } else { words })
+    Some(if is_guess && !root.has_guess_in_title() { phrase!("{words} (possibly)", "{words}（可能）", words = words) } else { words })
 }
 
 fn words_of(root: &Candidate, part: &Wording) -> Option<Phrase> {

@@ -50,7 +50,7 @@ pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
                 kind = first.kind.name(),
                 names = list_names(names())
             ),
-            step: command.step(phrase!("whether these objects exist", "这些对象是否存在")),
+            step: command.step_for(cluster, phrase!("whether these objects exist", "这些对象是否存在")),
         })
     };
     wanted.chunk_by(|a, b| (&a.kind, &a.namespace) == (&b.kind, &b.namespace)).filter_map(gap).take(MAX_NAMED).collect()

@@ -6,6 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::render::impact::Topic;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Link, Relation};
 use crate::model::object_ref::ObjectRef;
@@ -42,15 +43,17 @@ pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped
 }
 
 /// The hosts that are affected by the [`failing`] links, then the callers.
-pub(super) fn sentences(cluster: &Cluster, all: &[(&Link, bool)]) -> Vec<Phrase> {
+pub(super) fn sentences(cluster: &Cluster, all: &[(&Link, bool)]) -> Vec<(Topic, Phrase)> {
     let graph = &cluster.graph;
     let mut named = BTreeSet::new();
     let hosts = all.iter().flat_map(|&(link, is_direct)| graph.hosts(link).into_iter().map(move |host| (host, link, is_direct)));
-    let hosts =
-        hosts.filter(|(host, ..)| named.insert(*host)).take(MAX_NAMED).map(|(host, link, is_direct)| of_host(host, link, is_direct));
+    let hosts = hosts
+        .filter(|(host, ..)| named.insert(*host))
+        .take(MAX_NAMED)
+        .map(|(host, link, is_direct)| (Topic::Other, of_host(host, link, is_direct)));
     let mut named = BTreeSet::new();
     let calls = all.iter().filter(|(link, is_direct)| link.relation == Relation::Calls && *is_direct && named.insert(&link.from));
-    hosts.chain(calls.take(MAX_NAMED).map(|(link, _)| of_call(link))).collect()
+    hosts.chain(calls.take(MAX_NAMED).map(|(link, _)| (Topic::Caller(link.from.clone()), of_call(link)))).collect()
 }
 
 /// Whether a finding quotes a line of a link.

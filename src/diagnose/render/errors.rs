@@ -9,11 +9,12 @@ use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::render::reasoning::why_resolved;
 use crate::diagnose::unexplained::Unexplained;
+use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;
 use crate::phrase;
 
-pub(super) fn unexplained(group: &ErrorGroup<'_>) -> Unexplained {
+pub(super) fn unexplained(cluster: &Cluster, group: &ErrorGroup<'_>) -> Unexplained {
     let subject = subject(group);
     let statement = &group.message.statement;
     let typed = group.message.origin.map(|it| it.typed.program.as_str()).filter(|_| group.message.speaker == Some(Speaker::Tool));
@@ -23,7 +24,7 @@ pub(super) fn unexplained(group: &ErrorGroup<'_>) -> Unexplained {
         message: writer
             .filter(|it| !it.is_empty() && !summary.contains(it))
             .map_or_else(|| summary.clone(), |it| format!("{it}: {summary}")),
-        next: ask_speaker(group.message, &subject).map(|it| it.step()).into_iter().collect(),
+        next: ask_speaker(group.message, &subject).and_then(|it| it.fitted(cluster, None)).into_iter().collect(),
         evidence: Evidence { span: group.message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
         subject,
         count: group.count,

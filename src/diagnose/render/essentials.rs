@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use crate::base::span::Span;
 use crate::catalogue::fixed_words;
-use crate::diagnose::advise::confidence::is_hedged;
 use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::families::container_start::start_error;
 use crate::diagnose::families::image_pull::named_registry;
@@ -19,6 +18,7 @@ use crate::diagnose::render::owners::Owners;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::diagnose::short_why::short_why;
 use crate::diagnose::texts::render_essentials as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::{pod_line, pod_reason};
 
 /// Three rows of a terminal. A shorter quote is often cut into fragments.
@@ -53,7 +53,8 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
     let has_only_states = root.depth == Depth::Failure && lines.iter().all(|line| is_state_line(input, root, line.span));
     let is_explained = root.is_settled || input.pods.get(&root.subject).is_some_and(merely_finishes);
     let is_bare_symptom = lead.is_none() && !is_explained && (root.depth < Depth::Failure || has_only_states);
-    let offers_reason = is_hedged(&root.title) || root.title.has_value(&|_, value| quoted(value).is_some());
+    let quotes_reason = root.title.has_value(&|_, value| quoted(value).is_some());
+    let offers_reason = quotes_reason || root.has_guess_in_title();
     let places = lead.into_iter().chain((0..lines.len()).filter(is_needed));
     Essentials {
         facts: short_why(root, &finding.title.en, &is_in_proof)
@@ -64,6 +65,7 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
         proofs: places.take(MAX_PROOFS).filter_map(|at| Some((at, gist(lines.get(at)?.span)))).collect(),
         is_bare_symptom,
         names_no_cause: is_bare_symptom && !offers_reason && !finding.evidence.is_conclusive(),
+        has_reason_in_title: quotes_reason || root.title.has_reason() || root.reading.is_some(),
         is_observed: root.confidence == Confidence::Certain,
         has_warning: root.has_tag(Tag::Warns),
         leads: leads(input, root, finding.evidence.is_conclusive()),
@@ -99,10 +101,10 @@ fn peers(input: &Input<'_>, root: &Candidate) -> Vec<ObjectRef> {
     if root.depth == Depth::Cause && subject.state().has_run() {
         return Vec::new();
     }
-    let mut workloads = BTreeSet::from([subject.id.workload()]);
+    let mut workloads = BTreeSet::from([WorkloadId::of(&subject.id)]);
     let mut peers = Vec::new();
     for pod in root.also.iter().filter_map(|id| input.pods.get(id)) {
-        if pod_reason(pod) == pod_reason(subject) && pod.is_well() == subject.is_well() && workloads.insert(pod.id.workload()) {
+        if pod_reason(pod) == pod_reason(subject) && pod.is_well() == subject.is_well() && workloads.insert(WorkloadId::of(&pod.id)) {
             peers.push(pod.id.clone());
         }
         if peers.len() == MAX_PEERS {

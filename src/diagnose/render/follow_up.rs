@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::diagnose::command::{command, fit_all};
+use crate::diagnose::command::command;
 use crate::diagnose::families::survey;
 use crate::diagnose::finding::Step;
 use crate::diagnose::render::missing_input::application_pod;
+use crate::diagnose::wording::Worded;
 use crate::model::cluster::Cluster;
 use crate::model::identity::node_of_host;
 use crate::phrase;
@@ -35,10 +36,9 @@ pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {
         ),
     ];
     let missing = overviews.into_iter().filter(|(is_shown, ..)| !is_shown);
-    let changes = application_pod(cluster).and_then(|pod| survey::objects(cluster, pod)).map(|suggestion| suggestion.step());
-    let mut steps: Vec<Step> = changes.into_iter().chain(missing.map(|(_, command, purpose)| command.step(purpose))).collect();
-    fit_all(cluster, &mut steps);
-    steps
+    let changes = application_pod(cluster).and_then(|pod| survey::objects(cluster, pod));
+    let suggestions = changes.into_iter().chain(missing.map(|(_, command, purpose)| command.suggest(purpose.wording())));
+    suggestions.filter_map(|suggestion| suggestion.fitted(cluster, None)).collect()
 }
 
 /// The typed commands of other programs than kubectl, each with the node in its prompt.

@@ -51,6 +51,8 @@ pub(crate) enum Topic {
     Workload {
         name: String,
     },
+    /// A workload whose calls fail.
+    Caller(ObjectRef),
     Other,
 }
 
@@ -62,11 +64,20 @@ enum Tier {
     System,
 }
 
-/// Adds the impact of the findings of an incident to its story. Returns the callers and routes that it affects.
-pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) -> Vec<ObjectRef> {
+/// Adds the impact of the findings of an incident to its story. Returns the callers and routes that it affects, and the first sentence
+/// about a caller with that caller.
+pub(crate) fn add(
+    cluster: &Cluster,
+    replicas: &Replicas<'_>,
+    members: &[&Finding],
+    story: &mut Story,
+) -> (Vec<ObjectRef>, Option<(Phrase, ObjectRef)>) {
     story.still_works.splice(0..0, ready_nodes(cluster, members));
-    let mut affected = Vec::new();
+    let (mut affected, mut first_caller) = (Vec::new(), None);
     for Statement { section, topic, phrase } in statements(cluster, replicas, members, &mut affected) {
+        if let Topic::Caller(caller) = &topic {
+            first_caller.get_or_insert_with(|| (phrase.clone(), caller.clone()));
+        }
         match section {
             Section::Hit => story.hit.push(phrase),
             Section::StillWorks if topic == Topic::AllPods && !story.still_works.is_empty() => {}
@@ -74,7 +85,7 @@ pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Findin
             Section::AtRisk => story.at_risk.push(phrase),
         }
     }
-    affected
+    (affected, first_caller)
 }
 
 /// The statements about pods for each incident of a diagnosis, with their topics.
@@ -101,7 +112,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
     let failing = dependents::failing(cluster, members, &stopped);
     let mut seen = std::collections::BTreeSet::new();
     affected.extend(failing.iter().map(|(link, _)| &link.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
-    all.extend(dependents::sentences(cluster, &failing).into_iter().map(|phrase| hit(Topic::Other, phrase)));
+    all.extend(dependents::sentences(cluster, &failing).into_iter().map(|(topic, phrase)| hit(topic, phrase)));
     if down.is_empty() {
         all.extend(members.iter().find_map(|it| missing_replicas(cluster, it)).map(|phrase| hit(Topic::Other, phrase)));
         return all;

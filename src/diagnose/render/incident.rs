@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::catalogue::schema::Tag;
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::commands::Completer;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
@@ -20,25 +21,28 @@ use crate::phrase;
 /// One outage can fire hundreds of alerts.
 const MAX_REPORTED: usize = 3;
 
-/// `waiting` has the pods that are not scheduled, for no reason that the text shows.
+/// Also returns the caller that the first sentence of the impact is about. `waiting` has the pods that are not scheduled, for no reason
+/// that the text shows.
 pub(super) fn incident(
     reasoned: &Reasoned<'_>,
     findings: &[Finding],
     waiting: &BTreeSet<&ObjectRef>,
-    cascade: &Cascade,
-    rank: &Rank,
-) -> Option<Incident> {
+    names: &[String],
+    (cascade, rank): &(Cascade, Rank),
+) -> Option<(Incident, Option<ObjectRef>)> {
     let cluster = reasoned.input.cluster;
     let root = findings.get(cascade.root)?;
     let story_of = |at: usize| Some(released::story(reasoned.input, reasoned.candidates.get(at)?));
-    let mut story = story_of(cascade.root).unwrap_or_default();
+    let completer = Completer::new(cluster, names, root);
+    let (mut story, settle) = released::story_and_commands(reasoned.input, reasoned.candidates.get(cascade.root)?);
+    story.alternatives = story.alternatives.iter().map(|sentence| completer.sentence(sentence)).collect();
     // A message has no story of its own. What works despite its first effect still works.
     let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
     if is_message {
         story.still_works = cascade.effects.first().and_then(|at| story_of(*at)).unwrap_or_default().still_works;
     }
     let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
-    let affected = impact::add(cluster, &reasoned.replicas, &members, &mut story);
+    let (affected, first_caller) = impact::add(cluster, &reasoned.replicas, &members, &mut story);
     if let Some(requests) = outermost_requests(cluster, &reasoned.candidates, cascade).and_then(story_of) {
         story.hit.retain(|sentence| !requests.hit.contains(sentence));
         story.hit.splice(..0, requests.hit);
@@ -51,7 +55,7 @@ pub(super) fn incident(
         story.hit.insert(0, all);
     }
     let reported = members.iter().skip(1).filter(|effect| effect.reported().is_some());
-    story.hit.extend(reported.take(MAX_REPORTED).map(|symptom| phrase!("{title}.", "{title}。", title = symptom.title)));
+    story.hit.extend(reported.take(MAX_REPORTED).map(|symptom| as_impact(symptom)));
     // Use the risk of an effect if the root has none.
     if story.at_risk.is_empty() {
         story.at_risk = cascade.members().filter_map(story_of).map(|it| it.at_risk).find(|it| !it.is_empty()).unwrap_or_default();
@@ -62,7 +66,8 @@ pub(super) fn incident(
         story.alternatives.extend(sentence.filter(|it| known.insert(it.clone())));
     }
     let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
-    Some(Incident {
+    let caller = first_caller.filter(|(sentence, _)| story.hit.first() == Some(sentence)).map(|(_, caller)| caller);
+    let incident = Incident {
         root: cascade.root,
         effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
         severity: rank.severity,
@@ -73,8 +78,14 @@ pub(super) fn incident(
         still_works: story.still_works,
         at_risk: story.at_risk,
         alternatives: story.alternatives,
-        settle: if story.settle.is_empty() { root.next.clone() } else { story.settle },
-    })
+        settle: if settle.is_empty() { root.next.clone() } else { completer.steps(&settle) },
+    };
+    Some((incident, caller))
+}
+
+/// An alert or a failed request as a sentence of the impact.
+pub(super) fn as_impact(symptom: &Finding) -> Phrase {
+    phrase!("{title}.", "{title}。", title = symptom.title)
 }
 
 /// Whether the text only suggests that the root explains one of its effects.
@@ -105,7 +116,7 @@ fn other_cause(effect: &Finding, rival: &Finding) -> Phrase {
         effect = effect.title,
         rival = rival.title
     );
-    match rival.next.first().or(effect.next.first()) {
+    match rival.next.iter().chain(&effect.next).find(|step| step.safe) {
         Some(step) => {
             phrase!("{also} To check, run `{command}`.", "{also}执行 `{command}` 来确认。", also = also, command = step.command)
         }

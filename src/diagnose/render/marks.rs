@@ -36,7 +36,7 @@ pub(super) fn marks(input: &Input<'_>, candidate: &Candidate, essentials: Option
         reported: is_reported(input, candidate).then(|| Reported { namespace: namespace_of(input, candidate).map(str::to_owned) }),
         is_of_platform: is_of_platform(input, &candidate.subject),
         essentials,
-        past: None,
+        ..Marks::default()
     };
     (marks != Marks::default()).then(|| Box::new(marks))
 }

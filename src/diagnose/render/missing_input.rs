@@ -28,12 +28,13 @@ pub(crate) fn about_pod(cluster: &Cluster, id: &ObjectRef) -> Vec<Gap> {
     let (name, of) = (id.name.as_str(), namespace_flag(id));
     let mut gaps = Vec::new();
     if pod.containers.is_empty() {
-        let step = Command::describe("pod", id).step(phrase!("the state of its containers, and its events", "各容器的状态及其事件"));
+        let step =
+            Command::describe("pod", id).step_for(cluster, phrase!("the state of its containers, and its events", "各容器的状态及其事件"));
         gaps.push(Gap { what: phrase!("Why {name} is not ready.", "{name} 未就绪的原因。", name = name), step });
     }
     if pod_status(pod) == "Running" && cluster.log_texts.iter().all(|log| log.name.as_deref() != Some(name)) {
-        let step =
-            command!("kubectl logs{of} {name} --all-containers --tail=50", of, name).step(phrase!("errors at the end", "末尾的错误"));
+        let step = command!("kubectl logs{of} {name} --all-containers --tail=50", of, name)
+            .step_for(cluster, phrase!("errors at the end", "末尾的错误"));
         gaps.push(Gap { what: phrase!("The log of {name}.", "{name} 的日志。", name = name), step });
     }
     gaps
@@ -54,7 +55,7 @@ pub(super) fn about_application(cluster: &Cluster) -> Vec<Gap> {
         ),
         (objects(cluster, pod), phrase!("What changed, and how requests reach the pods.", "最近的变更，以及请求如何到达 Pod。")),
     ];
-    all.into_iter().filter_map(|(suggestion, what)| Some(Gap { what, step: suggestion?.step() })).collect()
+    all.into_iter().filter_map(|(suggestion, what)| Some(Gap { what, step: suggestion?.fitted_or_outlined(cluster) })).collect()
 }
 
 /// A collection of one namespace also says which logs it lacks.
@@ -80,7 +81,7 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
         return gaps;
     }
     let listed = |kind: &Kind| cluster.scope.listings.iter().any(|it| it.kind == *kind);
-    let mut add = |what, command: Command, purpose| gaps.push(Gap { what, step: command.step(purpose) });
+    let mut add = |what, command: Command, purpose| gaps.push(Gap { what, step: command.step_for(cluster, purpose) });
     let pods_purpose = || phrase!("all pods, their status and their nodes", "所有 Pod 的状态及其所在节点");
     if cluster.pods.is_empty() && cluster.nodes.is_empty() && !cluster.others.is_empty() {
         return for_other_kinds(cluster);
@@ -147,7 +148,7 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
         );
     }
     if !listed(&Kind::Event) && cluster.pods.values().all(|pod| pod.events.is_empty()) {
-        gaps.push(events_gap());
+        gaps.push(events_gap(cluster));
     }
     gaps
 }
@@ -173,17 +174,17 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
         } else {
             phrase!("The live state of {kind} {name}.", "{kind} {name} 的实时状态。", kind = it.id.kind.name(), name = it.id.name)
         },
-        step: Command::describe(&it.id.kind.name().to_lowercase(), &it.id).step(Phrase::default()),
+        step: Command::describe(&it.id.kind.name().to_lowercase(), &it.id).step_for(cluster, Phrase::default()),
     };
     let scope = cluster.others.keys().find(|id| id.namespace.is_some()).map_or_else(|| command!(" -A"), namespace_flag);
     let pods = Gap {
         what: phrase!("Pod status.", "Pod 的状态。"),
         step: command!("kubectl get pods{scope} -o wide", scope)
-            .step(phrase!("all pods, their status and their nodes", "所有 Pod 的状态及其所在节点")),
+            .step_for(cluster, phrase!("all pods, their status and their nodes", "所有 Pod 的状态及其所在节点")),
     };
     // If pods cannot be created, only the events of the ReplicaSet say why.
     let has_deployment = cluster.others_of(&Kind::Deployment).next().is_some();
-    let events = (has_deployment && !cluster.scope.listings.iter().any(|it| it.kind == Kind::Event)).then(events_gap);
+    let events = (has_deployment && !cluster.scope.listings.iter().any(|it| it.kind == Kind::Event)).then(|| events_gap(cluster));
     objects.into_iter().take(MAX_DESCRIBED).map(describe).chain([pods]).chain(events).collect()
 }
 
@@ -192,13 +193,13 @@ fn has_live_state(kind: &Kind) -> bool {
     !matches!(kind, Kind::ConfigMap | Kind::Secret | Kind::Endpoints | Kind::EndpointSlice | Kind::StorageClass)
 }
 
-fn events_gap() -> Gap {
+fn events_gap(cluster: &Cluster) -> Gap {
     Gap {
         what: phrase!(
             "Events, which show why pods are pending, failing or being killed. By default, events are kept for one hour.",
             "事件：Pod 等待、失败或被终止的原因。事件默认只保留一小时。"
         ),
         step: command!("kubectl get events -A --sort-by=.metadata.creationTimestamp")
-            .step(phrase!("what happened in the last hour", "最近一小时发生了什么")),
+            .step_for(cluster, phrase!("what happened in the last hour", "最近一小时发生了什么")),
     }
 }

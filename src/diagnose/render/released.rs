@@ -1,9 +1,10 @@
 //! Converts between the types of the engine and the released types.
 
+use crate::base::i18n::Phrase;
 use crate::catalogue::entries::entry;
 use crate::diagnose::advise::causes::alternatives;
 use crate::diagnose::candidate::Candidate;
-use crate::diagnose::command::{Command, Suggestion};
+use crate::diagnose::command::Suggestion;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Finding, Step};
 use crate::diagnose::read::Input;
@@ -12,11 +13,12 @@ use crate::diagnose::wording::{Worded, Wording};
 use crate::diagnose::{rule, rule_with_id};
 
 impl Candidate {
-    /// The finding with its sentences.
+    /// The finding with its sentences, and with its commands as the rule has written them.
     pub(crate) fn finding(&self) -> Finding {
-        self.finding_titled(&self.title)
+        Finding { fix: self.fix.phrase(), next: steps(&self.next), ..self.finding_titled(&self.title) }
     }
 
+    /// The finding without its fix and its commands.
     pub(super) fn finding_titled(&self, title: &Wording) -> Finding {
         let mut title = title.phrase();
         trim_end(&mut title);
@@ -28,8 +30,8 @@ impl Candidate {
             also: self.also.clone(),
             title,
             why: self.why.phrase(),
-            fix: self.fix.phrase(),
-            next: steps(&self.next),
+            fix: Phrase::default(),
+            next: Vec::new(),
             evidence: self.evidence.map(Wording::phrase).conclusive_if(self.is_conclusive()),
         }
     }
@@ -47,9 +49,8 @@ impl Candidate {
 /// For released functions that take a finding.
 impl From<&Finding> for Candidate {
     fn from(it: &Finding) -> Self {
-        let suggestion = |step: &Step| Command::parse(&step.command).suggest_at(step.place.clone(), step.purpose.wording());
         let draft = Self::with_severity(it.severity, it.title.wording()).confidence(it.confidence).about(&it.subject).also(it.also.clone());
-        let draft = draft.why(it.why.wording()).fix(it.fix.wording()).steps(it.next.iter().map(suggestion).collect());
+        let draft = draft.why(it.why.wording()).fix(it.fix.wording()).steps(it.next.iter().map(Step::suggestion).collect());
         let id = rule_with_id(&it.rule).map(|rule| rule.id).or_else(|| Some(entry(&it.rule)?.id));
         Self { id: id.unwrap_or_default(), ..draft.proof(it.evidence.map(Worded::wording)) }
     }
@@ -67,8 +68,14 @@ fn steps(suggestions: &[Suggestion]) -> Vec<Step> {
 
 /// What the incident with this root says beyond it.
 pub(super) fn story(input: &Input<'_>, root: &Candidate) -> rule::Story {
+    let (story, settle) = story_and_commands(input, root);
+    rule::Story { settle: steps(&settle), ..story }
+}
+
+/// The same with the commands that settle it as values.
+pub(super) fn story_and_commands(input: &Input<'_>, root: &Candidate) -> (rule::Story, Vec<Suggestion>) {
     let story = root.rule.map(|rule| (rule.story)(input, root)).unwrap_or_default();
     let lists = [story.hit, story.still_works, story.at_risk, alternatives(input, root, &story.ruled_out)];
     let [hit, still_works, at_risk, alternatives] = lists.map(|list| list.iter().map(Wording::phrase).collect());
-    rule::Story { hit, still_works, at_risk, alternatives, settle: steps(&story.settle) }
+    (rule::Story { hit, still_works, at_risk, alternatives, settle: Vec::new() }, story.settle)
 }

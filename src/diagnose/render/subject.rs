@@ -7,8 +7,7 @@ use crate::base::strings::{has_random_end, without_ordinal};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::render_subject as texts;
 use crate::model::component::Placement;
-use crate::model::identity::whole_of;
-use crate::model::query::workload::{pods_of_workload, workload_name};
+use crate::model::identity::{WorkloadId, whole_of};
 
 /// A finding can have thousands of objects, and its title names only the first few.
 const MAX_OBJECTS: usize = 8;
@@ -20,7 +19,7 @@ pub(super) struct Subjects<'a> {
     cluster: &'a Cluster,
     has_several_namespaces: bool,
     /// Whether a workload has a ready pod, by namespace and name.
-    has_ready_pod: BTreeMap<(Option<&'a str>, &'a str), bool>,
+    has_ready_pod: BTreeMap<WorkloadId<'a>, bool>,
 }
 
 /// The state while the slots of one title are visited.
@@ -140,9 +139,9 @@ impl<'a> Subjects<'a> {
     }
 
     fn has_ready_sibling(&mut self, pod: &'a Pod) -> bool {
-        let (cluster, namespace, name) = (self.cluster, pod.id.namespace.as_deref(), workload_name(pod));
-        let search = || pods_of_workload(cluster, namespace, name).any(|sibling| sibling.is_ready() == Some(true));
-        pod.is_well() == Some(false) && *self.has_ready_pod.entry((namespace, name)).or_insert_with(search)
+        let (cluster, workload) = (self.cluster, WorkloadId::of_replica(pod));
+        let search = || workload.replicas(cluster).any(|sibling| sibling.is_ready() == Some(true));
+        pod.is_well() == Some(false) && *self.has_ready_pod.entry(workload).or_insert_with(search)
     }
 }
 

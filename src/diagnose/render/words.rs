@@ -1,8 +1,10 @@
 //! A [`Wording`] → its sentence in both languages. Values are inserted last, so nothing here edits the user's words.
 
 use crate::base::i18n::{Phrase, fill};
+use crate::base::placeholders::as_rendered;
 use crate::catalogue::entry::{fill_slots, remove_spaces_in_chinese};
 use crate::diagnose::commands::quote_in;
+use crate::diagnose::fix::Fix;
 use crate::diagnose::render::title::with_subject;
 use crate::diagnose::wording::{Joint, Noun, Values, Wording};
 use crate::model::object_ref::{NAME, NODE, POD};
@@ -15,7 +17,8 @@ impl Wording {
         match self {
             Self::Empty => Phrase::default(),
             Self::Value(value) => Phrase::untranslated(value),
-            Self::Object(words) => words.phrase(),
+            Self::Object(words) | Self::Cause(words) => words.phrase(),
+            Self::Change(commands) => Fix::of_change(commands).phrase(),
             Self::Unknown(noun) => Phrase { en: noun.english("").to_owned(), zh: noun.chinese("").to_owned() },
             Self::Template(templates, values) => {
                 let (Phrase { en, zh }, known) = without_unknown_names(*templates, values);
@@ -74,7 +77,7 @@ fn without_unknown_names([en, zh]: [&str; 2], values: &Values) -> (Phrase, Vec<(
             known.push((*slot, value.phrase()));
         }
     }
-    (templates, known)
+    (Phrase { en: as_rendered(&templates.en).into_owned(), zh: as_rendered(&templates.zh).into_owned() }, known)
 }
 
 impl Noun {

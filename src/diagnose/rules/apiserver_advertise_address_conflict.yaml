@@ -20,3 +20,4 @@ zh:
   shows_address_each: 各节点的地址
   note_one_api: 其中一个
   note_other_api: 另一个
+guesses: [why]

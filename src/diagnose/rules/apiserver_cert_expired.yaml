@@ -58,3 +58,4 @@ zh:
   why_certificate_expired: 证书已在 {until} 过期；本机时钟是 {now}。
   api_server_certificate_expired: API Server {at} 的证书已过期
   fix_run_kubeadm: 续期证书；k3s 和 RKE2 在重启服务时自动续期。kubeadm 集群请在控制平面节点上逐个执行 `kubeadm certs renew all`，重启四个静态 Pod（把清单移出 /etc/kubernetes/manifests 约 20 秒后移回），并改用新的 admin.conf。
+guesses: [why_cloud_provider]

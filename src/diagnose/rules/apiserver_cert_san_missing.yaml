@@ -16,3 +16,4 @@ zh:
   shows: 证书中的名称，在每个控制平面节点上查看
   title: API Server 的证书不包含 {host}
   fix: 使用证书中已有的地址，或重新签发包含 {host} 的证书。kubeadm 集群请把该地址加入 `apiServer.certSANs`，并在每个控制平面节点上移走 apiserver.crt 和 apiserver.key，执行 `kubeadm init phase certs apiserver --config FILE`，再重启 kube-apiserver。
+guesses: [why_typically_happens]

@@ -14,3 +14,4 @@ zh:
   title: '{at} 没有使用 TLS'
   why: kubectl 用 HTTPS 请求，收到的却是明文。该端口很可能属于代理、统计页面或 HTTP 模式的负载均衡器，而不是 API Server。
   fix: 在 kubeconfig 中填 API Server 的端口（默认 6443）。它前面的负载均衡必须转发 TCP，而不是 HTTP。
+guesses: [why]

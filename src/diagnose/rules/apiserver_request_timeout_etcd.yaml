@@ -23,3 +23,4 @@ zh:
   shows_etcd_checks: etcd 的检查是否通过？
   shows_members_nodes: 各成员及其节点；若 API 不应答，在每个节点执行 `crictl ps -a --name etcd`
   lease_renewals_go: 续约要写入 etcd，而 etcd 未能及时应答
+guesses: [why_api_server, why_etcd_not]

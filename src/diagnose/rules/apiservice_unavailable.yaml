@@ -40,3 +40,4 @@ zh:
   fix_delete_apiservice: 如果不再需要该 API，删除这个 APIService；否则重新安装提供它的附加组件。
   fix_restore_pods: 恢复 {service} 后面的 Pod，或打通到它们的网络；不要删除仍在使用的 APIService。
   shows_ready_pods: '{service} 后面有就绪的 Pod 吗？'
+guesses: [why_service_not, why_pods_exist]

@@ -20,3 +20,4 @@ zh:
   note_synced: 已同步
   note_out_sync: 又变得不一致
   note_same_commit: 同一个提交
+guesses: [why]

@@ -22,3 +22,4 @@ zh:
   shows_sessions_not: 哪些会话不是 Established
   shows_address_calico: Calico 在各节点上选用的地址
   shows_bird_log: BIRD 的日志
+guesses: [why]

@@ -42,3 +42,4 @@ zh:
   shows_step_failed: 哪一步失败，签发者如何应答
   shows_issuer_ready: 签发者是否就绪
   note_not_ready: 未就绪
+guesses: [why_cert_manager, why_challenge_txt, why_secret_missing]

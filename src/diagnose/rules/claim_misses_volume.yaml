@@ -43,3 +43,4 @@ zh:
   fix_correct_claimref: 更正卷的 `claimRef`；如果该卷保存着其他 PVC 的数据，请改用别的卷。
   fix_add_labels: 为卷添加这些标签，或更正 PVC 的 selector。
   why_request_only: 只申请该卷能提供的规格；如果底层存储支持，也可以修改卷。已存在的 PVC 需要重新创建才能修改。
+guesses: [why_request_only]

@@ -21,3 +21,4 @@ zh:
   why: API Server 会拒绝过期的证书。kubelet 会自行续期，除非当时它已停机或失联，或没有人批准它的请求。过期之后它既不能上报状态，也不能申请新证书。日志没有写明是哪个客户端：也可能是监控程序或旧的 kubeconfig。
   fix: 为 kubelet 签发新的客户端证书。若是 kubeadm 节点：在控制平面节点执行 `kubeadm kubeconfig user --org system:nodes --client-name system:node:{name} > kubelet-{name}.conf`；如果有负载均衡，把文件中的 `server:` 改为它。在该节点上用它替换 /etc/kubernetes/kubelet.conf，移走 /var/lib/kubelet/pki/kubelet-client*，再重启 kubelet。等该目录重新出现 kubelet-client-current.pem 后，在 kubelet.conf 中用 `client-certificate` 和 `client-key` 指向它，替换内嵌数据，并再次重启；否则一年后会再次失败。
   note: 唯一失联的节点
+guesses: [kubelet_certificate_probably]

@@ -4,3 +4,4 @@ en:
 zh:
   summary: 节点上没有网络代理。
   why: 节点为 Ready（可能是之前的代理留下了配置），但其上没有 {name} 的代理。新建的 Pod 得不到地址或路由，NetworkPolicy 也不会更新。
+guesses: [why]

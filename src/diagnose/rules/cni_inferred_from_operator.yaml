@@ -16,3 +16,4 @@ zh:
   fix: 无需修复。粘贴所有命名空间的 Pod 列表即可看到这些代理。
   shows: 各节点上的代理 Pod
   note: operator
+guesses: [why]

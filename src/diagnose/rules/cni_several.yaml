@@ -18,3 +18,4 @@ zh:
   shows_first_file: 第一个文件正在使用；如果其中有两个插件，说明它们是链接在一起的
   shows_pod_ips: 各 Pod 的地址
   note: '{name} 的代理'
+guesses: [why]

@@ -28,3 +28,4 @@ zh:
   why_kubectl_get: '`kubectl get cs` 访问的是旧的明文端口 10251 和 10252。另一个组件在那里有应答，所以 {down} 没有在该主机上运行，或只有它启动时带了 `--port=0`。'
   fix_check_component: 查看它是否在运行，并查看它的日志。
   shows_component_running: 它在那里运行吗？
+guesses: [why_kubectl_get]

@@ -18,3 +18,4 @@ zh:
   shows: 哪个组件的镜像标签不同
   note_older_version: 较旧的
   note_newer_version: 较新的
+guesses: [why]

@@ -16,3 +16,4 @@ zh:
   fix: 如果 etcd 或 API Server 变慢，就增加工作节点，并给控制平面节点加上污点。小集群无需处理。
   shows: 各节点的污点
   note_running_although: 它默认不容忍该污点，却在运行
+guesses: [why]

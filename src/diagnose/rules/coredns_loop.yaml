@@ -20,3 +20,4 @@ zh:
   fix: '在每个节点的 kubelet 配置中设置 `resolvConf: /run/systemd/resolve/resolv.conf` 并重启 kubelet，或在 Corefile 中写明真正的上游，如 `forward . 10.0.0.2`，然后重启 CoreDNS。不要只是删掉 loop 插件。'
   shows_loopback_address: 这里若是环回地址，就是环路所在
   shows_forward_target: Corefile 的转发目标
+guesses: [why]

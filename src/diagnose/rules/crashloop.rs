@@ -7,7 +7,7 @@ use crate::base::span::{Seen, Span};
 use crate::base::strings::{truncate, without_generated};
 use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
-use crate::diagnose::families::jobs::{is_job_finished, job_family};
+use crate::diagnose::families::jobs::is_job_finished;
 use crate::diagnose::families::last_run::probe_in_time;
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
 use crate::diagnose::families::refused_pods::between;
@@ -17,6 +17,7 @@ use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_crashloop as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::pod::Container;
 use crate::model::query::pods::{pod_reason, pod_status};
@@ -81,11 +82,6 @@ fn gave_up(input: &Input<'_>, pod: &Pod) -> bool {
     (pod_status(pod) == "Error" || never_restarts(pod)) && recent && !is_job_finished(input, pod)
 }
 
-/// Whether a pod of a workload or `CronJob` runs or has completed.
-fn has_success(cluster: &Cluster, namespace: Option<&str>, family: &str) -> bool {
-    cluster.pods_related(namespace, family).any(|pod| pod.is_well() == Some(true) && job_family(pod) == family)
-}
-
 /// The runtime could not start its program, so there is no log.
 fn never_ran(pod: &Pod) -> bool {
     pod.state() == PodState::CannotStart
@@ -99,10 +95,9 @@ fn alike(pod: &Pod) -> &str {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(input, pod).is_some_and(is_old);
     let mut successes = BTreeMap::new();
-    let mut has_other_success = |pod: &Pod| {
-        let family = job_family(pod);
-        let key = (pod.id.namespace.clone(), family.clone());
-        *successes.entry(key).or_insert_with(|| has_success(input, pod.id.namespace.as_deref(), &family))
+    let mut has_other_success = |pod| {
+        let workload = WorkloadId::of_replica(pod);
+        *successes.entry(workload).or_insert_with(|| workload.replicas(input).any(|other| other.is_well() == Some(true)))
     };
     let pods = input.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(input, pod) && !has_other_success(pod));
     let groups = groups_by(pods.filter(|pod| !input.is_replaced(pod)).collect(), alike);

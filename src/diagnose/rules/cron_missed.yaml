@@ -30,3 +30,4 @@ zh:
   title: CronJob {name} 错过了调度：{reason}
   shows: 调度、上次运行与事件
   note: 控制器报告的原因
+guesses: [why_cronjob_missed, why_run_could]

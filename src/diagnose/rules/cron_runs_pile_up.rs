@@ -7,6 +7,7 @@ use crate::base::time::{age, parse_age};
 use crate::diagnose::families::jobs::scheduled_run;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_runs_pile_up as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::workload::Outcome;
 
@@ -58,7 +59,7 @@ fn runs(cluster: &Cluster) -> BTreeMap<ObjectRef, Runs<'_>> {
     let may_be_of_job = |pod: &&Pod| pod.owner.as_ref().is_none_or(|owner| owner.value.kind == Kind::Job);
     for pod in cluster.pods.values().filter(has_minute).filter(may_be_of_job) {
         let Some((job, _)) = pod.id.name.rsplit_once('-') else { continue };
-        let Some((name, minute)) = scheduled_run(job).filter(|_| pod.id.workload().1 != pod.id.name) else { continue };
+        let Some((name, minute)) = scheduled_run(job).filter(|_| WorkloadId::of(&pod.id).name() != pod.id.name) else { continue };
         let runs = all.entry(cron_job(&pod.id, name)).or_default();
         if !pod.has_ended() && !pod.is_over() && !pod_status(pod).is_empty() {
             runs.active.entry(minute).or_insert_with(|| (job, pod_line(pod)));

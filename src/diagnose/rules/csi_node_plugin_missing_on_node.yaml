@@ -20,3 +20,4 @@ zh:
   shows_driver_pod: 驱动的 Pod 是否在该节点运行
   shows_event_recurring: 事件是否重复出现
   note: kubelet 报告的原因
+guesses: [why]

@@ -24,3 +24,4 @@ zh:
   kubelets_requesting_certificates: 有 kubelet 通过引导账户申请证书，因为它们原来的证书已过期
   node_kubelet_requested: 该节点的 kubelet 申请了新证书，但一直没有人批准
   shows_approves_request: 批准该请求
+guesses: [why_controller_manager_normally]

@@ -24,7 +24,7 @@ fn still<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a Other> {
     let named =
         |it: &Other| Some(it.id.name.as_str()) == fact.name.as_deref() && (fact.namespace.is_none() || it.id.namespace == fact.namespace);
     let it = cluster.others.values().find(|it| named(it) && kind(it))?;
-    let after = it.sightings.iter().any(|at| at.source == fact.span.source && at.start > fact.span.start);
+    let after = it.sightings.iter().any(|at| cluster.provenance.timing.follows(*at, fact.span));
     let terminating = it.values().any(|it| it.value == "Terminating");
     (after && !terminating && cluster.age_of(it).is_none_or(|age| age > RECREATED_SECS)).then_some(it)
 }

@@ -6,6 +6,7 @@ use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deploy_rollout_stuck as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::{on_lost_node, pod_line, pod_status};
 use crate::model::query::services::is_zero;
 use crate::model::query::workload::{Group, any_status, groups_by, replica_set, workload_of};
@@ -91,8 +92,7 @@ fn stalled<'a>(cluster: &Cluster, group: &'a Group<'_>) -> Option<&'a Pod> {
 
 fn finding(input: &Input<'_>, id: &ObjectRef, shown: Option<&Other>, mut evidence: Proof<Wording>) -> Candidate {
     let name = id.name.as_str();
-    let waiting: Vec<&Pod> =
-        input.pods_related(id.namespace.as_deref(), name).filter(|pod| pod.is_ready() == Some(false) && workload_of(pod) == name).collect();
+    let waiting: Vec<&Pod> = WorkloadId::of(id).replicas(input).filter(|pod| pod.is_ready() == Some(false)).collect();
     for pod in waiting.iter().take(3) {
         evidence = evidence.and(pod_line(pod), say!(note_pod_not));
     }

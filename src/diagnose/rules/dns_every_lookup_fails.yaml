@@ -12,3 +12,4 @@ zh:
   why: 集群内名称和公网域名都解析失败，因此故障在 CoreDNS 或通往它的路径上。
   fix: 确认 CoreDNS 的 Pod 已就绪。如果已就绪，检查该 Pod 所在节点上的 kube-proxy 和 Pod 网络，以及限制访问 53 端口的 NetworkPolicy。
   shows: CoreDNS 是否就绪，其 Service 是否有端点
+guesses: [title]

@@ -23,3 +23,4 @@ zh:
   last_resort_replace_member: 如果满足，按所用发行版的文档替换该成员：它需要用 `etcdctl member add` 登记，不带旧数据，并以 `--initial-cluster-state=existing` 启动。
   shows_healthy_member: 可执行 etcdctl 的健康成员
   shows_member_flags: 它的启动参数，以及是否有旧数据
+guesses: [why]

@@ -16,3 +16,4 @@ zh:
   fix: 先检查各成员的磁盘（“slow fdatasync”），再检查它们之间 2380 端口的丢包与延迟。
   shows: 每次更换之前发生了什么
   leases_cannot_renewed: etcd 选主期间无法续约
+guesses: [why]

@@ -51,3 +51,4 @@ zh:
   why_kubectl_still_responding: kubectl 仍然可用：{host} 背后的 {total} 个 API Server 中有 {ready} 个能够应答，各自节点上的 etcd 都正常。
   why_kubectl_still_ready: kubectl 仍然可用：{total} 个 API Server 中有 {ready} 个就绪。
   why_running_pods: 已在运行的 Pod 不受影响：它们不依赖这个 API Server。
+guesses: [last_resort]

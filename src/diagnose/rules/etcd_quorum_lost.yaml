@@ -22,3 +22,4 @@ zh:
   last_resort: 只有在无法恢复法定人数时，才从快照恢复。
   shows_api_server: API Server 能连上 etcd 吗？
   shows_members_nodes: 各成员及其所在节点
+guesses: [title]

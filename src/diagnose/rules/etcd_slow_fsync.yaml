@@ -25,3 +25,4 @@ zh:
   shows_sum_divided: sum 除以 count 是平均落盘时间：超过 0.01 秒就太慢
   logs_show_lease: 它们的日志显示续约超时，而 etcd 的日志显示请求缓慢
   etcd_log_shows: etcd 的日志显示请求缓慢
+guesses: [why]

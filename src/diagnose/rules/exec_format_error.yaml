@@ -20,3 +20,4 @@ zh:
   fix: 为节点的架构构建镜像，或构建多平台镜像（`docker buildx build --platform linux/amd64,linux/arm64`），或按 `kubernetes.io/arch` 选择节点。
   shows_architecture_each: 各节点的架构
   shows_pod_node: Pod 的节点与镜像
+guesses: [why_image_built]

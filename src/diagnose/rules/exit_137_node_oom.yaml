@@ -20,3 +20,4 @@ zh:
   fix: 把内存 requests 设为接近实际用量，补上缺失的 limits，并为系统预留内存（`systemReserved`、`kubeReserved`）。
   shows_pods_use: 哪些 Pod 用得最多
   shows_processes_kernel: 内核终止了哪些进程
+guesses: [why]

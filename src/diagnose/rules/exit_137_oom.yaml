@@ -28,3 +28,4 @@ zh:
   fix: 测量容器的内存用量：如果无限增长，排查内存泄漏；稳定在上限之上，则调高 `resources.limits.memory`。JVM、Node.js 的堆和 Go 的 GOMEMLIMIT 要低于该上限。
   shows_current_memory: 当前用量
   shows_limits_last: 上限、上次状态与退出码
+guesses: [why_kernel_killed]

@@ -16,3 +16,4 @@ zh:
   title: 没有节点提供 {resource}
   fix: 在带有该设备的节点上安装驱动和设备插件，或更正资源名称。
   shows: 是否有设备插件，其 Pod 是否在运行
+guesses: [why_device_plugin_exists]

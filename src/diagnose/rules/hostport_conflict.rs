@@ -6,8 +6,9 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::service_lb::service_of;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hostport_conflict as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::list_names;
-use crate::model::query::workload::{pods_of_workload, workload_of};
+use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -44,7 +45,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let placed = || cluster.noteworthy_pods().filter(|pod| pod.node.is_some());
     let holds = |pod: &&Pod| ports(pod).iter().any(|it| wanted.contains(*it));
     let which = list_names(wanted.iter().copied());
-    let why = if pods_of_workload(cluster, stuck.pod.id.namespace.as_deref(), &workload).any(|pod| pod.node.is_some()) {
+    let why = if WorkloadId::of_replica(stuck.pod).replicas(cluster).any(|pod| pod.node.is_some()) {
         say!(why_only_one_pods, workload)
     } else if !wanted.is_empty()
         && let Some(holder) = placed().find(holds)

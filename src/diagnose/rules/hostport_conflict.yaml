@@ -28,3 +28,4 @@ zh:
   title_host_port_which: 主机端口 {which} 已被占用
   fix_use_service: '用 Service 代替 `hostPort`。如果必须使用主机端口，就用 DaemonSet，或让副本数不超过节点数，并让 Deployment 先停止旧 Pod（`strategy: Recreate` 或 `maxSurge: 0`）。'
   shows_host_ports: 各节点上的主机端口由哪些 Pod 占用
+guesses: [why_only_one_hostport]

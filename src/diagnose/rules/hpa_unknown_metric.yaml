@@ -47,3 +47,4 @@ zh:
   fix_fix_error: 修复 ScalingActive 状况报告的错误。
   shows_message_scalingactive: ScalingActive 的消息
   shows_metrics_k8s: 各 `metrics.k8s.io` API 是否可用？
+guesses: [title_hpa_not]

@@ -28,3 +28,4 @@ zh:
   why_several_workloads_get: 不同的工作负载从同一镜像仓库得到相同的错误（{which}），镜像名称应该没有问题。原因很可能在镜像仓库本身、其证书或凭据，或节点到仓库的网络。运行中的 Pod 在重启或迁移之前不受影响。
   why_several_workloads_waiting: 不同的工作负载在等待同一镜像仓库的镜像（{which}）。文本没有显示错误，但共同点是镜像仓库以及到它的网络。
   fix: 先恢复对镜像仓库的访问；在此之前避免重启 Pod 和排空节点。
+guesses: [why_several_workloads_get]

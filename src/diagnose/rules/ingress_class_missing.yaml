@@ -16,3 +16,4 @@ zh:
   fix: 把 `ingressClassName` 改为现有的 IngressClass，或安装提供该类的控制器。
   shows: IngressClass 及其控制器
   note: 它引用的 IngressClass
+guesses: [why_cluster_no]

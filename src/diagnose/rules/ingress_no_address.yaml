@@ -25,3 +25,4 @@ zh:
   title: Ingress {name} 没有地址
   shows_ingressclasses_annotation: 现有的类；注解标明哪个是默认
   shows_ingress_class: 它的类与控制器的事件
+guesses: [why]

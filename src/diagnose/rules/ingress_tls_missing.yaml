@@ -22,3 +22,4 @@ zh:
   fix_correct_name: 更正 Ingress 中的名称，或创建该 Secret：`kubectl create secret tls {secret}{of} --cert=tls.crt --key=tls.key`。
   note_referenced_secret: 它引用的 Secret
   note_secret_not: 列表中没有这个 Secret
+guesses: [why_cert_manager]

@@ -7,6 +7,7 @@ use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_failed as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::replica_set;
 
@@ -16,11 +17,6 @@ pub(super) const RULE: Rule =
 /// A Job that failed longer ago is a leftover.
 const OLD_DAYS: i64 = 30;
 
-/// The beginning that the names of all runs share.
-fn family(job: &ObjectRef) -> &str {
-    scheduled_run(&job.name).map_or(job.workload().1, |(cron, _)| cron)
-}
-
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
     let found: BTreeSet<_> = jobs.cloned().collect();
@@ -28,7 +24,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut findings = Vec::new();
     for job in &found {
         let Some((reason, span)) = job_failure(input, job, input.others.get(job)) else { continue };
-        let successes = by_family.entry((job.namespace.as_deref(), family(job))).or_insert_with(|| Successes::new(input, job));
+        let successes = by_family.entry(WorkloadId::of_task(job)).or_insert_with(|| Successes::new(input, job));
         findings.push(finding(input, job, &reason, span, successes.after(input, job)));
     }
     findings
@@ -46,7 +42,7 @@ struct Successes<'a> {
 
 impl<'a> Successes<'a> {
     fn new(cluster: &'a Cluster, member: &ObjectRef) -> Self {
-        let family = family(member);
+        let family = WorkloadId::of_task(member).name();
         let mut successes = Self::default();
         for job in cluster.others_starting(&Kind::Job, member.namespace.as_deref(), family).filter(|job| is_complete(job)) {
             if let Some((cron, minute)) = scheduled_run(&job.id.name)
@@ -56,7 +52,7 @@ impl<'a> Successes<'a> {
                 successes.scheduled.push((minute, job));
             }
             let is_manual = job.id.name.strip_prefix(family).is_some_and(|rest| rest.starts_with("-manual"));
-            if (is_manual || job.id.workload().1 == family)
+            if (is_manual || WorkloadId::of_task(&job.id).name() == family)
                 && let Some(age) = cluster.age_of(job)
                 && successes.reruns.last().is_none_or(|(youngest, _)| age < *youngest)
             {
@@ -70,7 +66,8 @@ impl<'a> Successes<'a> {
     fn after(&self, cluster: &Cluster, failed: &ObjectRef) -> Option<&'a Other> {
         let scheduled = scheduled_run(&failed.name)
             .and_then(|(_, failed_at)| self.scheduled.get(self.scheduled.partition_point(|(minute, _)| *minute <= failed_at)));
-        let failed_age = cluster.others.get(failed).filter(|_| family(failed) != failed.name).and_then(|job| cluster.age_of(job));
+        let failed_age =
+            cluster.others.get(failed).filter(|_| WorkloadId::of_task(failed).name() != failed.name).and_then(|job| cluster.age_of(job));
         let rerun = failed_age.and_then(|old| self.reruns.get(self.reruns.partition_point(|(age, _)| *age >= old)));
         [scheduled.map(|(_, job)| *job), rerun.map(|(_, job)| *job)].into_iter().flatten().min_by_key(|job| &job.id.name)
     }

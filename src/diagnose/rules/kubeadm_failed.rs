@@ -23,7 +23,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         evidence = evidence.and(fact.span, say!(note_another_error)).and(fact.last_span, say!(note_another_error));
     }
     // `[WARNING Hostname]: hostname "cp-1" could not be reached`
-    let mut beside = input.log_history().filter(|it| it.span.source == first.span.source);
+    let mut beside = input.log_history().filter(|it| input.provenance.timing.are_in_one_text(it.span, first.span));
     let host = beside.find_map(|it| slot(&["kubeadm-warnings"], "host", &it.message));
     let (title, why, fix, next) = words(first, host.as_deref().unwrap_or(NODE));
     vec![Candidate::critical(title).why(why).fix(fix).run(next).proof(evidence.led_by(named.unwrap_or_default()))]

@@ -36,3 +36,4 @@ zh:
   title_kubectl_found: kubectl 没有找到 kubeconfig，转而访问 localhost:8080
   why_without_kubeconfig: 没有 kubeconfig 时，kubectl 会访问 localhost:8080，所以这与集群状态无关。常见原因：换了用户（例如使用了 sudo），当前 shell 没有设置 KUBECONFIG，或该节点没有管理员的 kubeconfig。
   fix_kubeadm_control: 在 kubeadm 控制平面节点上，以 root 执行 `export KUBECONFIG=/etc/kubernetes/admin.conf`，或在 ~/.kube/config 不存在时把该文件复制过去。k3s：/etc/rancher/k3s/k3s.yaml。
+guesses: [why_select_existing, why_kubectl_exited]

@@ -27,3 +27,4 @@ zh:
   why_api_server: 通常是客户端证书或令牌已过期、属于另一个集群，或属于本集群未登记的云身份。如果是权限（RBAC）不足，会显示 `Forbidden`。
   fix_log_again: 重新登录：`oc login`。
   fix_get_new: 获取新的凭据：用云厂商的工具重新登录，或复制续期后的 admin.conf。
+guesses: [why_api_server]

@@ -79,6 +79,8 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 
 /// Whether the API server answered that kubelet and rejected its credentials.
 fn refused(input: &Input<'_>, fact: &LogFact) -> bool {
-    let same = |it: &&LogFact| it.last_span.source == fact.last_span.source && it.name == fact.name && it.program == fact.program;
+    let same = |it: &&LogFact| {
+        input.provenance.timing.are_in_one_text(it.last_span, fact.last_span) && it.name == fact.name && it.program == fact.program
+    };
     input.log_history().filter(same).any(|it| it.message.ends_with("Unauthorized"))
 }

@@ -34,3 +34,4 @@ zh:
   note: kubectl 的报错
   why_name_unknown: 'API Server 用节点的主机名访问 kubelet，但无法解析该名称。'
   fix_name_unknown: '在 kube-apiserver 的 --kubelet-preferred-address-types 中把 InternalIP 放在最前，或把节点名称加入 DNS。'
+guesses: [why_port_unreachable]

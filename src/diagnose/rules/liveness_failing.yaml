@@ -41,3 +41,4 @@ zh:
   fix_add_startup: 如果在启动阶段被终止，添加启动探针；如果在高负载时被终止，调大超时并找出瓶颈。存活探针不应依赖其他服务。
   shows_probe_settings: 探针、事件与退出码
   shows_container_log: 被终止之前的日志
+guesses: [title_keeps_being]

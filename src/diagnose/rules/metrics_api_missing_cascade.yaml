@@ -26,3 +26,4 @@ zh:
   title: 指标 API 没有应答：`kubectl top` 不可用，也无法按 CPU 或内存扩缩
   fix_install_metrics: 安装 metrics-server。
   fix_check_why: 查明 APIService 为何不可用；若没有 metrics-server，则安装它。
+guesses: [why_exists_but]

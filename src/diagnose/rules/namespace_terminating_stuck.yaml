@@ -29,3 +29,4 @@ zh:
   shows_conditions_show: 其状况会说明还剩下什么，哪些无法列出
   shows_any_apiservice: 是否有不可用（False）的 API？
   shows_all_objects: 其中残留的所有对象
+guesses: [why_namespace_only_empty]

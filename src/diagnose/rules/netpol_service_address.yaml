@@ -22,3 +22,4 @@ zh:
   fix_allow_api: 改为放行 API Server 各端点的地址和端口；端口通常是 6443。
   why: 多数网络插件在集群 IP 被替换为端点地址之后才应用策略，这条规则因此永远不会匹配，连接会超时。
   shows: 策略需要放行的地址和端口
+guesses: [usually_cluster_ip]

@@ -22,3 +22,4 @@ zh:
   fix: 处理节点之前，先检查当时的 API Server、负载均衡器和 etcd；它们恢复后，节点会自行重新上报。
   shows_api_server: API Server 和 etcd 是否正常？
   shows_any_nodes: 是否已有节点恢复上报？
+guesses: [why_became_unknown]

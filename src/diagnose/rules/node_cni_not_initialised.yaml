@@ -53,3 +53,4 @@ zh:
   why_agent_running: 网络代理 {agent} 正在运行，但运行时找不到可用的 CNI 配置：/etc/cni/net.d 中没有文件，文件引用的插件缺失，或运行时读取的是别的目录。
   why_runtime_found: 运行时在 /etc/cni/net.d 中找不到 CNI 配置。写入该配置的网络代理不存在，或没有成功启动。
   fix_check_network: 检查该节点上网络代理的 Pod；如果集群没有网络插件，就安装一个。
+guesses: [why_network_agent, why_agent_running]

@@ -20,3 +20,4 @@ zh:
   shows_uses_most: 占用磁盘最多的内容
   shows_node_report: 是否已出现磁盘压力？
   note: kubelet 报告的原因
+guesses: [why]

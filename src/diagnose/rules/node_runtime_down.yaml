@@ -31,3 +31,4 @@ zh:
   shows_runtime_running: 它在运行吗？日志说了什么？
   shows_disk_full: 磁盘是否已满或繁忙？
   shows_message_ready: Ready 状况中的消息
+guesses: [why_kubelet_lists]

@@ -28,3 +28,4 @@ zh:
   title: PodDisruptionBudget {name} 不允许驱逐：其 Pod 所在的节点无法排空
   shows_current_desired: 当前、期望与总数，以及选择算符
   shows_nodes_cordoned: 哪些节点已标记为不可调度
+guesses: [why_all_pods, why_kubectl_drain]

@@ -19,3 +19,4 @@ zh:
   fix: 检查该 Pod 所在节点的 kube-proxy 与网络代理，再检查节点之间的防火墙。
   shows_kube_proxy: 该节点上的 kube-proxy 与网络代理是否在运行？
   shows_address_port: 节点必须能够访问的地址与端口
+guesses: [why_pods_reach_no, why_pods_reach_kube]

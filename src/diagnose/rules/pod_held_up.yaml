@@ -103,3 +103,4 @@ zh:
   why_pod_stopped: 它被停止时的消息：`{message}`。
   title_each_pods: '{workload} 的 {n} 个 Pod'
   shows: 它的消息与事件
+guesses: [why_pod_scheduled]

@@ -23,3 +23,4 @@ zh:
   shows_any_node: 是否有节点未就绪？
   why: 它们属于 {workloads} 个工作负载，共同点很可能是所在节点：节点的网络、磁盘或负载。
   fix: 先检查节点，再逐个排查 Pod。
+guesses: [title_pods_failing, title_pods_unknown]

@@ -27,3 +27,4 @@ zh:
   why_pods_belong: 它们至少属于 {workloads} 个工作负载，处于 Terminating 约 {age}。共同点很可能是所在节点：只有该节点的 kubelet 能确认它们已停止。
   fix: 先检查节点，再逐个排查 Pod。节点可能仍在运行时不要强制删除：两个 Pod 可能同时写入一个卷。
   note_minutes_ago: '{age}前其中一个被替换，或本应删除完成'
+guesses: [pods_got_stuck_node]

@@ -33,3 +33,4 @@ zh:
   shows_csi_driver: CSI 驱动是否已安装
   shows_driver_pods: 它的 Pod 是否在运行
   shows_latest_event: 最新的事件
+guesses: [why_only_provision_cluster, why_only_provision_log, why_only_provision_any]

@@ -27,3 +27,4 @@ zh:
   fix_check_class: 先检查该存储类的制备器，再逐个排查 PVC。
   shows_each_claim: 每个 PVC 在等待什么
   shows_class_provisioner: 它的制备器，以及是否等待 Pod
+guesses: [title_claims_no, title_claims_class]

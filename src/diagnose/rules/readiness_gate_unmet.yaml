@@ -18,3 +18,4 @@ zh:
   fix: 查看负责设置该状况的控制器的日志，以及其负载均衡器的健康检查。
   shows: '`readinessGates` 指定的状况及其消息'
   note: 必须为 True 的就绪门控
+guesses: [why_containers_ready]

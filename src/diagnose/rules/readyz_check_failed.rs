@@ -25,8 +25,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             // `readyz check passed` covers all checks.
             (later.name == it.name || later.name.ends_with('z') && !later.name.contains('/'))
                 && later.passed
-                && later.span.source == it.span.source
-                && later.span.start > it.span.start
+                && input.provenance.timing.follows(later.span, it.span)
         })
     };
     let failed: Vec<&Check> = input.checks.iter().filter(|it| !it.passed && !again(it)).collect();

@@ -39,3 +39,4 @@ zh:
   fix_search_program: 在该程序的日志中搜索检查名。
   shows_program_listens: 哪个程序在监听该端口
   hit: 发往这个 API Server 的请求可能失败。
+guesses: [hit]

@@ -23,3 +23,4 @@ zh:
   fix: 如果不是有意重启，查明该节点为何宕机。
   shows_reboot_event: 重启事件（事件约保留一小时）
   shows_when_node: 节点上次启动的时间
+guesses: [title_probably_rebooted]

@@ -20,3 +20,4 @@ zh:
   why: 应用本身很可能没有出错。通常是 kubelet 使用 systemd cgroup 驱动而 containerd 没有，systemd 会清理 containerd 创建的 cgroup。
   fix: 在该节点的 /etc/containerd/config.toml 中为 runc 设置 `SystemdCgroup = true`，再重启 containerd 和 kubelet。
   shows: 两者的 cgroup 驱动是否一致
+guesses: [title]

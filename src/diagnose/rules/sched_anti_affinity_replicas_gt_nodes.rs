@@ -3,7 +3,7 @@
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_anti_affinity_replicas_gt_nodes as texts;
-use crate::model::query::workload::{pods_of_workload, workload_of};
+use crate::model::identity::WorkloadId;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -16,8 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let first = stuck.pod;
-    let workload = workload_of(first);
-    let placed = pods_of_workload(cluster, first.id.namespace.as_deref(), &workload).filter(|pod| pod.node.is_some()).count();
+    let placed = WorkloadId::of_replica(first).replicas(cluster).filter(|pod| pod.node.is_some()).count();
     let sum = counts(&stuck.refusal);
     let why = if placed > 0 { say!(why_required_anti_keeps, placed) } else { say!(why_required_anti_set) };
     Words { tail: say!(title, sum), why, fix: say!(fix), next: Vec::new() }

@@ -49,3 +49,4 @@ zh:
   shows_how_many: 每个节点最多可运行多少个 Pod
   why_pod_requests_must: 它请求 {want} {resource}，且必须放在一个节点上。各节点合计还剩 {total}，但单个节点最多只剩 {free}（{name}）。
   why_pod_requests_eligible: 它请求 {want} {resource}。可用的节点合计只剩 {total}，单个节点最多剩 {free}（{name}）。调度器计算的是请求量，不是实际用量。
+guesses: [why_node_offers]

@@ -38,3 +38,4 @@ zh:
   why_pod_only_cordoned: 它只能运行在带有这些标签的节点上。不可调度或带污点的节点在比较标签之前就被排除了：合适的节点可能就在其中。
   fix_correct_workload: 更正工作负载的选择算符或亲和性，或给节点打上标签：`kubectl label node NODE KEY=VALUE`。
   shows: 节点有哪些标签
+guesses: [why_label_node, why_pod_only_cordoned]

@@ -72,3 +72,4 @@ zh:
   why_text_shows: 文本中的 {n} 个节点都是控制平面节点，其污点不接受普通 Pod。还没有工作节点加入。
   why_every_node: 未标记为不可调度的节点都带有该 Pod 不容忍的污点。
   title_untolerated_taints: 有它不容忍的污点（{sum}）
+guesses: [why_kubernetes_taints, why_node_cordoned]

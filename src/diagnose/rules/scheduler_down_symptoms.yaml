@@ -26,3 +26,4 @@ zh:
   title_pods_pending: '{workload} 的 {n} 个 Pod 处于 Pending：没有调度器处理过它们'
   shows_scheduler_running: 租约是否每隔几秒续订一次，是否有调度器在运行？
   shows_pod_events: 现在是否有事件了
+guesses: [why_scheduler_sets]

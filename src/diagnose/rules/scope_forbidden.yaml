@@ -38,3 +38,4 @@ zh:
   fix_ask_administrator_command: 请管理员代为执行，或申请相应权限。
   user: 该用户
   title_forbidden: '{user} 无权 {verb} {full}'
+guesses: [why_not_cluster, why_request_unauthenticated]

@@ -16,3 +16,4 @@ zh:
   fix: '在容器中设置 {variable}，或在 Pod 模板中设置 `enableServiceLinks: false`，让应用使用自己的默认值。'
   shows: 容器自己是否设置了 {variable}
   note_service: 使用该地址的 Service
+guesses: [why]

@@ -20,3 +20,4 @@ zh:
   shows_errors_reported: 驱动报告的错误
   shows_latest_event: 最新的事件
   note: 它在等待驱动
+guesses: [why]

@@ -18,3 +18,4 @@ zh:
   shows: 默认的存储类后面带有 `(default)`
   note_default: 默认
   note_another_default: 另一个默认
+guesses: [why_pvc_not]

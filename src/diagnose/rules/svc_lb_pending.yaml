@@ -52,3 +52,4 @@ zh:
   fix_give_different: 给 {name} 换一个端口。如果 {other} 是 Ingress 控制器，也可以把 {name} 改为 ClusterIP 类型，并为它添加 Ingress。
   shows_svclb_pods: 哪些 svclb Pod 处于 Pending
   note_service_uses: 占用该端口的 Service
+guesses: [why_cloud_providers, why_service_new]

@@ -28,3 +28,4 @@ zh:
   title_no_leader: Service {name} 没有 Pod，因为没有 Pod 担任 {role}
   why_no_leader: Operator 会把这个标签加到一个 Pod 上。故障转移期间，或没有 Pod 可以提升时，就没有 Pod 带有该标签。
   fix_no_leader: 请查看该 Service 属主的状态和 Operator 的日志。不要修改选择算符，否则写请求会被发到副本。
+guesses: [why_no_leader]

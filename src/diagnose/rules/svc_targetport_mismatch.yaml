@@ -43,3 +43,4 @@ zh:
   fix_set_targetport: 把 `targetPort` 改为程序监听的端口，或 Pod 模板中该端口的名称。
   shows_addresses_ports: 它的端点地址与端口
   shows_port_application: 程序监听哪个端口（如果日志中有）
+guesses: [why_containerport_informational]

@@ -16,3 +16,4 @@ zh:
   title: kubectl 不信任 {at} 的证书：由未知机构签发
   why: 服务器有应答，但其证书不是由 kubeconfig 中的 CA 签发的。可能是 kubeconfig 属于同一地址上的另一个或旧的集群，缺少 `certificate-authority-data`，或中间的代理换上了自己的证书。
   fix: 重新获取 kubeconfig（kubeadm：控制平面节点上的 /etc/kubernetes/admin.conf）。不要用 --insecure-skip-tls-verify 绕过检查：中间人可能窃取你的凭据。
+guesses: [why]

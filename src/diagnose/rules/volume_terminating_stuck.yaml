@@ -32,3 +32,4 @@ zh:
   fix_check_pvc: 先看 PVC 是否还在，再看驱动的控制器。只要节点上可能还挂接着它，就不要去掉 finalizer。
   shows_volume_pvc: 它的 PVC 与 finalizer
   shows_volume_still: 是否有节点仍挂接着它
+guesses: [why_volume_removed]

@@ -35,3 +35,4 @@ zh:
   why_proxy: 'kube-apiserver 的环境变量中设置了代理，而 NO_PROXY 没有包含该 Webhook 的地址。'
   fix_proxy: '在每个控制平面节点上，把 .svc 以及 Pod 和 Service 的网段加入 kube-apiserver 的环境变量 NO_PROXY。对于集群之外的 Webhook，请检查代理的地址和白名单。'
   shows_proxy: 'Environment 中的 HTTPS_PROXY 和 NO_PROXY'
+guesses: [why, why_removed]

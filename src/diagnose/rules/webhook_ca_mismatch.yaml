@@ -10,3 +10,4 @@ zh:
   why: 其配置中的 caBundle 与 Pod 提供的证书不匹配，或证书已过期、属于其他 Service。常见于证书重新签发后，caBundle 没有更新（cert-manager 由 cainjector 完成）。
   fix: 检查 cainjector（或签发证书的 Operator）是否在运行；再比对 caBundle 与证书 Secret，并重启 Webhook 的 Pod 使其加载新证书。
   api_server_not: API Server 不信任 Webhook {name} 的证书
+guesses: [why]

@@ -36,3 +36,4 @@ zh:
   title: '{object} 的{what} {name} 很可能是 {right} 的拼写错误'
   fix: 把它改为 `{right}`。
   note: 拼错的名称
+guesses: [title]

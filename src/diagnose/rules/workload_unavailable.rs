@@ -9,8 +9,8 @@ use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_workload_unavailable as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_line;
-use crate::model::query::workload::workload_name;
 use crate::model::workload::Replicas;
 
 pub(super) const RULE: Rule =
@@ -81,11 +81,7 @@ const STARTING_SECS: i64 = 600;
 
 /// Whether a pod belongs to it, by its owner or its name.
 fn owns(it: &Other, pod: &Pod) -> bool {
-    let workload = workload_name(pod);
-    let own = workload == it.id.name
-        || it.id.kind == Kind::StatefulSet
-            && workload.rsplit_once('-').is_some_and(|(name, at)| name == it.id.name && at.parse::<u32>().is_ok());
-    own && pod.id.namespace == it.id.namespace
+    pod.id.namespace == it.id.namespace && WorkloadId::of(&it.id).has_pod(pod)
 }
 
 /// The counts of a workload that has fewer ready pods than it wants.

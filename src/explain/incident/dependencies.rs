@@ -125,11 +125,10 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Opti
 /// The workload of a pod and the Services that select it.
 fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
     let mut items = Vec::new();
-    let name = workload_name(pod);
     let namespace = pod.id.namespace.as_deref();
     let of_deployment = pod.labels.contains_key("pod-template-hash");
-    let owner = pod.owner.as_ref().map(|it| if of_deployment { Kind::Deployment } else { it.value.kind.clone() });
-    if let Some(kind) = owner.filter(|it| *it != Kind::Node) {
+    if let Some(owner) = pod.owner.as_ref().map(|it| &it.value).filter(|owner| owner.kind != Kind::Node) {
+        let (kind, name) = if of_deployment { (Kind::Deployment, workload_name(pod)) } else { (owner.kind.clone(), owner.name.as_str()) };
         let id = ObjectRef { kind, namespace: pod.id.namespace.clone(), name: name.to_owned() };
         let replicas = cluster.others.get(&id).and_then(crate::model::cluster::Other::replicas);
         let state = replicas.map_or(State::NotShown, |it| match it.ready {

@@ -7,6 +7,7 @@ use crate::diagnose::chain_steps;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::glance::is_proved;
 use crate::diagnose::incident::Incident;
+use crate::export::answer::{Answer, Subject};
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::line::Line;
@@ -69,9 +70,7 @@ pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: us
     writer.composer.title(&report.cluster, !report.others.is_empty());
     writer.composer.stop_notices();
     writer.composer.begin_cluster(&report.cluster, diagnosis);
-    writer.composer.verdict(diagnosis);
-    writer.composer.step_of_verdict(diagnosis);
-    writer.end(Rank::Always, true);
+    writer.answer(diagnosis);
     for (at, incident) in diagnosis.incidents.iter().enumerate().take(MAX_SECTIONS) {
         writer.incident(report, incident, at == 0, source);
     }
@@ -82,6 +81,10 @@ pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: us
         writer.composer.state(&report.cluster, &error.subject);
         writer.around(error.evidence.span, source);
         writer.end(rank, false);
+    }
+    for (note, _) in diagnosis.further_past_incidents().take(MAX_SECTIONS) {
+        writer.composer.past_incident(note, false);
+        writer.end(Rank::OtherError, true);
     }
     writer.composer.gaps(&[(&report.cluster, diagnosis)], usize::MAX);
     writer.end(Rank::Gaps, true);
@@ -104,9 +107,9 @@ pub fn incident_blocks(report: &Report, incident: usize, lang: Lang, source: &So
 fn closing(left_out: usize, report: &Report) -> Phrase {
     let (incidents, errors) = (report.diagnosis.incidents.len(), report.diagnosis.unexplained.len());
     phrase!(
-        "In total: {incidents} ‹incident|incidents›, {errors} unexplained ‹error|errors›, {clusters} other ‹cluster|clusters›. \
+        "In total: {incidents} open ‹incident|incidents›, {errors} unexplained ‹error|errors›, {clusters} other ‹cluster|clusters›. \
         Parts left out to fit the size: {left_out}.",
-        "共有 {incidents} 起故障、{errors} 条未能解释的报错、{clusters} 个其他集群。因篇幅略去的部分：{left_out}。",
+        "共有 {incidents} 起未结束的故障、{errors} 条未能解释的报错、{clusters} 个其他集群。因篇幅略去的部分：{left_out}。",
         incidents = incidents,
         errors = errors,
         clusters = report.others.len(),
@@ -141,6 +144,22 @@ impl Writer<'_> {
         if !blocks.is_empty() {
             self.pieces.push(Piece { rank, begins_section, text: markdown(&blocks, self.composer.lang) + "\n" });
         }
+    }
+
+    /// The headline and the next step, unless they are those of an open incident. The headline always fits.
+    fn answer(&mut self, diagnosis: &Diagnosis) {
+        let start = self.composer.blocks.len();
+        match Answer::new(diagnosis).subject {
+            Subject::Incident(_) => {}
+            Subject::Past(note, _) => self.composer.past_incident(note, true),
+            Subject::Note(note) => self.composer.note(note, diagnosis),
+            Subject::Input => self.composer.verdict(diagnosis),
+        }
+        self.composer.step_of_verdict(diagnosis);
+        let details = self.composer.blocks.split_off(self.composer.blocks.len().min(start + 1));
+        self.end(Rank::Always, true);
+        self.composer.blocks = details;
+        self.end(Rank::FirstProof, false);
     }
 
     fn incident(&mut self, report: &Report, incident: &Incident, is_first: bool, source: &Source<'_>) {

@@ -4,17 +4,16 @@ use std::rc::Rc;
 
 use crate::base::span::Span;
 use crate::diagnose::alike::Group;
-use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Severity;
+use crate::diagnose::fix::FixLine;
+use crate::diagnose::incident::Incident;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
 use crate::export::document::{Block, Command, Quotation};
-use crate::export::fix_parts::{FixPart, short_fix_parts};
 use crate::export::next_step::Case;
 use crate::export::proof::proofs;
-use crate::export::short::{ShortAnswer, confidence_label, is_inferred};
+use crate::export::short::{ShortAnswer, confidence_label};
 use crate::export::words;
 use crate::phrase;
 
@@ -23,8 +22,7 @@ const MAX_EFFECTS: usize = 2;
 
 impl Composer<'_> {
     /// The first incident. `group` has it and the incidents that are like it.
-    pub(super) fn short_incident(&mut self, diagnosis: &Diagnosis, group: Option<&Group>) {
-        let Some(incident) = diagnosis.incidents.first() else { return };
+    pub(super) fn short_incident(&mut self, diagnosis: &Diagnosis, incident: &Incident, group: Option<&Group>) {
         let search = Rc::clone(&self.search);
         let next = Case::new(diagnosis, &search, &self.outputs).next_step(Some(incident));
         let Some(answer) = ShortAnswer::new(diagnosis, incident, next) else { return };
@@ -72,14 +70,9 @@ impl Composer<'_> {
         }
     }
 
-    /// Who notices, and the steps that lead there. The impact sums up the callers that only pass the failure on.
+    /// Who notices, and the steps that lead there.
     fn impact(&mut self, diagnosis: &Diagnosis, answer: &ShortAnswer<'_>) {
-        let steps =
-            effect_groups(diagnosis, 0).filter_map(|step| Some((answer.finding_of(diagnosis, step)?, is_inferred(diagnosis, step))));
-        let effects = steps.filter(|(effect, _)| {
-            effect.reported().is_some() || (effect.severity > Severity::Info && !(effect.is_relay() && answer.impact.is_some()))
-        });
-        let titles = effects.map(|(effect, is_inferred)| {
+        let titles = answer.effects(diagnosis, 0).into_iter().map(|(effect, is_inferred)| {
             if is_inferred { phrase!("{title} (inferred)", "{title}（推断）", title = effect.title) } else { effect.title.clone() }
         });
         let mut lines = answer.impact.iter().cloned().chain(titles);
@@ -98,15 +91,15 @@ impl Composer<'_> {
     }
 
     fn fix(&mut self, answer: &ShortAnswer<'_>) {
-        let Some(fix) = answer.fix else { return };
+        let Some(fix) = &answer.fix else { return };
         self.label(words::FIX);
-        for part in short_fix_parts(fix.get(self.lang)) {
+        for part in fix.short_lines(self.lang) {
             self.blocks.push(match part {
-                FixPart::Prose(text) => Block::Paragraph(printable(text, MAX_PROSE_CHARS)),
-                FixPart::Cause(text) => Block::Item { depth: 1, text: printable(text, MAX_PROSE_CHARS) },
-                FixPart::Command { line, makes_changes } => {
+                FixLine::Prose(text) => Block::Paragraph(printable(&text, MAX_PROSE_CHARS)),
+                FixLine::Cause(text) => Block::Item { depth: 1, text: printable(&text, MAX_PROSE_CHARS) },
+                FixLine::Command { line, makes_changes } => {
                     let purpose = if makes_changes { words::CHANGES.get(self.lang) } else { "" }.to_owned();
-                    Block::Commands(vec![Command { node: None, command: printable(line, usize::MAX), purpose }])
+                    Block::Commands(vec![Command { node: None, command: printable(&line, usize::MAX), purpose }])
                 }
             });
         }
@@ -118,6 +111,5 @@ impl Composer<'_> {
 
 /// A command that makes the change shows the old and the new value too.
 fn shows_diff(answer: &ShortAnswer<'_>) -> bool {
-    let makes_change = |part: &FixPart<'_>| matches!(part, FixPart::Command { makes_changes: true, .. });
-    answer.fix.is_some_and(|fix| !short_fix_parts(&fix.en).iter().any(makes_change))
+    answer.fix.as_ref().is_some_and(|fix| !fix.has_runnable_change())
 }

@@ -7,7 +7,9 @@ use crate::base::order::SharedSort;
 use crate::diagnose::alike;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::log_findings::NO_LOG;
+use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
+use crate::export::answer::{self, Subject};
 use crate::export::compose::background::Answer;
 use crate::export::compose::compose;
 use crate::export::composer::Composer;
@@ -39,12 +41,12 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     page.skim_notice();
     page.is_short = true;
     page.clusters(report, |page, cluster, diagnosis| {
-        if diagnosis.incidents.is_empty() {
+        if let Subject::Incident(first) = answer::Answer::new(diagnosis).subject {
+            page.incidents(diagnosis, first, &mut omitted);
+        } else {
             page.without_incidents(diagnosis, &mut omitted);
             page.step_of_verdict(diagnosis);
             page.few_changes(cluster, &mut omitted);
-        } else {
-            page.incidents(diagnosis, &mut omitted);
         }
         let earlier: Vec<_> = diagnosis.further_past_incidents().collect();
         if !earlier.is_empty() {
@@ -117,10 +119,10 @@ impl Omitted {
 
 impl Composer<'_> {
     /// The first incident in its short form, and one line for each other row.
-    fn incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
+    fn incidents(&mut self, diagnosis: &Diagnosis, incident: &Incident, omitted: &mut Omitted) {
         let rows = alike::rows(diagnosis);
         let Some((first, further)) = rows.split_first() else { return };
-        self.short_incident(diagnosis, first.group.as_ref());
+        self.short_incident(diagnosis, incident, first.group.as_ref());
         if !further.is_empty() {
             self.heading(words::FURTHER);
         }
@@ -151,8 +153,8 @@ impl Composer<'_> {
     /// The verdict with what it has not checked. Only a note that is the answer is shown in full.
     fn without_incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
         let (posture, mut notes) = diagnosis.notes();
-        let headline = diagnosis.headline();
-        let is_answer = |at: &usize| diagnosis.findings.get(*at).is_some_and(|note| headline.title.en.ends_with(&note.title.en));
+        let answer = answer::Answer::new(diagnosis);
+        let is_answer = |at: &usize| diagnosis.findings.get(*at).zip(answer.note()).is_some_and(|(note, own)| std::ptr::eq(note, own));
         notes.order_by_key(|at| !is_answer(at));
         omitted.errors += diagnosis.unexplained.len().saturating_sub(MAX_OTHERS);
         omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
@@ -163,7 +165,7 @@ impl Composer<'_> {
         if let Some((note, _)) = leading {
             self.past_incident(note, false);
         }
-        let (whole, named) = notes.split_at(usize::from(headline.verdict != Verdict::Healthy && leading.is_none()).min(notes.len()));
+        let (whole, named) = notes.split_at(usize::from(answer.headline.verdict != Verdict::Healthy && leading.is_none()).min(notes.len()));
         self.notes(words::NOTES, whole, diagnosis);
         if whole.is_empty() && !named.is_empty() {
             self.heading(words::NOTES);
@@ -176,7 +178,8 @@ impl Composer<'_> {
     /// What differs between outputs of the same object, without the lines. The outputs of one collection count as one moment.
     fn few_changes(&mut self, cluster: &Cluster, omitted: &mut Omitted) {
         let collections = cluster.provenance.collections();
-        let is_within_collection = |it: &Change| it.from.span.source == it.to.span.source && collections.contains(&it.to.span.source);
+        let is_within_collection =
+            |it: &Change| cluster.provenance.timing.are_in_one_text(it.from.span, it.to.span) && collections.contains(&it.to.span.source);
         let changes: Vec<&Change> = cluster.changes.iter().filter(|it| !is_within_collection(it)).collect();
         if !changes.is_empty() {
             self.heading(words::CHANGED);

@@ -6,9 +6,9 @@ use crate::base::order::SharedSort;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving, pod_health, pods_ready};
 use crate::layout::scene::{Caption, Drawn, Health};
+use crate::model::identity::WorkloadId;
 use crate::model::part::PartId;
 use crate::model::pod::{Pod, Restarts};
-use crate::model::query::workload::group_name;
 use crate::text;
 
 #[doc(hidden)]
@@ -29,7 +29,7 @@ pub enum Detail {
 pub fn pod_card(report: &Ranked<'_>, pod: &Pod, detail: Detail) -> Card {
     let title = match &pod.component {
         Some(component) => Caption::Product(component.product.clone()),
-        None => Caption::Name(group_name(pod).to_owned()),
+        None => Caption::Name(WorkloadId::around(pod).name().to_owned()),
     };
     let health = pod_health(report, pod);
     let mut captions = vec![title];
@@ -63,7 +63,7 @@ pub(crate) fn group_card_without_objects(report: &Ranked<'_>, pods: &[&Pod], id:
     let count = u32::try_from(counted.len()).unwrap_or(u32::MAX);
     let title = match &worst.component {
         Some(component) => Caption::ProductCount(component.product.clone(), count),
-        None => Caption::Name(group_name(worst).to_owned()),
+        None => Caption::Name(WorkloadId::around(worst).name().to_owned()),
     };
     let mut captions = vec![title];
     if let (Detail::Job, Some(component)) = (detail, &worst.component) {

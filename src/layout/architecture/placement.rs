@@ -9,10 +9,10 @@ use crate::layout::card::Card;
 use crate::layout::health::{Ranked, pod_health};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::component::{Placement, Role};
+use crate::model::identity::WorkloadId;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
-use crate::model::query::workload::group_name;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
@@ -106,14 +106,14 @@ pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Po
 fn key(pod: &Pod) -> Key<'_> {
     match &pod.component {
         Some(component) => (false, Some(component.role), component.product.clone(), workload_of(pod)),
-        None => (true, None, pod.id.namespace.clone().unwrap_or_default(), group_name(pod)),
+        None => (true, None, pod.id.namespace.clone().unwrap_or_default(), WorkloadId::around(pod).name()),
     }
 }
 
 /// Pods of a per-node product are grouped by workload, other pods all together.
 fn workload_of(pod: &Pod) -> &str {
     match &pod.component {
-        Some(component) if component.placement == Placement::PerNode => group_name(pod),
+        Some(component) if component.placement == Placement::PerNode => WorkloadId::around(pod).name(),
         _ => "",
     }
 }

@@ -1,19 +1,18 @@
-//! Orders the outputs of an input: by [their objects](crate::model::newer), else by their place in a text, else by the order of pastes.
+//! Orders the outputs of an input: by [their objects](crate::model::newer), else by their place in a text, else by the order in which the
+//! page received them. The arguments of the terminal program have no order, and the files of a dump are one moment.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use crate::base::span::{SourceId, Span};
+use crate::base::time::Stamp;
 use crate::model::build::observed::{Observed, same};
 use crate::model::build::part::{Part, Parts};
-use crate::model::newer::{Signs, known};
-use crate::model::provenance::PASTE_NAME;
+use crate::model::build::texts::{DumpTimes, SHARED, is_paste};
+use crate::model::newer::{Dates, Signs, known};
 
 /// A loop can print an object thousands of times, so each sighting is compared only with the next few.
 pub(super) const MAX_COMPARED: usize = 8;
-
-/// The folder of the texts in a link. Pastes, and two runs of a command, keep the order in which the sender pasted them.
-const SHARED: &str = "shared/";
 
 #[derive(Clone)]
 pub(super) struct Chronology<'a> {
@@ -23,13 +22,30 @@ pub(super) struct Chronology<'a> {
     switch: Option<Span>,
     of_parts: BTreeMap<(u32, u32), Signs>,
     /// The same for whole texts.
-    of_sources: BTreeMap<(u32, u32), Signs>,
+    of_texts: BTreeMap<(SourceId, SourceId), Signs>,
+    pub dumps: BTreeMap<Span, DumpTimes>,
+    /// The time that each text has reached, by its own times and its ages.
+    reached: BTreeMap<SourceId, Stamp>,
+    /// The latest time at which the ages in a table allow it to have been printed.
+    printed_by: BTreeMap<u32, Stamp>,
 }
 
 impl<'a> Chronology<'a> {
     /// `seen` is sorted.
     pub(super) fn new(seen: &[Observed], parts: &'a Parts, is_successive: bool, switch: Option<Span>) -> Self {
-        let mut chronology = Self { parts, is_successive, switch, of_sources: BTreeMap::new(), of_parts: BTreeMap::new() };
+        let mut chronology = Self {
+            parts,
+            is_successive,
+            switch,
+            of_parts: BTreeMap::new(),
+            of_texts: BTreeMap::new(),
+            dumps: parts.dump_times(),
+            reached: BTreeMap::new(),
+            printed_by: BTreeMap::new(),
+        };
+        for part in &parts.all {
+            chronology.reach(part.text, part.newest.as_ref().map(|time| time.value));
+        }
         for sightings in seen.chunk_by(same).filter(|sightings| sightings.len() > 1) {
             for (index, one) in sightings.iter().enumerate() {
                 for other in sightings.iter().skip(index + 1).take(MAX_COMPARED) {
@@ -48,19 +64,47 @@ impl<'a> Chronology<'a> {
     /// `Greater` if the first part is newer; `Equal` if they are one moment, if nothing shows their order, or if they may be of two places.
     pub(super) fn compare(&self, one: u32, other: u32) -> Ordering {
         let Some((first, second)) = self.parts.get(one).zip(self.parts.get(other)) else { return Ordering::Equal };
-        let sources = (first.first.source.0, second.first.source.0);
         let is_corrected = [first, second].iter().any(|part| part.context.told.as_ref().is_some_and(|correction| correction.at.is_some()));
         let by_user = if is_corrected { known(self.parts.printed(one), self.parts.printed(other)) } else { Ordering::Equal };
         if by_user.is_ne() || self.is_switched(first, second) || (!self.signs(one, other).has_common_pod && may_be_apart(first, second)) {
             return by_user;
         }
-        let (signs, by_position) = if sources.0 == sources.1 {
-            (self.signs(one, other), one.cmp(&other))
+        let (by_contents, by_position) = if first.text != second.text {
+            (self.order_of_texts((one, first), (other, second)), self.order_of_inputs(first, second))
+        } else if first.dump.is_some() && first.dump == second.dump && first.first.source != second.first.source {
+            return Ordering::Equal;
         } else {
-            (self.of_sources.get(&sources).copied().unwrap_or_default(), self.order_of_pastes(first, second))
+            (self.signs(one, other).order(), one.cmp(&other))
         };
         let later_first = if by_position.is_gt() { self.signs(one, other) } else { self.signs(other, one) };
-        signs.order().then(if later_first.allows_first_newer() { by_position } else { Ordering::Equal })
+        by_contents.then(if later_first.allows_first_newer() { by_position } else { Ordering::Equal })
+    }
+
+    /// What the contents of two texts show. A dump has one time for all its files, also for those that share no object with the other text.
+    fn order_of_texts(&self, (one, first): (u32, &Part), (other, second): (u32, &Part)) -> Ordering {
+        let signs = self.of_texts.get(&(first.text, second.text)).copied().unwrap_or_default();
+        let by_time = match (self.time_of_dump(first), self.time_of_dump(second)) {
+            (None, None) => return signs.order(),
+            (Some(own), Some(its)) => own.cmp(&its),
+            (None, Some(time)) => self.compare_with_dump(one, first, time),
+            (Some(time), None) => self.compare_with_dump(other, second, time).reverse(),
+        };
+        signs.order_by_objects().then(by_time)
+    }
+
+    fn time_of_dump(&self, part: &Part) -> Option<Stamp> {
+        self.dumps.get(&part.dump?)?.newest
+    }
+
+    /// The times in an output show only that it is not older than they are, so only its ages can place it before a dump.
+    fn compare_with_dump(&self, number: u32, part: &Part, dumped: Stamp) -> Ordering {
+        if self.printed_by.get(&number).is_some_and(|latest| *latest < dumped) {
+            Ordering::Less
+        } else if self.reached.get(&part.text).is_some_and(|time| *time > dumped) {
+            Ordering::Greater
+        } else {
+            Ordering::Equal
+        }
     }
 
     /// The longest time that can have passed between two outputs, in seconds.
@@ -72,21 +116,19 @@ impl<'a> Chronology<'a> {
         self.of_parts.get(&(first, second)).copied().unwrap_or_default()
     }
 
-    fn order_of_pastes(&self, first: &Part, second: &Part) -> Ordering {
-        let paths = [first, second].map(|part| &*part.context.path);
+    /// The order in which the page received two texts. A link keeps it for pastes, and for two runs of a command.
+    fn order_of_inputs(&self, first: &Part, second: &Part) -> Ordering {
+        let are_shared = first.context.path.starts_with(SHARED) && second.context.path.starts_with(SHARED);
         let later = if first.first < second.first { second } else { first };
-        let is_pasted =
-            [PASTE_NAME.en(), PASTE_NAME.zh()].iter().any(|name| later.context.path.trim_start_matches(SHARED).starts_with(name));
-        let are_pastes =
-            self.is_successive || (paths.iter().all(|path| path.starts_with(SHARED)) && (is_pasted || first.has_command_of(second)));
-        // The files of a folder or an archive were not pasted one after the other.
-        if are_pastes && !are_in_one_folder(first, second) { first.first.source.cmp(&second.first.source) } else { Ordering::Equal }
+        let has_order = self.is_successive || (are_shared && (is_paste(&later.context.path, false) || first.has_command_of(second)));
+        // The files of a folder or an archive were not added one after the other.
+        if has_order && !are_in_one_folder(first, second) { first.first.source.cmp(&second.first.source) } else { Ordering::Equal }
     }
 
-    /// Whether all outputs are in one text, or were pasted one after the other.
+    /// Whether all outputs are in one text, or were added one after the other.
     pub(super) fn is_sequence(&self) -> bool {
         let mut neighbours = self.parts.all.array_windows();
-        neighbours.all(|[first, second]| first.first.source == second.first.source || self.order_of_pastes(first, second).is_ne())
+        neighbours.all(|[first, second]| first.text == second.text || self.order_of_inputs(first, second).is_ne())
     }
 
     pub(super) fn is_newer(&self, one: u32, other: u32) -> bool {
@@ -105,11 +147,28 @@ impl<'a> Chronology<'a> {
         let (mut first, mut second) = (one.what.dates(&own.versions), other.what.dates(&its.versions));
         self.of_parts.entry((one.part, other.part)).or_default().add(&first, &second);
         self.of_parts.entry((other.part, one.part)).or_default().add(&second, &first);
-        let (own, its) = (own.first.source.0, its.first.source.0);
-        if own != its {
+        if own.text != its.text {
             (first.printed, second.printed) = (self.parts.printed(one.part), self.parts.printed(other.part));
-            self.of_sources.entry((own, its)).or_default().add(&first, &second);
-            self.of_sources.entry((its, own)).or_default().add(&second, &first);
+            self.of_texts.entry((own.text, its.text)).or_default().add(&first, &second);
+            self.of_texts.entry((its.text, own.text)).or_default().add(&second, &first);
+            self.date_table(one.part, own.text, &first, &second);
+            self.date_table(other.part, its.text, &second, &first);
+        }
+    }
+
+    /// Notes when a row was printed, by its age and the times that another output gives for its pod.
+    fn date_table(&mut self, part: u32, text: SourceId, row: &Dates, other: &Dates) {
+        self.reach(text, row.earliest_print(other));
+        if let Some(time) = row.latest_print(other) {
+            let latest = self.printed_by.entry(part).or_insert(time);
+            *latest = time.min(*latest);
+        }
+    }
+
+    fn reach(&mut self, text: SourceId, time: Option<Stamp>) {
+        if let Some(time) = time {
+            let reached = self.reached.entry(text).or_insert(time);
+            *reached = time.max(*reached);
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
+use crate::model::identity::WorkloadId;
 use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Form;
@@ -31,9 +32,9 @@ pub(super) struct Turn {
 impl Turn {
     /// Whether an output was printed with the new one or after it.
     pub(super) fn is_before(self, part: u32, chronology: &Chronology<'_>) -> bool {
-        let source = |number: u32| chronology.parts.get(number).map(|part| part.first.source);
-        let is_of_new_text = source(part) == source(self.new) && source(part) != source(self.old);
-        let is_above = source(part) == source(self.new) && part < self.new;
+        let text = |number: u32| chronology.parts.get(number).map(|part| part.text);
+        let is_of_new_text = text(part) == text(self.new) && text(part) != text(self.old);
+        let is_above = text(part) == text(self.new) && part < self.new;
         let follows_old = !is_above && chronology.is_newer(part, self.old) && !chronology.is_newer(self.new, part);
         part != self.old && (part == self.new || is_of_new_text || follows_old || chronology.is_newer(part, self.new))
     }
@@ -160,12 +161,13 @@ impl<'a> Search<'a> {
         for (number, part) in (0..).zip(&self.chronology.parts.all).filter(|(_, part)| !part.context.typed.text.is_empty()) {
             repeats.entry(part.context.typed.command.canonical()).or_default().insert(number);
         }
-        let mut readings: BTreeMap<ObjectRef, BTreeSet<u32>> = BTreeMap::new();
+        let mut writers = Vec::new();
         for (part, log) in logs {
-            if let Some(name) = &log.name {
-                let pod = ObjectRef::pod(log.namespace.as_deref(), name);
-                readings.entry(ObjectRef::pod(log.namespace.as_deref(), pod.family().1)).or_default().insert(*part);
-            }
+            writers.extend(log.name.as_deref().map(|name| (*part, ObjectRef::pod(log.namespace.as_deref(), name))));
+        }
+        let mut readings: BTreeMap<WorkloadId<'_>, BTreeSet<u32>> = BTreeMap::new();
+        for (part, writer) in &writers {
+            readings.entry(WorkloadId::of(writer)).or_default().insert(*part);
         }
         for outputs in repeats.values().chain(readings.values()).filter(|outputs| outputs.len() > 1) {
             for old in outputs.intersection(&failing) {
@@ -188,12 +190,12 @@ impl<'a> Search<'a> {
 fn is_one_moment(old: &Part, new: &Part) -> bool {
     let (own, its) = (&old.context, &new.context);
     let is_of_bundle = are_in_one_folder(old, new) && !its.command_seen;
-    let is_of_dump = old.is_of_dump && new.is_of_dump && old.first.source == new.first.source && !its.command_seen;
+    let is_of_dump = old.is_of_dump && new.is_of_dump && old.text == new.text && !its.command_seen;
     // A collection describes the failing pods of its lists.
     let is_closer_look = its.asked.verb == "describe"
         && own.asked.names.is_empty()
         && matches!(own.typed.command.option("output"), Some("json" | "yaml"))
-        && old.first.source == new.first.source
+        && old.text == new.text
         && its.asked.resource() == Some("pods");
     if is_closer_look
         || is_of_bundle

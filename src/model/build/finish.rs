@@ -1,11 +1,12 @@
 //! Observations → clusters.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
+use crate::base::span::{Seen, SourceId, Span};
 use crate::base::strings::has_random_end;
 use crate::base::time::Stamp;
 use crate::model::application;
@@ -22,6 +23,7 @@ use crate::model::build::partition::partition;
 use crate::model::build::reported_pods;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
+use crate::model::build::texts::is_paste;
 use crate::model::build::uids::events_of_predecessors;
 use crate::model::build::{by_events, current, platform, scope, subject, topology};
 use crate::model::client::Client;
@@ -32,13 +34,14 @@ use crate::model::pod::Pod;
 use crate::model::provenance::{Cautions, EarlierState, Provenance, Series};
 use crate::model::recognise::recognise_pod;
 use crate::model::spec::Spec;
+use crate::model::timing::Timing;
 use crate::model::traffic::Traffic;
 use crate::model::unit::units;
 use crate::parse::unit_report::UnitReport;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
-    let duplicates = duplicates(&builder.parts, digests);
+    let duplicates = duplicates(&builder.parts, digests, builder.successive);
     let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
@@ -49,6 +52,8 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }));
     parts.find_dumps(&seen);
     forget(&mut seen, &mut parts, &duplicates);
+    let pastes = parts.join_pastes(builder.successive);
+    parts.join_dumps();
     scope::discount_failed_lists(&mut seen, &parts);
     subject::from_names(&mut seen, &parts);
     separate_namesakes(&mut seen, &builder.specs);
@@ -62,7 +67,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let mut stock = Stock { specs: builder.specs, traffic: std::mem::take(&mut logs.traffic) };
     let mut clusters = Vec::new();
-    let input = Input { logs, series, duplicates, units: builder.units, cautions: builder.cautions };
+    let input = Input { logs, series, duplicates, pastes, units: builder.units, cautions: builder.cautions };
     for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
         let seen = sorted(seen, &parts);
         let chronology = Chronology::new(&seen, &parts, builder.successive, input.cautions.last_switch);
@@ -84,6 +89,7 @@ struct Input {
     logs: Logs,
     series: Vec<Series>,
     duplicates: BTreeSet<u32>,
+    pastes: BTreeMap<SourceId, SourceId>,
     units: Vec<(u32, UnitReport)>,
     cautions: Cautions,
 }
@@ -130,8 +136,8 @@ impl Input {
         };
         let traffic = traffic.extract_if(.., |(part, log)| is_own(*part) && !superseded.has_log(*part, &log.pod));
         let provenance = Provenance {
-            origins: origins(parts, at),
-            is_sequence: chronology.is_sequence(),
+            origins: origins(chronology, at),
+            timing: Timing { pastes: self.pastes.clone(), is_sequence: chronology.is_sequence(), newest: Vec::new() },
             series: self.series.clone(),
             versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
             units: units(of_parts(&self.units, &is_own).cloned().collect()),
@@ -171,12 +177,19 @@ fn take_revisions(specs: &mut Specs, parts: &Parts, at: usize) -> Vec<(i64, Spec
     own
 }
 
-/// Sources that repeat an earlier one, which are ignored.
-fn duplicates(parts: &[Part], digests: &[u64]) -> BTreeSet<u32> {
-    let mut sources: BTreeSet<u32> = parts.iter().map(|part| part.first.source.0).collect();
-    let mut seen = BTreeSet::new();
-    sources.retain(|source| digests.get(*source as usize).is_some_and(|digest| !seen.insert(*digest)));
-    sources
+/// Sources that repeat an earlier one, which are ignored. A paste that returns after another one is a new output, and may be a relapse.
+fn duplicates(parts: &[Part], digests: &[u64], is_successive: bool) -> BTreeSet<u32> {
+    let (mut duplicates, mut seen, mut previous) = (BTreeSet::new(), BTreeSet::new(), None);
+    for part in parts.chunk_by(|one, next| one.first.source == next.first.source).filter_map(<[Part]>::first) {
+        let Some(digest) = digests.get(part.first.source.0 as usize) else { continue };
+        let is_repeated = if is_paste(&part.context.path, is_successive) { previous == Some(digest) } else { seen.contains(digest) };
+        if is_repeated {
+            duplicates.insert(part.first.source.0);
+        }
+        seen.insert(digest);
+        previous = Some(digest);
+    }
+    duplicates
 }
 
 /// Drops everything from some sources.
@@ -186,11 +199,12 @@ fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &BTreeSet<u32>) 
     }
     let gone: Vec<bool> = parts.all.iter().map(|part| sources.contains(&part.first.source.0)).collect();
     seen.retain(|it| !gone.get(it.part as usize).copied().unwrap_or(false));
-    // Their parts must not influence the assignment to clusters either.
+    // Their parts must not influence the assignment to clusters either, and a command without its output would look like a success.
     for (part, gone) in parts.all.iter_mut().zip(&gone) {
         if *gone {
             part.nodes.clear();
             part.newest = None;
+            part.context.typed = Rc::default();
         }
     }
 }
@@ -252,7 +266,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
     newest.order();
     cluster.now = newest.iter().max_by_key(|it| it.value).cloned();
     newest.order_by_key(|time| time.span);
-    cluster.provenance.times = newest;
+    cluster.provenance.timing.newest = newest;
     reported_pods::add(cluster, running);
     subject::from_states(cluster, parts);
     complete(cluster);

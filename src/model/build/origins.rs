@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::command_line::CommandLine;
 use crate::base::order::SharedSort;
 use crate::base::strings::folders_of;
+use crate::model::build::chronology::Chronology;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, Origin};
 use crate::redact;
@@ -17,25 +18,28 @@ const MIN_NESTED_FILES: usize = 10;
 const ARCHIVES: [&str; 5] = [".zip", ".tar", ".tgz", ".gz", ".xz"];
 
 /// The origins of a cluster's parts, sorted. Neighbours with the same origin are joined.
-pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
-    let many_files = parts.all.iter().map(|part| part.first.source).collect::<BTreeSet<_>>().len() > MAX_CHOSEN_FILES;
+pub(super) fn origins(chronology: &Chronology<'_>, cluster: usize) -> Vec<Origin> {
+    let parts = chronology.parts;
+    let many_files = parts.all.iter().map(|part| part.text).collect::<BTreeSet<_>>().len() > MAX_CHOSEN_FILES;
     let mut own: Vec<&Part> = parts.all.iter().filter(|part| part.cluster == cluster).collect();
     let sources_with =
         |test: fn(&Part) -> bool| -> BTreeSet<_> { own.iter().filter(|part| test(part)).map(|part| part.first.source).collect() };
     // One section alone was chosen by the user. A whole report also describes the nodes.
     let reports = &sources_with(|part| part.is_section) & &sources_with(|part| !part.nodes.is_empty());
     own.order_by_key(|part| part.first);
-    own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump));
+    own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump, part.dump));
     let bundles = bundles(parts);
     let in_bundle = |part: &Part| root(&part.context.path).is_some_and(|root| bundles.contains(root));
     // A command in a bundle's file was run by the collector or logged by a program, so the user did not choose its output.
     let is_collected = |part: &Part| {
         many_files
+            || part.dump.is_some()
             || reports.contains(&part.first.source)
             || in_bundle(part)
             || (part.context.typed.text.is_empty() && is_nested(&part.context.path))
     };
-    own.into_iter().map(|part| origin(part, is_collected(part))).collect()
+    let dump_time = |part: &Part| chronology.dumps.get(&part.dump?)?.earliest_read();
+    own.into_iter().map(|part| Origin { dump_time: dump_time(part), ..origin(part, is_collected(part)) }).collect()
 }
 
 /// The folders and archives that are bundles. Nobody chose the files at their top either.
@@ -77,6 +81,7 @@ fn origin(part: &Part, is_collected: bool) -> Origin {
         is_in_powershell: context.typed.is_in_powershell,
         previous_run: context.typed.command.has("previous") || file.contains("previous") || file.contains("-prev."),
         collected: part.is_of_dump || is_collected || is_of_collector,
+        dump_time: None,
     }
 }
 

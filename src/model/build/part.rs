@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
+use crate::base::span::{Seen, SourceId, Span};
 use crate::base::time::Stamp;
 use crate::base::tree::Value;
 use crate::model::build::observed::{Observation, Observed};
@@ -22,6 +22,10 @@ use crate::parse::record::Object;
 pub(super) struct Part<C = Context> {
     /// Its first line.
     pub first: Span,
+    /// Its source, or the one that stands for its series of pastes or for the folder of its dump.
+    pub text: SourceId,
+    /// The first line of its dump's list of nodes.
+    pub dump: Option<Span>,
     /// The command and the user's corrections.
     pub context: C,
     /// The latest time mentioned in it.
@@ -55,6 +59,8 @@ impl<C> Part<C> {
     pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
         let Self {
             first,
+            text,
+            dump,
             context,
             newest,
             nodes,
@@ -70,6 +76,8 @@ impl<C> Part<C> {
         } = self;
         Part {
             first,
+            text,
+            dump,
             context: convert(context),
             newest,
             nodes,
@@ -90,6 +98,8 @@ impl Part {
     pub fn new(first: Span, context: &Context) -> Self {
         Self {
             first,
+            text: first.source,
+            dump: None,
             context: context.clone(),
             newest: None,
             nodes: Vec::new(),
@@ -164,7 +174,7 @@ impl Part {
 pub(super) struct Parts {
     /// In the order in which they were read.
     pub all: Vec<Part>,
-    /// The hash of each source.
+    /// The hash of each source. The pastes of one series have that of the first.
     pub digests: Vec<u64>,
     /// Whether reading stopped before the last part of the input.
     pub is_partial: bool,

@@ -36,7 +36,7 @@ pub(super) fn partition(parts: &mut Parts) -> Vec<Option<String>> {
     let mut before: Option<(u32, usize)> = None;
     for (at, cluster) in assigned {
         let Some(part) = parts.all.get_mut(at) else { continue };
-        let source = part.first.source.0;
+        let source = part.text.0;
         let inherited = before.filter(|(of_source, _)| *of_source == source).map(|(_, cluster)| cluster);
         part.cluster = cluster.or(inherited).unwrap_or(0);
         before = Some((source, part.cluster));

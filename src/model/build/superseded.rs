@@ -9,6 +9,7 @@ use crate::model::build::chronology::{Chronology, MAX_COMPARED};
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
+use crate::model::identity::WorkloadId;
 use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -30,7 +31,7 @@ pub(super) struct Superseded {
 /// The newest complete list of each kind and namespace, with its part.
 type Lists<'a> = BTreeMap<&'a Kind, BTreeMap<&'a Reach, (u32, &'a Listing)>>;
 /// The pods that a part shows of a workload.
-type Replicas<'a> = BTreeMap<(u32, (Option<&'a str>, &'a str)), Vec<&'a Pod>>;
+type Replicas<'a> = BTreeMap<(u32, WorkloadId<'a>), Vec<&'a Pod>>;
 
 /// The pods whose name is that of a log, each with whether it is ready.
 type ReadyPods<'a> = BTreeMap<&'a str, Vec<(&'a ObjectRef, bool)>>;
@@ -82,14 +83,15 @@ impl Superseded {
             {
                 continue;
             }
-            let pods_in = |part: u32| replicas.get(&(part, id.workload())).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);
+            let pods_in =
+                |part: u32| replicas.get(&(part, WorkloadId::of(id))).filter(|_| id.kind == Kind::Pod).map_or(&[][..], Vec::as_slice);
             let successors = pods_in(part);
             if !list.complete && successors.is_empty() {
                 continue;
             }
             // Outputs that have nothing in common may be of two namespaces or clusters.
             let outputs = chronology.parts.get(part).zip(chronology.parts.get(last.part)).filter(|_| list.reach != Reach::Unknown);
-            let is_same_place = outputs.is_some_and(|(new, old)| new.first.source == old.first.source || new.has_command_of(old));
+            let is_same_place = outputs.is_some_and(|(new, old)| new.text == old.text || new.has_command_of(old));
             if !is_same_place && successors.is_empty() && !(overlapping.contains(&part) && overlapping.contains(&last.part)) {
                 continue;
             }
@@ -219,7 +221,7 @@ fn omitting_filtered_list<'a>(
     for (part, list) in lists.iter().copied().filter(|_| id.kind == Kind::Pod) {
         let would_pass = match chronology.parts.get(part)?.context.asked.by.as_deref()? {
             "" => sightings.iter().any(|sighting| selector_of(sighting.part) == selector_of(part)),
-            word => id.workload().1.contains(word),
+            word => WorkloadId::of(id).name().contains(word),
         };
         if would_pass && sightings.iter().all(|sighting| sighting.part != part && chronology.is_newer(part, sighting.part)) {
             return Some((part, list));
@@ -268,7 +270,7 @@ fn replicas_by_part(seen: &[Observed]) -> Replicas<'_> {
     let mut replicas = Replicas::new();
     for observed in seen {
         if let Observation::Pod(pod) = &observed.what {
-            replicas.entry((observed.part, pod.id.workload())).or_default().push(pod);
+            replicas.entry((observed.part, WorkloadId::of(&pod.id))).or_default().push(pod);
         }
     }
     replicas

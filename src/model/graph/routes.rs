@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Graph, Link, Relation};
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
-use crate::model::query::workload::group_name;
 
 /// Longer words are no names.
 const MAX_NAME_LEN: usize = 400;
@@ -62,7 +62,8 @@ pub(crate) fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&
         }
     }
     let service = |&(namespace, name): &(&str, &str)| Some(&cluster.others.get(&ObjectRef::namespaced(Kind::Service, namespace, name))?.id);
-    let pod =
-        |&(namespace, name): &(&str, &str)| Some(&cluster.pods_starting(Some(namespace), name).find(|pod| group_name(pod) == name)?.id);
+    let pod = |&(namespace, name): &(&str, &str)| {
+        Some(&cluster.pods_starting(Some(namespace), name).find(|pod| WorkloadId::around(pod).name() == name)?.id)
+    };
     readings.iter().find_map(service).or_else(|| readings.iter().find_map(pod))
 }

@@ -3,7 +3,7 @@
 use crate::base::kind::Kind;
 use crate::base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_minute, without_ordinal};
 use crate::model::cluster::Cluster;
-use crate::model::identity::{DIRECT_CONTROLLERS, beside};
+use crate::model::identity::{DIRECT_CONTROLLERS, WorkloadId, beside};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
@@ -39,7 +39,10 @@ pub(super) fn parent_by_name<'a>(cluster: &'a Cluster, pod: &'a ObjectRef) -> Op
     if let Some(set) = without_ordinal(&pod.name) {
         return found(Kind::StatefulSet, set, if is_shown(Kind::StatefulSet, set) { KnownBy::Mention } else { KnownBy::Shape });
     }
-    let stem = Some(without_generated(&pod.name, true)).filter(|stem| *stem != pod.name)?;
+    if WorkloadId::of(pod).name() == pod.name {
+        return None;
+    }
+    let stem = without_generated(&pod.name, true);
     if pod.name.len() > MAX_PREFIX_LEN && !has_random_end(&pod.name) {
         return Some(of_cut_name(cluster, pod, stem));
     }

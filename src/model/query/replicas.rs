@@ -6,9 +6,9 @@ use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::order::{Map, Set};
 use crate::model::cluster::Cluster;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::spec::Selector;
 
 /// The selector of a Service or budget, if the text shows one with requirements.
@@ -32,7 +32,7 @@ pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<
 }
 
 /// The pods that should run, by namespace and workload.
-type Workloads<'a> = Map<(Option<&'a str>, &'a str), Vec<&'a Pod>>;
+type Workloads<'a> = Map<WorkloadId<'a>, Vec<&'a Pod>>;
 
 /// The pods of a cluster by workload and Service.
 pub struct Replicas<'a> {
@@ -85,23 +85,23 @@ impl<'a> Replicas<'a> {
     pub(crate) fn index_workloads(&mut self) {
         let mut workloads = Workloads::new();
         for pod in self.cluster.pods.values().filter(|pod| !pod.is_over()) {
-            workloads.slot((pod.id.namespace.as_deref(), workload_name(pod)), Vec::new).push(pod);
+            workloads.slot(WorkloadId::of_replica(pod), Vec::new).push(pod);
         }
         self.workloads = Some(workloads);
     }
 
     /// The workloads of some pods.
     pub fn workloads_of(&self, pods: &Set<&ObjectRef>) -> Vec<Serving<'a>> {
-        let keys = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(|pod| (pod.id.namespace.as_deref(), workload_name(pod)));
-        let keys: BTreeSet<(Option<&str>, &str)> = keys.collect();
-        keys.into_iter().filter_map(|(namespace, name)| self.workload(namespace, name)).collect()
+        let keys: BTreeSet<WorkloadId<'a>> = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(WorkloadId::of_replica).collect();
+        keys.into_iter().filter_map(|workload| self.workload(workload)).collect()
     }
 
     /// A workload, if any of its pods should run.
-    pub(crate) fn workload(&self, namespace: Option<&str>, name: &str) -> Option<Serving<'a>> {
+    pub(crate) fn workload(&self, workload: WorkloadId<'a>) -> Option<Serving<'a>> {
+        let (namespace, name) = (workload.namespace(), workload.name());
         let pods: Vec<&Pod> = match &self.workloads {
-            Some(all) => all.get(&(namespace, name))?.clone(),
-            None => pods_of_workload(self.cluster, namespace, name).filter(|pod| !pod.is_over()).collect(),
+            Some(all) => all.get(&workload)?.clone(),
+            None => workload.replicas(self.cluster).filter(|pod| !pod.is_over()).collect(),
         };
         (!pods.is_empty()).then(|| Serving { name: ObjectRef::path(namespace, name), pods })
     }

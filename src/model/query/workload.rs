@@ -7,6 +7,7 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::strings::{is_generated, without_generated, without_ordinal};
 use crate::model::cluster::Cluster;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_reason};
@@ -60,7 +61,7 @@ pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
 
 /// [`groups_by`] for a closure.
 pub(crate) fn groups_with<'a>(pods: Vec<&'a Pod>, alike: impl Fn(&'a Pod) -> &'a str) -> Vec<Group<'a>> {
-    let mut by_workload: BTreeMap<(Option<&str>, String, &str), Vec<&Pod>> = BTreeMap::new();
+    let mut by_workload: BTreeMap<(WorkloadId<'_>, &str), Vec<&Pod>> = BTreeMap::new();
     let mut sets: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
     for (pod, set) in pods.iter().filter_map(|pod| Some((pod, set_of(pod)?))) {
         *sets.entry((pod.id.namespace.as_deref(), set)).or_default() += 1;
@@ -68,14 +69,14 @@ pub(crate) fn groups_with<'a>(pods: Vec<&'a Pod>, alike: impl Fn(&'a Pod) -> &'a
     for pod in pods {
         // Without a known owner, `db-0` and `db-1` together show a StatefulSet.
         let set = set_of(pod).filter(|set| sets.get(&(pod.id.namespace.as_deref(), *set)).is_some_and(|count| *count > 1));
-        let key = (pod.id.namespace.as_deref(), set.map_or_else(|| workload_of(pod), str::to_owned), alike(pod));
-        by_workload.entry(key).or_default().push(pod);
+        let workload = if set.is_some() { WorkloadId::around(pod) } else { WorkloadId::of_replica(pod) };
+        by_workload.entry((workload, alike(pod))).or_default().push(pod);
     }
     by_workload
         .into_iter()
-        .filter_map(|((_, workload, _), pods)| {
+        .filter_map(|((workload, _), pods)| {
             let (first, rest) = pods.split_first()?;
-            Some(Group { first, rest: rest.to_vec(), workload })
+            Some(Group { first, rest: rest.to_vec(), workload: workload.name().to_owned() })
         })
         .collect()
 }
@@ -97,26 +98,7 @@ pub fn workload_of(pod: &Pod) -> String {
 
 /// The same without allocating: large clusters have many pods.
 pub fn workload_name(pod: &Pod) -> &str {
-    match &pod.owner {
-        Some(owner) if makes_equal(&owner.value) => without_generated(&owner.value.name, false),
-        Some(_) => &pod.id.name,
-        None => without_generated(&pod.id.name, true),
-    }
-}
-
-/// The name under which diagrams group a pod. Unlike [`workload_name`], it also joins pods that may not be replicas: those of any
-/// owner, and `db-0` with `db-1`. A diagnosis must not assume that.
-pub(crate) fn group_name(pod: &Pod) -> &str {
-    match pod.owner.as_ref().map(|it| &it.value).filter(|it| it.kind != Kind::Node) {
-        Some(owner) if !makes_equal(owner) => &owner.name,
-        Some(_) => workload_name(pod),
-        None => without_ordinal(&pod.id.name).unwrap_or_else(|| workload_name(pod)),
-    }
-}
-
-/// The pods of a workload, in order.
-pub(crate) fn pods_of_workload<'a>(cluster: &'a Cluster, namespace: Option<&str>, name: &str) -> impl Iterator<Item = &'a Pod> {
-    cluster.pods_related(namespace, name).filter(move |pod| workload_name(pod) == name)
+    WorkloadId::of_replica(pod).name()
 }
 
 /// The name of a `StatefulSet` from its pod `db-0`. Static pods end with the name of their node, which may be a number.
@@ -160,7 +142,7 @@ mod tests {
             ("tigera-operator-6bbdd8d949-z4lll", "tigera-operator", "tigera-operator"),
         ] {
             let pod = Pod::new(ObjectRef::pod(None, name));
-            assert_eq!((workload_name(&pod), group_name(&pod)), (workload, group));
+            assert_eq!((workload_name(&pod), WorkloadId::around(&pod).name()), (workload, group));
         }
     }
 }

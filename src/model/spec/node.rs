@@ -96,6 +96,17 @@ impl Node {
         self.text_at(path) == Some("true")
     }
 
+    /// Whether both have the same values, wherever they were printed and in whichever order of keys.
+    pub(crate) fn has_values_of(&self, other: &Self) -> bool {
+        let (own, its) = (self.children(), other.children());
+        // kubectl sorts the keys, so a search is seldom needed.
+        let is_in_other = |(field, beside): (&Self, &Self)| {
+            let twin = if field.key == beside.key { Some(beside) } else { other.get(&field.key) };
+            twin.is_some_and(|twin| field.has_values_of(twin))
+        };
+        self.text() == other.text() && own.len() == its.len() && own.iter().zip(its).all(is_in_other)
+    }
+
     /// Whether it, or any key or value below it, is a placeholder.
     pub(crate) fn has_placeholder(&self) -> bool {
         is_placeholder(&self.key) || self.text().is_some_and(is_placeholder) || self.children().iter().any(Self::has_placeholder)

@@ -22,6 +22,19 @@ pub fn is_of_dump(path: &str) -> bool {
     !folder.is_empty() && DUMP_FILES.contains(&file) && !matches!(folder, "core" | "apps" | "cluster-resources")
 }
 
+/// The folder of the dump that would have a file at this path. It is empty for the current folder.
+pub(crate) fn dump_folder(path: &str) -> Option<&str> {
+    let depth = match path.rsplit('/').next()? {
+        "nodes.json" => 1,
+        "logs.txt" => 3,
+        _ if is_of_dump(path) => 2,
+        _ => return None,
+    };
+    let mut parts = path.rsplitn(depth + 1, '/');
+    parts.nth(depth - 1)?;
+    Some(parts.next().unwrap_or_default())
+}
+
 /// The namespace that the path names.
 pub fn namespace(path: &str) -> Option<&str> {
     if let Some((_, rest)) = path.split_once("namespaces/") {

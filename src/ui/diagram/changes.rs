@@ -6,6 +6,7 @@ use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::recovery::State;
 use crate::layout::scene::{Format, Health, Part, Shape};
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::text;
@@ -44,7 +45,7 @@ impl Marks {
     /// Whether it is the healthy card of a resolved incident's cause. The repair may have replaced its pods.
     fn is_repaired(&self, part: &Part) -> bool {
         let is_card = matches!(part.shape, Shape::App(face) if face.format == Format::Card);
-        let has = |subject: &ObjectRef| part.objects.iter().any(|id| id.family() == subject.family());
+        let has = |subject: &ObjectRef| part.objects.iter().any(|id| WorkloadId::of(id).is_same(WorkloadId::of(subject)));
         is_card && part.health < Health::Look && self.resolved.iter().any(has)
     }
 

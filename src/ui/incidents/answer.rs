@@ -3,9 +3,10 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::fix::FixLine;
 use crate::diagnose::incident::Incident;
-use crate::export::fix_parts::{FixPart, short_fix_parts};
 use crate::export::next_step::NextStep;
 use crate::export::short::ShortAnswer;
 use crate::text;
@@ -36,8 +37,8 @@ pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> H
                 if let Some(line) = answer.root.log_line() { <div class="verdict-log">{ open_log(app, line) }</div> }
             </div>
             { short_steps(app, index, incident, &answer) }
-            if let Some(fix) = answer.fix {
-                <div class="verdict-next is-fix">{ fix_section(app, answer.root, short_fix_parts(&app.p(fix)), answer.is_check_first()) }</div>
+            if answer.fix.is_some() {
+                <div class="verdict-next is-fix">{ fix_section(app, answer.root, answer.root.typed_fix().short_lines(app.state.lang), answer.is_check_first()) }</div>
             }
             { command(app, &answer) }
         </>
@@ -51,7 +52,7 @@ pub(super) fn note_answer(app: &App, note: &Finding) -> Html {
         <>
             if !note.why.en.is_empty() { <p class="verdict-facts">{ prose(&app.p(&note.why)) }</p> }
             <div class="verdict-proof">{ proof(app, &lines) }</div>
-            if !note.fix.en.is_empty() { <div class="verdict-next is-fix">{ fix_section(app, note, short_fix_parts(&app.p(&note.fix)), false) }</div> }
+            if !note.fix.en.is_empty() { <div class="verdict-next is-fix">{ fix_section(app, note, note.typed_fix().short_lines(app.state.lang), false) }</div> }
         </>
     }
 }
@@ -68,13 +69,13 @@ fn command(app: &App, answer: &ShortAnswer<'_>) -> Html {
 }
 
 /// The diff, then the sentences with each command in full.
-pub(super) fn fix_section(app: &App, root: &Finding, parts: Vec<FixPart<'_>>, is_check_first: bool) -> Html {
-    let part = |part: FixPart<'_>| match part {
-        FixPart::Prose(text) => html! { <p>{ prose(text) }</p> },
-        FixPart::Cause(text) => html! { <p class="fix-cause">{ prose(text) }</p> },
-        FixPart::Command { line, makes_changes } => html! {
+pub(super) fn fix_section(app: &App, root: &Finding, lines: Vec<FixLine>, is_check_first: bool) -> Html {
+    let part = |part: FixLine| match part {
+        FixLine::Prose(text) => html! { <p>{ prose(&reveal_for_page(&text)) }</p> },
+        FixLine::Cause(text) => html! { <p class="fix-cause">{ prose(&reveal_for_page(&text)) }</p> },
+        FixLine::Command { line, makes_changes } => html! {
             <div class="fix-command">
-                { command_line(app, line) }
+                { command_line(app, &line) }
                 if makes_changes { <span class="tag is-look">{ icon(Glyph::Look) }{ app.t(incidents::CHANGES) }</span> }
             </div>
         },
@@ -84,7 +85,7 @@ pub(super) fn fix_section(app: &App, root: &Finding, parts: Vec<FixPart<'_>>, is
             <h4>{ app.t(incidents::FIX) }</h4>
             if is_check_first { <p class="fix-caution">{ app.t(CHECK_FIRST) }</p> }
             { hunks_of(app, root) }
-            { for parts.into_iter().map(part) }
+            { for lines.into_iter().map(part) }
         </>
     }
 }

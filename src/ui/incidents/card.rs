@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::diagnose::finding::Step;
 use crate::diagnose::incident::Incident;
-use crate::export::fix_parts::is_cut;
 use crate::ui::context::App;
 use crate::ui::incidents::dismissal::dismiss;
 use crate::ui::incidents::impact::{Rows, impact};
@@ -38,8 +37,7 @@ fn details(app: &App, index: usize) -> Option<Html> {
     let answer = app.state.short_answer()?;
     let is_shown = |step: &Step| answer.next.first() == Some(step);
     let further: Vec<Step> = app.state.next_steps().into_iter().filter(|step| !is_shown(step)).cloned().collect();
-    let whole_fix = app.p(&answer.root.fix);
-    let has_more_fix = !whole_fix.is_empty() && (answer.fix.is_none() || is_cut(&whole_fix));
+    let has_more_fix = !answer.root.fix.en.is_empty() && answer.fix.as_ref().is_none_or(|fix| fix.is_cut());
     Some(html! {
         <>
             { copy_summary(app) }

@@ -6,7 +6,7 @@ use crate::base::i18n::Text;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
-use crate::export::fix_parts::fix_parts;
+use crate::export::answer::{Answer, Subject};
 use crate::export::short::confidence_label;
 use crate::export::wrap::columns;
 use crate::report::excerpt::is_excerpt;
@@ -81,8 +81,9 @@ pub fn verdict(app: &App) -> Html {
 }
 
 fn without_incident(app: &App, diagnosis: &Diagnosis, headline: &Headline) -> Html {
-    let past = diagnosis.leading_past_incident();
-    let note = diagnosis.findings.iter().find(|note| past.is_none() && note.title == headline.title);
+    let answer = Answer::new(diagnosis);
+    let past = if let Subject::Past(note, past) = answer.subject { Some((note, past)) } else { None };
+    let note = answer.note();
     html! {
         <>
             if let Some((note, past)) = past { { story(app, note, past) } }
@@ -133,5 +134,5 @@ pub fn copy_summary(app: &App) -> Html {
 /// The whole fix for the root cause.
 pub fn fix(app: &App, incident: &Incident) -> Html {
     let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
-    fix_section(app, root, fix_parts(&app.p(&root.fix)), false)
+    fix_section(app, root, root.typed_fix().lines(app.state.lang), false)
 }

@@ -60,7 +60,7 @@ pub(crate) struct Reader {
 
 impl Reader {
     pub(crate) fn new(cluster: &Cluster, query: &Query) -> Self {
-        let own = cluster.log_texts_in(query.anchor.source).find(|log| log.span.has_line(query.anchor));
+        let own = cluster.log_texts_beside(query.anchor).find(|log| log.span.has_line(query.anchor));
         let workload = own.map(workload_of).unwrap_or_default();
         let namespace = own.and_then(|own| namespace_of(cluster, own));
         let is_sibling = |log: &LogText, own: &LogText| {

@@ -1,5 +1,6 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
+use crate::diagnose::finding::Finding;
 #[cfg(feature = "web")]
 use crate::link::cover::CoverDraft;
 use crate::redact::masks::Masks;
@@ -43,7 +44,16 @@ impl MaskedCopy {
 
     /// The index of an incident of the original report in this one. Incidents of equal rank are sorted by name, so they can move.
     pub fn incident(&self, original: &Report, index: usize, masks: &Masks) -> usize {
-        let headline = original.diagnosis.incidents.get(index).map(|it| masks.apply(&it.headline.en));
-        self.report.diagnosis.incidents.iter().position(|it| headline.as_deref() == Some(it.headline.en.as_str())).unwrap_or(index)
+        let Some(root) = root_of(original, index) else { return index };
+        let (name, namespace) = (masks.apply(&root.subject.name), root.subject.namespace.as_deref().map(|name| masks.apply(name)));
+        let is_same = |at: &usize| {
+            let Some(own) = root_of(&self.report, *at) else { return false };
+            own.rule == root.rule && own.subject.name == name && own.subject.namespace.as_deref() == namespace.as_deref()
+        };
+        std::iter::once(index).chain(0..self.report.diagnosis.incidents.len()).find(is_same).unwrap_or(index)
     }
+}
+
+fn root_of(report: &Report, incident: usize) -> Option<&Finding> {
+    report.diagnosis.findings.get(report.diagnosis.incidents.get(incident)?.root)
 }

@@ -53,3 +53,4 @@ zh:
   note_command: '所运行的命令'
   why_misnamed: '主机上的 {directory} 中有 {other}，但没有 {name}。'
   fix_misnamed: '如果原本指的是 {other}，请在 Pod 的清单中把 {name} 改为它。否则请恢复 {name}。'
+guesses: [why_present]

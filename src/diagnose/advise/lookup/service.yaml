@@ -58,3 +58,4 @@ zh:
   none_ready: 'Service {name} 没有就绪的 Pod'
   note_unready: '未就绪'
   shows_wait: '它在等待哪个容器，以及原因'
+guesses: [why_stranger]

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::order::equal_range;
-use crate::base::span::SourceId;
+use crate::base::span::{SourceId, Span};
 use crate::base::strings::same_but_for_digits;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::Request;
@@ -13,7 +12,7 @@ use crate::model::cluster::Cluster;
 use crate::model::provenance::Origin;
 use crate::model::statement::Carrier;
 
-/// The commands of one source, in order.
+/// The commands of one text, in order.
 struct Runs<'a> {
     all: Vec<(&'a Origin, Request)>,
     /// The positions of the commands with a word. A script can leave thousands of errors, and each looks for its retry.
@@ -23,7 +22,7 @@ struct Runs<'a> {
 impl<'a> Runs<'a> {
     fn new(cluster: &'a Cluster, source: SourceId) -> Self {
         let mut runs = Self { all: Vec::new(), by_word: BTreeMap::new() };
-        for origin in equal_range(&cluster.provenance.origins, |origin| origin.start.source.cmp(&source)) {
+        for origin in cluster.provenance.timing.in_text(source, &cluster.provenance.origins, |origin| origin.start.source) {
             let request = Request::new(&origin.typed);
             for word in words(&request) {
                 runs.by_word.entry(word.to_owned()).or_default().push(runs.all.len());
@@ -34,9 +33,9 @@ impl<'a> Runs<'a> {
     }
 
     /// The first run of a command after a line.
-    fn retry(&self, own: &Origin, line: u32) -> Option<&'a Origin> {
+    fn retry(&self, own: &Origin, line: Span) -> Option<&'a Origin> {
         let request = Request::new(&own.typed);
-        let next = self.all.partition_point(|(origin, _)| origin.start.line <= line);
+        let next = self.all.partition_point(|(origin, _)| (origin.start.source, origin.start.line) <= (line.source, line.line));
         // A retry has all words of the first run, so the commands with the rarest one are enough.
         let rarest = words(&request).filter_map(|word| self.by_word.get(word)).min_by_key(|positions| positions.len())?;
         let mut later = rarest.get(rarest.partition_point(|at| *at < next)..)?.iter().filter_map(|at| self.all.get(*at));
@@ -55,12 +54,13 @@ pub(in crate::diagnose::read) fn resolve_earlier_attempts(cluster: &Cluster, mes
     let run_of = |origin: &Origin| (origin.start.source, origin.command_line);
     let errors: BTreeMap<_, &str> =
         messages.iter().filter(|it| is_error(it)).filter_map(|it| Some((run_of(it.origin?), it.statement.text))).collect();
-    let mut by_source = BTreeMap::new();
+    let mut by_text = BTreeMap::new();
     for message in messages.iter_mut().filter(|it| is_error(it) && it.statement.carrier != Carrier::Event) {
         let Some(own) = message.origin.filter(|it| !it.command.is_empty()) else { continue };
         let span = message.statement.span;
-        let runs = by_source.entry(span.source).or_insert_with(|| Runs::new(cluster, span.source));
-        let Some(retry) = runs.retry(own, span.line) else { continue };
+        let text = *cluster.provenance.timing.text_of(span.source).start();
+        let runs = by_text.entry(text).or_insert_with(|| Runs::new(cluster, span.source));
+        let Some(retry) = runs.retry(own, span) else { continue };
         // A later run that succeeds with other options does not resolve the first error.
         if errors.get(&run_of(retry)).is_some_and(|error| !same_but_for_digits(error, message.statement.text)) {
             message.standing = Standing::Resolved(Resolution::Superseded);

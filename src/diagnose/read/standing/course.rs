@@ -2,9 +2,6 @@
 //!
 //! "Over" needs a positive sign. The order of the lines is always there; times refine it, and none is required.
 
-use std::cell::LazyCell;
-
-use crate::base::order::equal_range;
 use crate::base::span::Span;
 use crate::base::time::{Clock, Stamp};
 use crate::diagnose::read::standing::requests::flows_of;
@@ -131,17 +128,6 @@ pub(super) fn age(cluster: &Cluster, line: Span, time: Clock, is_utc: bool) -> O
         let in_any_zone = (secs + ZONE_STEP_SECS / 2).rem_euclid(ZONE_STEP_SECS) - ZONE_STEP_SECS / 2;
         secs = (secs - MAX_ZONE_SECS).max(if cluster.nodes.is_empty() { 0 } else { in_any_zone });
     }
-    let delay = read_at(cluster, line).map_or(MAX_DELAY_SECS, |read| (now.value.0 - read).clamp(0, MAX_DELAY_SECS));
+    let delay = cluster.read_at(line).map_or(MAX_DELAY_SECS, |read| (now.value.0 - read.0).clamp(0, MAX_DELAY_SECS));
     Some((secs - delay).max(0))
-}
-
-/// The earliest time at which a log can have been read, by the outputs above it. A collector also reads the logs below it without
-/// a pause, up to its next list, and needs at most a second for each.
-fn read_at(cluster: &Cluster, line: Span) -> Option<i64> {
-    let next_list = LazyCell::new(|| cluster.scope.listings.iter().map(|list| list.span).filter(|list| *list > line).min());
-    let times = equal_range(&cluster.provenance.times, |time| time.span.source.cmp(&line.source));
-    let (above, below) = times.split_at(times.partition_point(|time| time.span <= line));
-    let is_collected = cluster.provenance.is_collected(line);
-    let same_run = below.iter().take_while(|time| is_collected && next_list.is_none_or(|list| time.span < list));
-    above.iter().map(|time| time.value.0).chain(same_run.zip(1..).map(|(time, secs)| time.value.0 - secs)).max()
 }

@@ -34,7 +34,7 @@ impl<'a> Drains<'a> {
         let line = statement.span;
         let of_pod = rest.split('"').nth(1).and_then(|pod| self.evicted.get(pod));
         let of_run = self.drained.get(&run_of(self.cluster, line));
-        of_pod.into_iter().chain(of_run).any(|done| done.source == line.source && done.start > line.start)
+        of_pod.into_iter().chain(of_run).any(|done| self.cluster.provenance.timing.follows(*done, line))
     }
 }
 

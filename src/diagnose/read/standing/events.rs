@@ -8,6 +8,7 @@ use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::query::pods::{on_lost_node, pod_reason};
+use crate::model::timing::Timing;
 
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.
@@ -114,12 +115,14 @@ impl Timeline<'_> {
     /// Without a copy, only the second output can show a later event: a younger one, or any if it repeats the command.
     fn is_later(&self, other: &Event, event: &Event) -> bool {
         let command = |event: &Event| self.cluster.provenance.origin(event.span).filter(|origin| !origin.collected && event.last.is_none());
-        let outputs =
-            command(other).zip(command(event)).filter(|(its, own)| its.start != own.start && other.span.source == event.span.source);
-        let Some((its, own)) = outputs else { return is_later(other, event) };
+        let timing = &self.cluster.provenance.timing;
+        let outputs = command(other)
+            .zip(command(event))
+            .filter(|(its, own)| its.start != own.start && timing.are_in_one_text(other.span, event.span));
+        let Some((its, own)) = outputs else { return is_later(other, event, timing) };
         match self.printed.get(&(its.start, event.object.as_ref(), event.message.as_str())) {
-            Some(copy) => is_later(other, copy) && (its.start > own.start || event.age_secs >= copy.age_secs),
-            None => its.start > own.start && (its.command == own.command || is_later(other, event)),
+            Some(copy) => is_later(other, copy, timing) && (its.start > own.start || event.age_secs >= copy.age_secs),
+            None => its.start > own.start && (its.command == own.command || is_later(other, event, timing)),
         }
     }
 
@@ -180,10 +183,10 @@ pub(crate) fn lasted_secs(event: &Event) -> Option<i64> {
 
 /// Whether `other` is later than `event`. With equal or missing ages, the order in the text decides: `kubectl describe` prints the newest
 /// last.
-fn is_later(other: &Event, event: &Event) -> bool {
+fn is_later(other: &Event, event: &Event, timing: &Timing) -> bool {
     match (other.age_secs, event.age_secs) {
         (Some(other), Some(own)) if other != own => other < own,
-        (Some(_), Some(_)) | (None, None) => other.span.source == event.span.source && other.span.start > event.span.start,
+        (Some(_), Some(_)) | (None, None) => timing.follows(other.span, event.span),
         _ => false,
     }
 }

@@ -4,20 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::model::cluster::Cluster;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{pods_of_workload, replica_set, workload_name};
+use crate::model::query::workload::replica_set;
 
 /// The evicted pods whose workload runs again, and whose reason is gone: there is a new revision, or the disk is no longer full.
 pub(crate) fn repaired(cluster: &Cluster) -> BTreeSet<&ObjectRef> {
     let mut by_workload: BTreeMap<_, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.noteworthy_pods().filter(|pod| pod.has_finished() && was_evicted(pod)) {
-        by_workload.entry((pod.id.namespace.as_deref(), workload_name(pod))).or_default().push(pod);
+        by_workload.entry(WorkloadId::of_replica(pod)).or_default().push(pod);
     }
     let mut found = BTreeSet::new();
-    for ((namespace, name), evicted) in by_workload {
-        let live: Vec<&Pod> = pods_of_workload(cluster, namespace, name).filter(|it| !it.is_over()).collect();
+    for (workload, evicted) in by_workload {
+        let live: Vec<&Pod> = workload.replicas(cluster).filter(|it| !it.is_over()).collect();
         if live.is_empty() || live.iter().any(|it| it.is_well() != Some(true)) {
             continue;
         }

@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
+use crate::base::strings::split_last_part;
 use crate::base::strings::without_minute;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
@@ -9,12 +10,13 @@ use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, is_old, state_of};
 use crate::model::cluster::Cluster;
+use crate::model::identity::WorkloadId;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::{Origin, Series};
 use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{pods_of_workload, workload_name};
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
 const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
@@ -171,7 +173,7 @@ pub(crate) fn object_of_log(cluster: &Cluster, fact: &LogFact) -> Option<ObjectR
 }
 
 fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
-    let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
+    let follows = |it: &LogFact| cluster.provenance.timing.follows(it.last_span, fact.last_span);
     let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
     let is_logged_later = |signal: &str| cluster.logs_meaning(signal).any(|it| follows(it) && is_same_host(it));
     if SUCCESS_SIGNALS.iter().any(|signal| is_logged_later(signal)) || is_installed_after(cluster, fact.last_span) {
@@ -182,7 +184,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     if RECOVERIES.iter().any(|&(success, failure)| fact.signature == failure && is_logged_later(success)) && !is_harmed() {
         return Some(Resolution::Succeeded);
     }
-    if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact)) {
+    if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact, &cluster.provenance.timing)) {
         return Some(Resolution::Succeeded);
     }
     if follows_stop_signal(cluster, fact) {
@@ -198,7 +200,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     // Between two crashes, the new run has not got as far as its error yet.
     let is_shorter = |next: &LogText| next.span.last.saturating_sub(next.span.line) < fact.span.line.saturating_sub(own.span.line);
     let is_between_crashes = |next: &LogText| (cluster.provenance.is_collected(own.span) || is_shorter(next)) && is_harmed();
-    let mut runs = cluster.log_texts_in(own.span.source).filter(|it| is_same(it) && !is_between_crashes(it));
+    let mut runs = cluster.log_texts_beside(own.span).filter(|it| is_same(it) && !is_between_crashes(it));
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
 }
 
@@ -212,7 +214,7 @@ fn follows_stop_signal(cluster: &Cluster, fact: &LogFact) -> bool {
 
 /// Whether a later line of the same host says that its node service has started.
 pub(crate) fn starts_after(cluster: &Cluster, host: Option<&str>, line: Span) -> bool {
-    let is_later = |it: &LogFact| it.last_span.source == line.source && it.last_span.start > line.start && it.name.as_deref() == host;
+    let is_later = |it: &LogFact| cluster.provenance.timing.follows(it.last_span, line) && it.name.as_deref() == host;
     cluster.logs_meaning("node-service-up").any(is_later)
 }
 
@@ -230,13 +232,11 @@ fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool 
 }
 
 /// Whether a pod has failed permanently, and another pod of its workload is healthy or has completed.
-fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
+fn was_replaced<'a>(cluster: &'a Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
-    // The runs of a CronJob differ in their last part, the time of their schedule.
-    let name = workload_name(pod);
-    let later_runs = without_minute(name).into_iter().flat_map(|cron| cluster.pods_starting(id.namespace.as_deref(), cron));
-    let later_runs = later_runs.filter(|other| workload_name(other).len() == name.len() && workload_name(other) > name);
-    pods_of_workload(cluster, id.namespace.as_deref(), name).chain(later_runs).any(|other| other.is_well() == Some(true))
+    // A pod's name begins with that of its Job, and the Jobs of a CronJob sort by the time of their schedule.
+    let run = |pod: &'a Pod| split_last_part(&pod.id.name).map(|(job, _)| job).filter(|job| without_minute(job).is_some());
+    WorkloadId::of_replica(pod).replicas(cluster).any(|other| other.is_well() == Some(true) && run(other) >= run(pod))
 }
 
 /// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::diagnose::read::scheduler::{RefusalReason, refusal};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::model::cluster::Cluster;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
-use crate::model::query::workload::{pods_of_workload, workload_name};
 use crate::model::statement::Statement;
 
 /// The pods that take part in a replacement.
@@ -24,7 +24,7 @@ impl<'a> Rollouts<'a> {
     pub(super) fn new(cluster: &'a Cluster) -> Self {
         let mut workloads: BTreeMap<_, (Vec<&Pod>, Vec<&Pod>)> = BTreeMap::new();
         for pod in cluster.noteworthy_pods() {
-            let workload = || (pod.id.namespace.as_deref(), workload_name(pod));
+            let workload = || WorkloadId::of_replica(pod);
             // A pod on a lost node does not finish terminating.
             if pod.is_over() && !pod.has_finished() && !on_lost_node(cluster, pod) {
                 workloads.entry(workload()).or_default().0.push(pod);
@@ -41,7 +41,7 @@ impl<'a> Rollouts<'a> {
             }
             terminating.extend(old.into_iter().map(|pod| &pod.id));
         }
-        let has_successor = |pod: &Pod| pods_of_workload(cluster, pod.id.namespace.as_deref(), workload_name(pod)).any(|it| !it.is_over());
+        let has_successor = |pod: &Pod| WorkloadId::of_replica(pod).replicas(cluster).any(|it| !it.is_over());
         let replaced = cluster.noteworthy_pods().filter(|pod| pod.is_over() && !pod.has_finished() && has_successor(pod));
         Self { replaced: replaced.map(|pod| &pod.id).collect(), terminating, waiting }
     }

@@ -14,6 +14,7 @@ use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::failure::{is_shown, writer_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::diagnose::texts::recovery_proof as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
@@ -27,21 +28,24 @@ impl<'a> Later<'a> {
                 let origin = self.now.provenance.origin(log.span);
                 let shows_end = origin.is_none_or(|origin| !origin.previous_run && !origin.typed.filtering_pipes().any(is_cut));
                 if let Some(writer) = writer_of(self.now, log).filter(|_| shows_end) {
-                    all.entry(writer.family().1.to_owned()).or_default().push((writer, log));
+                    all.entry(WorkloadId::of(&writer).name().to_owned()).or_default().push((writer, log));
                 }
             }
             all
         });
         let is_gone = is_shown(self.then, pod) && !is_shown(self.now, pod);
+        let is_of_workload = |writer: &ObjectRef| {
+            writer.may_share_namespace(pod) && WorkloadId::of(writer).in_namespace(pod.namespace.as_deref()).is_same(WorkloadId::of(pod))
+        };
         let counts = |writer: &ObjectRef| {
             let has_failed_too = || flows_of(self.then, writer).any(|flow| flow.ends_in_outage() || !flow.last_failures().is_empty());
             writer.name == pod.name || is_gone || pod.kind != Kind::Pod || !self.then.pods.contains_key(writer) || has_failed_too()
         };
         by_workload
-            .get(pod.family().1)
+            .get(WorkloadId::of(pod).name())
             .into_iter()
             .flatten()
-            .filter(|(writer, _)| writer.may_share_namespace(pod) && counts(writer))
+            .filter(|(writer, _)| is_of_workload(writer) && counts(writer))
             .collect()
     }
 
@@ -75,7 +79,7 @@ impl<'a> Later<'a> {
                 .extend(run_before.iter().filter(|_| is_stray).chain(last_run).filter(|request| !is_before(request.time, last_failure)));
         }
         let are_enough = successes.len() >= MIN_SUCCESSES && (outage.is_empty() || has_recovered(outage.iter().chain(&successes)));
-        let (name, route) = (pod.family().1, failing.route.as_deref().unwrap_or_default());
+        let (name, route) = (WorkloadId::of(pod).name(), failing.route.as_deref().unwrap_or_default());
         match successes.last().filter(|_| are_enough) {
             Some(last) => Outcome::Works(last.line, say!(requests, n = successes.len(), route, name)),
             None => Outcome::Unproved(say!(lacks_requests, route, name)),
@@ -119,7 +123,7 @@ impl<'a> Later<'a> {
             let last_error = facts_in(self.now, log).filter(is_same).map(|fact| fact.last_span).max();
             proof = proof.or(work.filter(|line| (has_enough || is_silent) && Some(*line) > last_error));
         }
-        let name = pod.family().1;
+        let name = WorkloadId::of(pod).name();
         proof.map_or_else(|| Outcome::Unproved(say!(lacks_log, name)), |line| Outcome::Works(line, say!(clean_log, name)))
     }
 

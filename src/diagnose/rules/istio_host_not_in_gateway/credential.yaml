@@ -23,3 +23,4 @@ zh:
   fix_create_secret: 在网关 Pod 所在的命名空间中创建该 Secret。
   title_gateway_credentialname: Gateway {gateway} 的 credentialName 是 {name}，但粘贴的 Secret 是 {pasted}
   fix_correct_credentialname: 更正 `credentialName`，或创建同名的 Secret。
+guesses: [usually]

@@ -20,3 +20,4 @@ zh:
   why_cidr_ip: CIDR 由 IP 地址和前缀长度组成，例如 `10.0.0.0/16`。
   why_quantity_number: 资源量是数字加可选的单位，如 `m`、`M`、`G`、`Mi` 或 `Gi`。单位区分大小写。
   why_cron_schedule: cron 表达式有五个字段：分（0-59）、时（0-23）、日（1-31）、月（1-12）和星期（0-6）。时区应写在 `timeZone` 中。
+guesses: [why_key_may]

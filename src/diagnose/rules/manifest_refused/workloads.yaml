@@ -29,3 +29,4 @@ zh:
   minreplicas_exceeds_maxreplicas: minReplicas {min} 大于 maxReplicas {max}
   why_maxreplicas_must: '`maxReplicas` 不能小于 `minReplicas`。'
   fix_lower_minreplicas: 调低 `minReplicas`，或调高 `maxReplicas`。
+guesses: [why_rolling_update]

@@ -6,6 +6,7 @@ use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{containers, list, namespace_link, pair, pod_list, readiness, records, relations, seen};
 use crate::model::cluster::{Cluster, Other};
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::{pods_behind, shown_selector};
@@ -59,7 +60,7 @@ pub fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
         let by_name = match id.kind {
             Kind::Deployment => replica_set(pod).is_some() && workload_name(pod) == id.name,
             Kind::ReplicaSet => replica_set(pod) == Some(id.name.as_str()),
-            Kind::DaemonSet | Kind::Job => owner.is_none() && replica_set(pod).is_none() && workload_name(pod) == id.name,
+            Kind::DaemonSet | Kind::Job => owner.is_none() && WorkloadId::of(id).has_pod(pod),
             Kind::StatefulSet => pod.id.name.rsplit_once('-').is_some_and(|(set, number)| set == id.name && number.parse::<u32>().is_ok()),
             _ => false,
         };

@@ -6,10 +6,10 @@ use crate::base::pod_status::PodState;
 use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
-use crate::model::query::workload::group_name;
 use crate::model::recognise::base_name;
 use crate::parse::cell::is_name;
 use crate::parse::describe::keys::{CONTAINER, STATE};
@@ -203,5 +203,5 @@ pub(super) fn fitting(cluster: &Cluster, wanted: Stage, program: Option<&str>) -
     let waits = |pod: &&Pod| pod.is_well() == Some(false) && pod.status.as_ref().is_some_and(|it| is_at(&it.value, wanted));
     let mut unhealthy = shown.filter(waits).filter(runs);
     let Some(first) = unhealthy.next() else { return Some(ObjectRef::pod(None, POD)) };
-    unhealthy.all(|it| group_name(it) == group_name(first)).then(|| first.id.clone())
+    unhealthy.all(|it| WorkloadId::around(it).name() == WorkloadId::around(first).name()).then(|| first.id.clone())
 }

@@ -12,11 +12,11 @@ use crate::model::build::specs::printed_selector;
 use crate::model::build::subject::nameless::{Stage, fitting};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::graph::Address;
+use crate::model::identity::WorkloadId;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::query::services::selector;
-use crate::model::query::workload::group_name;
 use crate::model::spec::Selector;
 
 pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
@@ -65,22 +65,31 @@ fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
         return None;
     }
     let is_selected = |pod: &&Pod| match &labels {
-        None => workload == Some(group_name(pod)),
+        None => workload == Some(WorkloadId::around(pod).name()),
         // A table shows no labels, but one of them is usually the workload's name.
-        Some(labels) if pod.labels.is_empty() => labels.select("matchLabels.*").iter().any(|label| label.text() == Some(group_name(pod))),
+        Some(labels) if pod.labels.is_empty() => {
+            labels.select("matchLabels.*").iter().any(|label| label.text() == Some(WorkloadId::around(pod).name()))
+        }
         Some(labels) => Selector::new(labels).matches(&|key| pod.labels.get(key).map(String::as_str)),
     };
     let is_near = |pod: &&Pod| context.namespace().zip(pod.id.namespace.as_deref()).is_none_or(|(wanted, own)| wanted == own);
     let mut pods = cluster.pods.values().filter(is_near).filter(is_selected);
     let first = pods.next()?;
-    pods.all(|pod| pod.id.namespace == first.id.namespace && group_name(pod) == group_name(first) && pod.is_well() == first.is_well())
-        .then_some(first)
+    pods.all(|pod| {
+        pod.id.namespace == first.id.namespace
+            && WorkloadId::around(pod).name() == WorkloadId::around(first).name()
+            && pod.is_well() == first.is_well()
+    })
+    .then_some(first)
 }
 
 /// The only failing workload that fits, else the failing pod that the command before the log has examined.
 fn guess<'a>(cluster: &'a Cluster, log: &LogFact, only_failing: Option<&ObjectRef>, earlier: &[Part]) -> Option<&'a Pod> {
     let examined = || {
-        let context = &earlier.last().filter(|part| part.first.source == log.span.source && log.program.is_none())?.context;
+        let context = &earlier
+            .last()
+            .filter(|part| cluster.provenance.timing.are_in_one_text(part.first, log.span) && log.program.is_none())?
+            .context;
         let [name] = context.asked.names.as_slice() else { return None };
         cluster.pods.values().find(|pod| {
             pod.id.name == *name && pod.is_well() == Some(false) && pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)

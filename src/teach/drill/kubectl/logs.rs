@@ -3,6 +3,7 @@
 use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
 use crate::base::time::Stamp;
+use crate::model::identity::WorkloadId;
 use crate::model::pod::{Container, Pod};
 use crate::model::query::workload::workload_name;
 use crate::model::spec::Selector;
@@ -48,7 +49,7 @@ impl Kubectl {
             // For a workload, kubectl picks one of its pods.
             let selected = self.selected_pods(&kind, &name, scope);
             let is_certain = selected.is_some();
-            let pods = selected.unwrap_or_else(|| self.pods_named_after(&name, scope));
+            let pods = selected.unwrap_or_else(|| self.pods_named_after(&kind, &name, scope));
             if pods.is_empty() && logs.iter().all(|log| log.pod != name) {
                 let found = self.named(&kind, std::slice::from_ref(&name), scope);
                 if is_certain || found.all.iter().any(|it| self.cell(it, "READY").as_deref() == Some("0/0")) {
@@ -125,9 +126,11 @@ impl Kubectl {
     }
 
     /// The pods that belong to a workload, judging by their names.
-    fn pods_named_after(&self, name: &str, scope: Namespaces<'_>) -> Vec<String> {
+    fn pods_named_after(&self, kind: &Kind, name: &str, scope: Namespaces<'_>) -> Vec<String> {
+        let workload = object(kind, name, scope);
+        let is_own = |pod: &Pod| workload_name(pod) == name || WorkloadId::of(&workload).has_pod(pod);
         let mut pods = self.names_with_prefix(&Kind::Pod, &format!("{name}-"), scope);
-        pods.retain(|pod| self.cluster().pods.get(&object(&Kind::Pod, pod, scope)).is_none_or(|it| workload_name(it) == name));
+        pods.retain(|pod| self.cluster().pods.get(&object(&Kind::Pod, pod, scope)).is_none_or(is_own));
         pods
     }
 

@@ -1,0 +1,42 @@
+//! The one answer for a diagnosis. The page, the terminal, Markdown, the summary and the text for an assistant print its parts.
+
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::headline::Headline;
+use crate::diagnose::incident::Incident;
+use crate::diagnose::recovery::PastIncident;
+
+/// What the headline is about.
+#[derive(Clone, Copy)]
+pub(crate) enum Subject<'a> {
+    /// An open incident. Its [`ShortAnswer`](crate::export::short::ShortAnswer) has the reason, the proof, the fix, the effects and the
+    /// next step.
+    Incident(&'a Incident),
+    /// An incident that is resolved, gone or not confirmed, with its note.
+    Past(&'a Finding, &'a PastIncident),
+    /// A finding that is no incident, but answers the question, such as an alert.
+    Note(&'a Finding),
+    /// The input as a whole, or an error that nothing explains.
+    Input,
+}
+
+pub(crate) struct Answer<'a> {
+    pub headline: Headline,
+    pub subject: Subject<'a>,
+}
+
+impl<'a> Answer<'a> {
+    pub(crate) fn new(diagnosis: &'a Diagnosis) -> Self {
+        let (headline, note) = diagnosis.headline_and_note();
+        let subject = match (diagnosis.incidents.first(), note) {
+            (Some(incident), _) => Subject::Incident(incident),
+            (None, Some(note)) => note.past_incident().map_or(Subject::Note(note), |past| Subject::Past(note, past)),
+            (None, None) => Subject::Input,
+        };
+        Self { headline, subject }
+    }
+
+    pub(crate) const fn note(&self) -> Option<&'a Finding> {
+        if let Subject::Note(note) = self.subject { Some(note) } else { None }
+    }
+}
