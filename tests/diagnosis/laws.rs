@@ -3,12 +3,16 @@
 
 mod age_and_words;
 mod carriers;
+mod containers;
 mod damage;
 mod independence;
+mod looking;
 mod more_evidence;
 mod more_objects;
+mod namesakes;
 mod newest_wins;
 mod no_clock;
+mod one_answer;
 mod one_more_pod;
 mod outages;
 mod repairs;
@@ -32,8 +36,9 @@ use proptest::test_runner::TestRunner;
 
 use crate::input::mangled::wrapped;
 use crate::support::catalogue::{Definition, Role, Severity, definitions};
-use crate::support::fixture::fixture;
+use crate::support::fixture::{Cases, fixture};
 use crate::support::parallel;
+use crate::support::source::files;
 
 fn diagnose(files: &[&str]) -> Diagnosis {
     let mut session = Session::default();
@@ -41,6 +46,55 @@ fn diagnose(files: &[&str]) -> Diagnosis {
         session.add(&format!("file-{at}.txt"), text.as_bytes().to_vec());
     }
     session.analyze().diagnosis
+}
+
+/// Feeds a session as the page does: each paste is a new input, and is analysed before the next one arrives.
+fn paste_one_by_one(pastes: &[&str]) -> Diagnosis {
+    let mut session = Session::default();
+    session.follow();
+    let mut diagnosis = Diagnosis::default();
+    for (at, paste) in pastes.iter().enumerate() {
+        session.add("Pasted text", paste.as_bytes().to_vec());
+        // A collection has dozens of outputs.
+        if pastes.len() <= 6 || at + 1 == pastes.len() {
+            diagnosis = session.analyze().diagnosis;
+        }
+    }
+    diagnosis
+}
+
+/// The outputs of a transcript, each with its command.
+fn outputs(text: &str) -> Vec<&str> {
+    let starts: Vec<usize> = [0].into_iter().chain(text.match_indices("\n$ ").map(|(at, _)| at + 1)).chain([text.len()]).collect();
+    starts.windows(2).map(|pair| &text[pair[0]..pair[1]]).collect()
+}
+
+/// The name and text of every case in `tests/terminal/pastes/`.
+fn pastes() -> Vec<(String, String)> {
+    let cases = files("tests/terminal/pastes", "txt").into_iter().flat_map(|path| Cases::read(path).cases);
+    cases.filter(|case| !case.input.is_empty()).map(|case| (case.name, case.input)).collect()
+}
+
+/// The name and text of the lab's recordings of one sort: `fault`, `repaired` or `dump`.
+fn recordings(sort: &str) -> Vec<(String, String)> {
+    let mut all = Vec::new();
+    for path in files("lab/recordings", "gz") {
+        if path.to_string_lossy().ends_with(&format!(".{sort}.txt.gz")) {
+            let text = std::io::read_to_string(flate2::read::GzDecoder::new(std::fs::File::open(&path).unwrap())).unwrap();
+            all.push((path.display().to_string(), text));
+        }
+    }
+    all
+}
+
+/// The verdict, the headline, the incidents and the titles of the earlier ones.
+fn answer(diagnosis: &Diagnosis) -> Vec<String> {
+    let headline = diagnosis.headline();
+    [vec![headline.verdict.id().to_owned(), headline.title.en], incidents(diagnosis), earlier(diagnosis)].concat()
+}
+
+fn earlier(diagnosis: &Diagnosis) -> Vec<String> {
+    diagnosis.findings.iter().filter(|finding| finding.rule == "fault-over").map(|note| note.title.en.clone()).collect()
 }
 
 /// Id, severity and subject of each incident's root.

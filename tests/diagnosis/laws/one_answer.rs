@@ -1,0 +1,76 @@
+//! One answer: every output has the same state and headline, and no decision depends on the wording.
+
+use porthole::base::i18n::Lang;
+use porthole::export::compose::summary::summary;
+use porthole::internal::{MIN_ASSISTANT_SIZE, Source, assistant_text, headlines, with_placeholders};
+use porthole::{compose, json, markdown};
+use serde_json::Value;
+
+use super::*;
+
+/// Without punctuation, which Markdown escapes.
+fn letters(text: &str) -> String {
+    text.replace("&lt;", "").replace("&gt;", "").replace("&amp;", "").chars().filter(|character| character.is_alphanumeric()).collect()
+}
+
+#[test]
+fn every_output_has_the_headline() {
+    check(&[faults(), pastes()].concat(), select(&Lang::ALL), |text, lang| {
+        let mut session = Session::default();
+        session.add("paste", text.as_bytes().to_vec());
+        let report = session.analyze();
+        let quote = |span| session.line_text(span).into();
+        let headline = report.diagnosis.headline().title;
+        // The short report gives one title to several incidents that are alike.
+        let has_several = report.diagnosis.incidents.len() > 1;
+        #[expect(deprecated, reason = "the page's summary, as the library offers it")]
+        let copied = porthole::export::summary::summary(&report, 0, lang);
+        let outputs = [
+            ("the full report", markdown(&compose(&report, lang, &quote), lang)),
+            (
+                "the short report",
+                if has_several { headline.get(lang).to_owned() } else { markdown(&summary(&report, lang, &quote).0, lang) },
+            ),
+            ("--quiet", headlines(&report, lang).into_iter().map(|(_, line)| line).collect()),
+            ("the summary", copied),
+            ("the assistant's text", assistant_text(&report, lang, &Source { quote: &quote, lines: None }, MIN_ASSISTANT_SIZE)),
+            ("JSON", serde_json::to_value(json(&report, lang, &quote)).unwrap()["headline"].as_str().unwrap().to_owned()),
+        ];
+        // A doubt about skipped files may follow it, and the summary cuts a long one.
+        let start: String = letters(headline.get(lang).split([';', '；']).next()?).chars().take(80).collect();
+        let lacking: Vec<_> = outputs.iter().filter(|(_, output)| !letters(output).contains(&start)).map(|(name, _)| name).collect();
+        (report.understood() && !lacking.is_empty()).then(|| format!("{lacking:?} lack {:?}", headline.en))
+    });
+}
+
+/// The JSON report without its sentences: the states, the confidence, the order and the commands.
+fn decisions(text: &str) -> Vec<Value> {
+    let mut session = Session::default();
+    session.add("paste", text.as_bytes().to_vec());
+    let report = session.analyze();
+    let report = serde_json::to_value(json(&report, Lang::En, &|span| session.line_text(span).into())).unwrap();
+    let mut all = vec![report["verdict"].clone()];
+    for (list, fields) in [
+        ("findings", &["rule", "subject", "severity", "confidence", "next"][..]),
+        ("incidents", &["root", "symptoms", "severity", "confidence", "check"]),
+        ("earlier", &["rule", "subject", "state", "check"]),
+        ("next", &["command", "choice"]),
+    ] {
+        for item in report[list].as_array().into_iter().flatten() {
+            all.extend(fields.iter().map(|field| item[field].clone()));
+        }
+    }
+    all
+}
+
+#[test]
+fn placeholders_for_all_wording_change_no_decision() {
+    let inputs = [faults(), pastes(), recordings("fault")].concat();
+    let headline = || diagnose(&[&inputs[0].1]).headline().title;
+    assert_ne!(with_placeholders(headline), headline());
+    check(&inputs, Just(()), |text, ()| {
+        let (worded, replaced) = (decisions(text), with_placeholders(|| decisions(text)));
+        let first = worded.iter().zip(&replaced).find(|(own, other)| own != other);
+        (worded != replaced).then(|| format!("{first:?}"))
+    });
+}
