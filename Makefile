@@ -171,7 +171,7 @@ slow-tests:
 	@$(STEP) --needs kubectl "tests: suggested commands" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --test integration $(KUBECTL_TEST)
 	@$(STEP) "tests: examples in the documentation" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --doc
 
-# For a change of the diagnosis alone. The tests that it seldom affects are left to `make test`.
+# For a change of the diagnosis alone. The tests that it seldom affects are left to `make test-all`.
 diagnosis-tests:
 	@$(STEP) "tests: the diagnosis and what uses it" $(RUST_TESTS) $(TESTED) --test integration -- $(SKIP) \
 		$(addprefix --skip=,input:: diagrams::scene_ sharing::link_large:: page::)

@@ -1,5 +1,5 @@
-//! kubectl's own parser accepts every suggested command: no unknown flag and no missing argument. No cluster is needed. `make test`
-//! installs kubectl; without it, the commands are only collected.
+//! kubectl's own parser accepts every suggested command: no unknown flag and no missing argument. No cluster is needed.
+//! `make test-all` installs kubectl; without it, the commands are only collected.
 
 use std::collections::BTreeMap;
 use std::process::{Command, Stdio};
