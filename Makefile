@@ -23,7 +23,8 @@ SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: termi
 	a_count_of_all_pods_does_not_keep each_incident_reads_the_same_in_its_link swapped_texts_give_the_mirrored \
 	the_link_for_an_incident_says output_is_read_beside_any_file words_from_the_input_are_quoted_in_commands \
 	real_clusters_and_the_gallery_fit an_applied_diff the_first_input_of_every_rule_fits nothing_that_a_simulation_stops \
-	the_rules_hold_for_the_gallery first_answers::catalogue_samples
+	the_rules_hold_for_the_gallery first_answers::catalogue_samples every_recorded_cause_with_a_card \
+	commands_that_make_changes_are_marked no_shared_form_has_a_planted_value
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
 # The slow tests and `make program` share this build. The unit tests are a second copy of the library, and do not gain from it.
 OPTIMISED := --config profile.dev.package.porthole.opt-level=1
