@@ -40,6 +40,6 @@ test('looking at an outage does not end it', async (t) => {
   await answered(page, () => paste(page, starting('get')));
   await page.getByText('3 pastes').first().waitFor();
   assert.match(await page.locator('.verdict h3').innerText(), /^(?!Not confirmed|Resolved).*memory/s);
-  assert.match(await page.locator('.verdict-next.is-fix').innerText(), /maxmemory/);
+  assert.match(await page.locator('.verdict-next.is-fix').innerText(), /keys without expiry/);
   await page.locator('.diagram .dg-part:is(.is-broken, .is-look):not(.dg-label)').first().waitFor();
 });
