@@ -57,6 +57,12 @@ pub(crate) fn without_minute(job: &str) -> Option<&str> {
     without_number(job, 8..=10).filter(|name| matches!(job.as_bytes().get(name.len() + 1), Some(b'1'..=b'3')))
 }
 
+/// `nightly-29923320` → (`nightly`, the minute of its schedule). Source: the `CronJob` controller names a Job after it.
+pub(crate) fn scheduled_run(name: &str) -> Option<(&str, u64)> {
+    let (cron, minute) = name.rsplit_once('-')?;
+    Some((cron, minute.parse().ok().filter(|_| minute.len() >= 8)?))
+}
+
 fn without_number(name: &str, lengths: RangeInclusive<usize>) -> Option<&str> {
     let (rest, last) = split_last_part(name)?;
     (lengths.contains(&last.len()) && last.bytes().all(|it| it.is_ascii_digit())).then_some(rest)

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
+use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
+use crate::base::strings::{scheduled_run, split_last_part};
 use crate::base::time::HOUR_SECS;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
@@ -13,6 +15,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_reason, pod_status};
 use crate::model::query::workload::replica_set;
+use crate::model::workload::Outcome;
 
 /// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
@@ -69,7 +72,7 @@ impl Cluster {
         pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
     }
 
-    /// The custom resources that ran once and failed, before a run of the same owner, pipeline or schedule succeeded.
+    /// The Jobs and custom resources that ran once, before a run of the same owner, pipeline or schedule succeeded.
     pub(crate) fn superseded_runs(&self) -> BTreeSet<&ObjectRef> {
         let mut series: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for run in self.others.values().filter(|object| object.id.kind.is_custom()) {
@@ -80,12 +83,41 @@ impl Cluster {
                 series.entry((&run.id.kind, &run.id.namespace, parent, task)).or_default().push((created, has_succeeded, &run.id));
             }
         }
-        let mut superseded = BTreeSet::new();
+        let mut superseded = self.superseded_jobs();
         for runs in series.values() {
             let last_success = runs.iter().filter(|(_, has_succeeded, _)| *has_succeeded).map(|(created, ..)| created).max();
             superseded.extend(runs.iter().filter(|(created, ..)| Some(created) < last_success).map(|(.., id)| *id));
         }
         superseded
+    }
+
+    /// The runs of `CronJob`s that events are about, if an object, an event or a pod shows that a later run has completed.
+    fn superseded_jobs(&self) -> BTreeSet<&ObjectRef> {
+        let mut reported = BTreeMap::new();
+        let mut completed: Vec<&ObjectRef> = Vec::new();
+        for event in &self.events {
+            let Some(job) = event.object.as_ref().filter(|id| id.kind == Kind::Job) else { continue };
+            if event.reason == "Completed" {
+                completed.push(job);
+            } else if event.kind == "Warning" {
+                reported.extend(scheduled_run(&job.name).map(|run| (job, run)));
+            }
+        }
+        if reported.is_empty() {
+            return BTreeSet::new();
+        }
+        completed.extend(self.others_of(&Kind::Job).filter(|job| job.outcome() == Some(Outcome::Complete)).map(|job| &job.id));
+        completed.extend(self.pods.values().filter(|pod| pod.is_completed() && pod.has_finished()).map(|pod| &pod.id));
+        let mut latest = BTreeMap::new();
+        for id in completed {
+            let job = if id.kind == Kind::Pod { split_last_part(&id.name).map_or("", |(job, _)| job) } else { &id.name };
+            if let Some((cron_job, minute)) = scheduled_run(job) {
+                let known = latest.entry((&id.namespace, cron_job)).or_insert(minute);
+                *known = minute.max(*known);
+            }
+        }
+        reported.retain(|job, (cron_job, minute)| latest.get(&(&job.namespace, *cron_job)).is_some_and(|last| last > minute));
+        reported.into_keys().collect()
     }
 
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.

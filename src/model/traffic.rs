@@ -49,6 +49,9 @@ pub(crate) struct Flow {
     slow: usize,
     slow_run: usize,
     last_success: Option<(Span, Option<u32>)>,
+    /// The requests at its end that no pod has answered, and the successes since the last such run, with the number of the first.
+    unanswered_run: usize,
+    revival: Option<(usize, usize)>,
     /// The last run of quick successes.
     pub quick: Vec<Answered>,
 }
@@ -156,6 +159,7 @@ impl Flow {
         self.total += 1;
         self.slow += usize::from(request.is_slow());
         self.slow_run = if request.is_slow() { self.slow_run + 1 } else { 0 };
+        self.note_revival(request);
         let is_quick = |earlier: &&Answered| earlier.millis.is_some() && !earlier.is_slow() && !earlier.has_failed();
         if request.is_slow() && self.requests.iter().rev().take(TREND).filter(is_quick).count() == TREND {
             self.quick = self.last(TREND);
@@ -169,6 +173,28 @@ impl Flow {
         if !request.has_failed() {
             self.last_success = Some((request.line, request.announced));
         }
+    }
+
+    fn note_revival(&mut self, request: Answered) {
+        if matches!(request.status, 502 | 503) {
+            self.unanswered_run += 1;
+            if self.unanswered_run >= TREND {
+                self.revival = None;
+            }
+            return;
+        }
+        if self.unanswered_run >= TREND {
+            self.revival = Some((0, request.number));
+        }
+        self.unanswered_run = 0;
+        if let Some((successes, _)) = &mut self.revival {
+            *successes += usize::from(!request.has_failed());
+        }
+    }
+
+    /// The number of the first request that was answered after a time in which all got 502 or 503, if enough have succeeded since.
+    pub(crate) fn revived_at(&self) -> Option<usize> {
+        self.revival.filter(|(successes, _)| *successes >= MIN_SUCCESSES).map(|(_, number)| number)
     }
 
     /// The requests since failures last became frequent, whether or not they still are; empty if they never did.

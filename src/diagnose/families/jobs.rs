@@ -30,9 +30,3 @@ pub fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
 pub fn is_complete(job: &Other) -> bool {
     job.outcome() == Some(Outcome::Complete)
 }
-
-/// `nightly-29923320` → (`nightly`, the minute of its schedule). Source: the `CronJob` controller names a Job after it.
-pub fn scheduled_run(name: &str) -> Option<(&str, u64)> {
-    let (cron, minute) = name.rsplit_once('-')?;
-    Some((cron, minute.parse().ok().filter(|_| minute.len() >= 8)?))
-}

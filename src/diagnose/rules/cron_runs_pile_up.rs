@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::span::Span;
+use crate::base::strings::scheduled_run;
 use crate::base::time::{age, parse_age};
-use crate::diagnose::families::jobs::scheduled_run;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_runs_pile_up as texts;
 use crate::model::identity::WorkloadId;

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
-use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
+use crate::base::strings::scheduled_run;
+use crate::diagnose::families::jobs::{is_complete, job_failure};
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_failed as texts;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::families::jobs::scheduled_run;
+use crate::base::strings::scheduled_run;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_sidecar_running as texts;
 use crate::model::pod::Container;

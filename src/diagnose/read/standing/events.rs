@@ -100,8 +100,8 @@ impl Timeline<'_> {
             State::Healthy if !matches!(event.object.as_ref().map(|id| &id.kind), Some(Kind::Pod | Kind::Node)) => Standing::Current,
             State::Healthy if event.count >= Some(MIN_REPEATS) && lasted_secs(event) >= Some(RECENT_SECS) => Standing::Recurring,
             State::Healthy => Standing::Resolved(Resolution::Isolated),
-            // An old event still applies while a pod waits for its volumes, or if it is the last warning of an unhealthy object.
-            State::Harmed | State::Unknown if is_old && !still_mounts(event, &later) => {
+            // An old event still applies while a pod waits for its volumes or its image, or if it is the last warning of an unhealthy object.
+            State::Harmed | State::Unknown if is_old && !is_still_retried(event, &later) => {
                 let is_last = state == State::Harmed && later.iter().all(|other| other.kind == "Normal");
                 if is_last { Standing::Current } else { Standing::Resolved(Resolution::Old) }
             }
@@ -215,8 +215,15 @@ fn has_node_worked_since(later: &[&Event]) -> bool {
     last("NodeReady").zip(last("NodeNotReady")).is_some_and(|(ready, failed)| ready - failed > RECENT_SECS)
 }
 
-fn still_mounts(event: &Event, later: &[&Event]) -> bool {
-    matches!(event.reason.as_str(), "FailedAttachVolume" | "FailedMount") && later.iter().any(|other| other.reason == "FailedMount")
+/// The kubelet limits its events, so the one with the reason can be hours older than the last sign of the same retries.
+fn is_still_retried(event: &Event, later: &[&Event]) -> bool {
+    if matches!(event.reason.as_str(), "FailedAttachVolume" | "FailedMount") {
+        return later.iter().any(|other| other.reason == "FailedMount");
+    }
+    let is_setback = |event: &Event, kind: Setback<'_>| setback(&event.message) == Some(kind);
+    is_setback(event, Setback::PullFailed)
+        && later.iter().any(|other| is_setback(other, Setback::PullBackOff))
+        && !later.iter().any(|other| is_setback(other, Setback::PullFailed))
 }
 
 /// Whether the retries that gave one error have given another ever since.

@@ -6,6 +6,7 @@ use crate::base::strings::split_last_part;
 use crate::base::strings::without_minute;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
+use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, is_old, state_of};
@@ -91,10 +92,14 @@ fn of_healthy(cluster: &Cluster, fact: &LogFact, series: &Series) -> Standing {
     let origin = cluster.provenance.origin(fact.last_span);
     let is_chosen = !cluster.provenance.is_collected(fact.last_span);
     let is_failure = || fact.is_error() || !fact.signature.is_empty() || tells_of_failure(&fact.message);
+    let is_known_cause =
+        || fact.namespace.is_some() && entry(&fact.signature).is_some_and(|entry| matches!(entry.harm, Harm::Critical | Harm::Warning));
     let is_survived = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|entry| entry.fatal);
     match of_error(cluster, fact, series) {
         Course::Over => Standing::Resolved(Resolution::Healthy),
-        _ if is_chosen && series.progress_after == 0 && is_failure() && fact.is_of_application(cluster) => Standing::Recurring,
+        _ if is_chosen && series.progress_after == 0 && is_failure() && (fact.is_of_application(cluster) || is_known_cause()) => {
+            Standing::Recurring
+        }
         _ if is_survived || is_startup_noise(cluster, fact, series) => Standing::Resolved(Resolution::Healthy),
         // Readiness shows few faults of a node, and the user searched its journal for this line.
         _ if is_searched_journal(series, origin) || is_chosen && series.repeats >= MIN_REPEATS => Standing::Recurring,

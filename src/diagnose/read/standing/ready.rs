@@ -13,7 +13,7 @@ use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_ca
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
 use crate::diagnose::read::standing::logs::{fills_end, is_steady};
 use crate::diagnose::read::standing::requests::{Outage, flows_of, pods_behind, recovered_at, serving};
-use crate::diagnose::read::standing::{MAX_TRACE_LINES, Resolution, Standing};
+use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::identity::whole_of;
@@ -56,6 +56,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     }
     let (mut recurring, mut occasional) = (Vec::new(), Vec::new());
     let recovered = recovered_services(cluster, outages);
+    let shared = shared_by_replicas(cluster, messages);
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
         let (Record::Log(fact), Some(object)) = (message.record, &message.statement.object) else { continue };
         let Some(series) = cluster.provenance.series(fact.span) else { continue };
@@ -65,7 +66,8 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             (message.harm, message.standing) = (Some(Sign::Alarm), Standing::Recurring);
         } else if outage.is_none() && has_callers_recovered(cluster, &recovered, object, series) {
             message.standing = Standing::Resolved(Resolution::Succeeded);
-        } else if course == Course::Continues && is_steady(fact, series) {
+        } else if course == Course::Continues && (is_steady(fact, series) || shared.contains(&(workload.clone(), fact.signature.as_str())))
+        {
             let possible = BTreeSet::from_iter(if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() });
             message.harm = (!possible.is_empty() || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
             // A call that may have gone to several targets blames none of them.
@@ -124,6 +126,21 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
 fn may_be_open(message: &Message<'_>) -> bool {
     message.speaker == Some(Speaker::Pod)
         && matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy | Resolution::Isolated))
+}
+
+/// The known causes that are repeated if the replicas of a workload count together. Stack traces leave room for few errors in one tail.
+fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeSet<(ObjectRef, &'a str)> {
+    let mut counts: BTreeMap<(ObjectRef, &str), u64> = BTreeMap::new();
+    for message in messages.iter().filter(|message| may_be_open(message) && is_known_failure(message)) {
+        let (Record::Log(fact), Some(pod)) = (message.record, &message.statement.object) else { continue };
+        let Some(series) = cluster.provenance.series(fact.span) else { continue };
+        // Each replica can log an error in one burst while it starts.
+        if fact.first < fact.last && of_error(cluster, fact, series) == Course::Continues {
+            *counts.entry((whole_of(cluster, pod), &fact.signature)).or_default() += fact.count;
+        }
+    }
+    counts.retain(|_, count| *count >= MIN_REPEATS);
+    counts.into_keys().collect()
 }
 
 /// The most frequent error of each pod.

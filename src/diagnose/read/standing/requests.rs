@@ -195,10 +195,11 @@ fn failing_part<'a>(cluster: &Cluster, traffic: &'a Traffic, backend: &'a Flow, 
     continuing(backend).filter(|(_, all)| 2 * failures(all) > 3 * failures(&requests)).unwrap_or((route, requests))
 }
 
-/// The number of the first request with which a failing route of a backend last recovered.
+/// The number of the first request with which a failing route of a backend last recovered. A backend without pods fails on all its routes,
+/// so any of them shows its recovery.
 pub(super) fn recovered_at(traffic: &Traffic, backend: &Flow) -> Option<usize> {
     let outages = traffic.routes(backend).filter_map(Flow::past_outage);
-    outages.filter_map(|requests| Some(start_of_recovery(&requests)?.number)).max()
+    outages.filter_map(|requests| Some(start_of_recovery(&requests)?.number)).chain(backend.revived_at()).max()
 }
 
 /// Whether a failed or slow request still counts.
