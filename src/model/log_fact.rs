@@ -1,5 +1,6 @@
 //! Log lines grouped by their meaning: a message repeated a thousand times is one fact.
 
+use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::catalogue::code_name::{self, CodeName};
@@ -7,6 +8,7 @@ use crate::catalogue::{Circumstances, Meaning, chain};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 pub use crate::parse::record::Level;
+pub(crate) use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 
 /// Services of a node, whose journal names the host.
 const OF_NODE: &[&str] = &[
@@ -85,6 +87,12 @@ impl LogText {
 }
 
 impl LogFact {
+    /// The workload whose rollout this line reports as finished.
+    pub(crate) fn rolled_out(&self) -> Option<ObjectRef> {
+        let (kind, name) = self.program.as_deref().zip(self.name.clone()).filter(|_| self.signature == ROLLOUT_DONE)?;
+        Some(ObjectRef { kind: Kind::parse(&kind.replace(' ', "")), namespace: self.namespace.clone(), name })
+    }
+
     /// Whether its lines are logged as errors.
     pub fn is_error(&self) -> bool {
         matches!(self.level, Level::Error | Level::Fatal)

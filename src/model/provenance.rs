@@ -108,10 +108,19 @@ impl EarlierState {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Activity {
     pub lines: u32,
-    /// The last one that is no request.
-    pub last: Option<Seen<Clock>>,
-    /// The last repetition of a message that recurs over time, unlike those with which a program starts.
-    pub routine: Option<Span>,
+    /// The times of the first and the last one that is no request.
+    pub period: Option<(Clock, Seen<Clock>)>,
+    /// The kinds of those lines, sorted by template. Only the most recent ones are kept.
+    pub kinds: Vec<LineKind>,
+}
+
+/// The lines of a log that differ only in numbers and generated names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LineKind {
+    pub template: u64,
+    pub last: Span,
+    /// Whether it recurs over time, unlike the messages with which a program starts.
+    pub is_routine: bool,
 }
 
 impl Cluster {

@@ -299,6 +299,13 @@ pub struct Check<'a> {
     pub span: Span,
 }
 
+/// The signature of the line with which `rollout status` ends: all pods of a workload are new and available, and the old ones are gone.
+pub(crate) const ROLLOUT_DONE: &str = "rollout-done";
+/// The signature of the line with which a drain ends.
+pub(crate) const DRAIN_DONE: &str = "drain-done";
+/// The same for any other wait.
+pub(crate) const WAIT_DONE: &str = "wait-done";
+
 /// A line of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogLine<'a> {

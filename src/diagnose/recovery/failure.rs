@@ -50,7 +50,7 @@ impl Failure<'_> {
     pub(super) fn row(&self) -> (Vec<Output<'_>>, Test<'_>) {
         use Output::{Access, Log, Object, Pods, Rerun};
         match self {
-            Self::Start(pod) => (vec![Pods(&pod.id)], Box::new(|later| later.has_ready_pods(&pod.id))),
+            Self::Start(pod) => (vec![Pods(&pod.id)], Box::new(|later| later.has_started(&pod.id))),
             Self::Crash(pod) => (vec![Pods(&pod.id)], Box::new(|later| later.has_longer_run(pod))),
             Self::Requests(pod, route) => (vec![Pods(pod), Log(pod)], Box::new(|later| later.has_successes(pod, route))),
             Self::Logged(pod, log, line) => (vec![Pods(pod), Log(pod)], Box::new(|later| later.has_clean_log(pod, log, *line))),

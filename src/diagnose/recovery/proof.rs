@@ -1,11 +1,11 @@
 //! The tests of the table: do the newer outputs show that what failed works again?
 
+mod commands;
 mod logs;
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use crate::base::order::Set;
 use crate::base::span::Span;
 use crate::base::time::age;
 use crate::diagnose::prelude::*;
@@ -13,8 +13,7 @@ use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_sec
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, runs_pods};
-use crate::model::log_fact::LogText;
-use crate::model::provenance::Origin;
+use crate::model::log_fact::{LogText, ROLLOUT_DONE};
 use crate::model::query::pods::{on_lost_node, pod_line};
 use crate::model::scope::Listing;
 
@@ -46,8 +45,8 @@ pub(crate) struct Later<'a> {
     pub has: Box<dyn Fn(Span) -> bool + 'a>,
     /// The newer logs with their pods, by the name of their workload.
     logs: OnceCell<BTreeMap<String, Vec<(ObjectRef, &'a LogText)>>>,
-    /// The last run of each command, and under `None` that of any kubectl command. Each has whether it has succeeded.
-    runs: OnceCell<BTreeMap<Option<String>, (&'a Origin, bool)>>,
+    /// The runs of each command, and under `None` those of any kubectl command.
+    runs: OnceCell<BTreeMap<Option<String>, Vec<commands::Run<'a>>>>,
 }
 
 impl<'a> Later<'a> {
@@ -150,6 +149,21 @@ impl<'a> Later<'a> {
         }
     }
 
+    /// Ready pods, or a rollout that has finished. A pod that crashes later is ready too, so this does not prove that crashes are over.
+    pub(super) fn has_started(&self, id: &ObjectRef) -> Outcome {
+        let by_pods = self.has_ready_pods(id);
+        if !matches!(by_pods, Outcome::Unproved(_)) {
+            return by_pods;
+        }
+        let workload = WorkloadId::in_cluster(self.then, id);
+        for line in self.now.logs_meaning(ROLLOUT_DONE).filter(|line| (self.has)(line.last_span)) {
+            if line.rolled_out().is_some_and(|done| workload.is_same(WorkloadId::of(&done))) {
+                return Outcome::Works(line.last_span, say!(rolled_out, name = workload.name()));
+            }
+        }
+        by_pods
+    }
+
     pub(super) fn has_longer_run(&self, crashed: &Pod) -> Outcome {
         let running = self.healthy_pods(&crashed.id).unwrap_or_default().into_iter().filter(|pod| !pod.has_finished());
         let Some((secs, line)) = running.map(|pod| (self.run_secs(pod), pod_line(pod))).min() else {
@@ -203,38 +217,5 @@ impl<'a> Later<'a> {
             _ if has_detail || of_endpoints().is_some() => Outcome::Works(line, say!(sound, kind, name)),
             _ => Outcome::Unproved(say!(lacks_object, kind, name)),
         }
-    }
-
-    /// Tests the last run of a command, or of any kubectl command that needs the API server.
-    pub(super) fn has_successful_run(&self, failed: &Origin, must_be_same: bool) -> Outcome {
-        match self.runs.get_or_init(|| self.last_runs()).get(&must_be_same.then(|| failed.typed.canonical())) {
-            Some((run, true)) if failed.host == run.host && failed.typed.has_sudo == run.typed.has_sudo => {
-                Outcome::Works(run.start, if must_be_same { say!(succeeds) } else { say!(answers) })
-            }
-            Some((_, false)) => Outcome::Fails,
-            _ => Outcome::Unproved(say!(lacks_run)),
-        }
-    }
-
-    fn last_runs(&self) -> BTreeMap<Option<String>, (&'a Origin, bool)> {
-        let (now, provenance) = (self.now, &self.now.provenance);
-        let mut errors = provenance.doubtful_outputs.clone();
-        errors.extend(now.messages.iter().filter(|message| !message.text.starts_with("Warning")).map(|message| message.span));
-        errors.extend(now.logs.iter().filter(|fact| logs::is_complaint(fact)).map(|fact| fact.last_span));
-        errors.extend(now.checks.iter().filter(|check| !check.passed).map(|check| check.span));
-        let start_of = |line: Span| Some(provenance.origin(line)?.start);
-        let failed: Set<Span> = errors.into_iter().filter_map(start_of).collect();
-        let listing: Set<Span> = now.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
-        let mut runs = BTreeMap::new();
-        for origin in provenance.origins.iter().filter(|origin| (self.has)(origin.start)) {
-            let run = (origin, !failed.contains(&origin.start));
-            runs.insert(Some(origin.typed.canonical()), run);
-            if listing.contains(&origin.start)
-                || (matches!(origin.typed.verb.as_str(), "get" | "describe" | "apply" | "cluster-info") && !origin.typed.is_dry_run())
-            {
-                runs.insert(None, run);
-            }
-        }
-        runs
     }
 }

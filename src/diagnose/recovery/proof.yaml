@@ -1,5 +1,6 @@
 en:
   ready: '{name} has {n} ready ‹pod|pods›, and none that fails.'
+  rolled_out: The rollout of {name} has finished.
   completed: A newer run of {name} has completed.
   has_run: '{name} has run for at least {time} without a crash.'
   sound: '{kind} {name} no longer shows the fault.'
@@ -12,10 +13,13 @@ en:
   short_run: '{name} is known to have run for only {time}. List the pods again when it has run for {needed}.'
   unknown_run: The output does not show that {name} has run for {needed}. List the pods again after that time.
   lacks_run: Run the command that failed again.
+  lacks_more_runs: The request has failed again after a success, so it fails intermittently. Repeat it {n} more ‹time|times›.
   lacks_requests: No newer log of {name} has enough successful requests for {route}. Send some, then read the log.
-  lacks_log: No newer log of {name} shows work without the error. Probes and start-up messages do not count.
+  lacks_log: No newer log of {name} shows work without the error. Probes, start-up messages and lines that also appeared during the fault do not count.
 zh:
   ready: '{name} 有 {n} 个就绪的 Pod，没有故障的 Pod。'
+  rolled_out: '{name} 的发布已完成。'
+  lacks_more_runs: 该请求成功后又再次失败，属于间歇性故障。请再重复 {n} 次。
   completed: '{name} 较新的一次运行已成功完成。'
   has_run: '{name} 已连续运行至少 {time}，没有崩溃。'
   sound: '{kind} {name} 已不再显示该故障。'
@@ -29,4 +33,4 @@ zh:
   unknown_run: 从输出中看不出 {name} 已运行满 {needed}。请过这段时间后再次列出 Pod。
   lacks_run: 请再次执行之前失败的命令。
   lacks_requests: '{name} 没有较新的日志显示足够多对 {route} 的成功请求。请先发送一些请求，再查看日志。'
-  lacks_log: '{name} 没有较新的日志显示其正常工作且没有该错误。探针请求和启动信息不算。'
+  lacks_log: '{name} 没有较新的日志显示其正常工作且没有该错误。探针请求、启动信息以及故障期间也出现过的日志行都不算。'

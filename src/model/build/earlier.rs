@@ -10,7 +10,7 @@ use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
 use crate::model::identity::WorkloadId;
-use crate::model::log_fact::LogText;
+use crate::model::log_fact::{LogText, ROLLOUT_DONE, WAIT_DONE};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Form;
 use crate::model::traffic::{Answered, Traffic};
@@ -122,6 +122,7 @@ impl<'a> Search<'a> {
                 lists.entry(&list.kind).or_default().insert(observed.part);
             }
         }
+        lists.entry(&Kind::Pod).or_default().extend(&superseded.rollouts);
         for sightings in seen.chunk_by(same).filter(|sightings| sightings.len() > 1 || !superseded.objects.is_empty()) {
             let Some(id) = sightings.first().and_then(|first| first.what.id()) else { continue };
             let live = || sightings.iter().filter(|sighting| specs.form_of(&sighting.what) != Form::Manifest);
@@ -218,7 +219,7 @@ fn errors_by_output<'a>(seen: &'a [Observed], traffic: &'a [(u32, Traffic)]) -> 
     let mut errors: BTreeMap<u32, BTreeSet<Error<'a>>> = BTreeMap::new();
     for observed in seen {
         let error = match &observed.what {
-            Observation::Log(fact) => Error::Logged(&fact.signature),
+            Observation::Log(fact) if ![ROLLOUT_DONE, WAIT_DONE].contains(&fact.signature.as_str()) => Error::Logged(&fact.signature),
             Observation::Message(_) => Error::Other,
             Observation::Event(event) if event.kind != "Normal" => Error::Other,
             Observation::Check(check) if !check.passed => Error::Other,

@@ -51,8 +51,8 @@ impl Sink for Builder {
     }
 
     fn ordinary_line(&mut self, of: LogOf<'_>, message: &str, time: Clock, line: Span) {
-        if let Some(pod) = of.name.filter(|_| !self.ignored()) {
-            self.logs.open.routines.add(pod, message, time, line);
+        if !self.ignored() {
+            self.logs.open.routines.add(of.name.unwrap_or_default(), message, time, line);
             self.logs.open.work.add(message, line);
         }
     }

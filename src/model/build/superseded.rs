@@ -1,9 +1,11 @@
 //! Drops what a newer output has replaced: the objects that a complete list lacks, with their messages, and an earlier run of a command.
 
 use std::cell::LazyCell;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::model::build::api_groups::ApiGroups;
 use crate::model::build::chronology::{Chronology, MAX_COMPARED};
 use crate::model::build::observed::{Observation, Observed, same};
@@ -20,6 +22,8 @@ use crate::model::spec::Form;
 #[derive(Default)]
 pub(super) struct Superseded {
     pub objects: BTreeSet<ObjectRef>,
+    /// The outputs that report a finished rollout, which has replaced some of these objects.
+    pub rollouts: BTreeSet<u32>,
     /// The objects other than pods that were repaired, each with the part that shows it.
     repaired: BTreeMap<ObjectRef, u32>,
     /// The outputs whose log lines and errors no longer count.
@@ -46,7 +50,8 @@ impl Superseded {
             seen.chunk_by(same).filter(|sightings| sightings.len() > 1).flatten().map(|sighting| sighting.part).collect::<BTreeSet<_>>()
         });
         let groups = LazyCell::new(|| ApiGroups::new(seen, chronology.parts, specs));
-        let mut ready = ReadyPods::new();
+        let (mut ready, mut elsewhere) = (ReadyPods::new(), BTreeMap::new());
+        let rollouts = finished_rollouts(seen);
         let logged: BTreeSet<&str> = chronology
             .parts
             .all
@@ -61,6 +66,7 @@ impl Superseded {
             if let [Observed { what: Observation::Pod(pod), part, .. }] = sightings
                 && !logged.contains(pod.id.name.as_str())
                 && filtered.is_empty()
+                && rollouts.is_empty()
                 && lists_of_pods.iter().all(|list| list == part)
             {
                 continue;
@@ -76,6 +82,14 @@ impl Superseded {
                 && sightings.iter().any(|old| old.what.is_healthy() == Some(false))
             {
                 found.repaired.insert(id.clone(), last.part);
+            }
+            if let Observation::Pod(pod) = &last.what
+                && pod.is_well() == Some(false)
+                && let Some(part) = replacing_rollout(pod, last.part, &rollouts, chronology)
+            {
+                found.objects.insert(id.clone());
+                found.rollouts.insert(part);
+                continue;
             }
             let by_filter = || omitting_filtered_list(id, sightings, &filtered, chronology);
             let Some((part, list)) = omitting_list(id, sightings, &lists, chronology).or_else(by_filter) else { continue };
@@ -109,7 +123,14 @@ impl Superseded {
             // The same command would have shown so old a pod before, so the outputs are of two clusters, or in the wrong order.
             let is_rerun =
                 chronology.parts.get(part).zip(chronology.parts.get(last.part)).is_some_and(|(new, old)| new.has_command_of(old));
-            if is_rerun && new_pod.is_some_and(|pod| pod.printed_age_secs() > Some(chronology.max_secs_between(last.part, part))) {
+            let is_too_old = |pod: &Pod| pod.printed_age_secs() > Some(chronology.max_secs_between(last.part, part));
+            // Lists with a common pod are of one place, so there the first must have been shortened by hand.
+            let is_elsewhere = || {
+                let (old, new) = (pods_of_part(&replicas, last.part), pods_of_part(&replicas, part));
+                list.complete && new.keys().all(|id| !old.contains_key(id)) && new.into_values().any(is_too_old)
+            };
+            if is_rerun && (new_pod.is_some_and(|pod| is_too_old(pod)) || *elsewhere.entry((last.part, part)).or_insert_with(is_elsewhere))
+            {
                 continue;
             }
             found.objects.insert(id.clone());
@@ -191,6 +212,30 @@ impl Superseded {
             what => what.object().is_some_and(|id| self.objects.contains(id)),
         }
     }
+}
+
+/// The last workloads that `rollout status` has reported as rolled out, each with its part.
+fn finished_rollouts(seen: &[Observed]) -> Vec<(u32, ObjectRef)> {
+    let mut rollouts = Vec::new();
+    for observed in seen {
+        if let Observation::Log(line) = &observed.what {
+            rollouts.extend(line.rolled_out().map(|workload| (observed.part, workload)));
+        }
+    }
+    rollouts.order_by_key(|(part, _)| Reverse(*part));
+    rollouts.truncate(MAX_COMPARED);
+    rollouts
+}
+
+/// The part that reports a later rollout of a failing pod's workload as finished. No such pod is left by then.
+fn replacing_rollout(pod: &Pod, seen_in: u32, rollouts: &[(u32, ObjectRef)], chronology: &Chronology<'_>) -> Option<u32> {
+    let is_own = |workload: &ObjectRef| workload.namespace == pod.id.namespace && WorkloadId::of(workload).has_pod(pod);
+    rollouts.iter().find(|(part, workload)| is_own(workload) && chronology.is_newer(*part, seen_in)).map(|(part, _)| *part)
+}
+
+fn pods_of_part<'a>(replicas: &Replicas<'a>, part: u32) -> BTreeMap<&'a ObjectRef, &'a Pod> {
+    let own = replicas.iter().filter(|((number, _), _)| *number == part);
+    own.flat_map(|(_, pods)| pods).map(|pod| (&pod.id, *pod)).collect()
 }
 
 /// The last lists of pods that were filtered only by a word or by labels, the last first.

@@ -10,7 +10,7 @@ use crate::base::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;
-use crate::parse::formats::rollout::{deleted, drain_success, history};
+use crate::parse::formats::rollout::{awaited_success, deleted, history};
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::objects::emit::configuration;
 use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record};
@@ -200,8 +200,8 @@ impl Reading for CountedLines {
             sink.record(Record::Message(Message { class: MessageClass::Other, text, namespace: None, span: look.span(0) }));
         }
         let deletion = deleted(text).map(|(kind, name)| ("object-deleted", kind, name));
-        if let Some((signature, kind, name)) = deletion.or_else(|| drain_success(text)) {
-            let of = LogOf { namespace: self.context.namespace(), name: Some(name), program: Some(kind) };
+        if let Some((signature, kind, name)) = deletion.or_else(|| awaited_success(text)) {
+            let of = LogOf { namespace: self.context.namespace(), name: Some(name).filter(|name| !name.is_empty()), program: Some(kind) };
             sink.record(Record::Log(LogLine { of, signature, level: Level::Info, at: None, message: text, span: look.span(0) }));
         }
         1

@@ -11,6 +11,7 @@ use crate::parse::formats::can_i::{Shape, Shapes};
 use crate::parse::formats::foreign::sign::matches_sign;
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::message::is_notice;
+use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 use crate::phrase;
 
 /// Answers to commands that change something.
@@ -99,15 +100,22 @@ pub fn deleted(line: &str) -> Option<(&str, &str)> {
     outcome.split(" from ").next()?.ends_with("deleted").then_some((kind, name.trim_matches('"')))
 }
 
-/// Signature, kind and name of a success that a drain reports: `pod/web-1 evicted`, `node/node-a drained`.
-pub(super) fn drain_success(line: &str) -> Option<(&'static str, &str, &str)> {
+/// Signature, kind and name of a success that a waiting command reports: `pod/web-1 evicted`, `node/node-a drained`.
+/// Source: kubernetes/kubectl, `pkg/polymorphichelpers/rollout_status.go`. A StatefulSet's line names no object.
+pub(super) fn awaited_success(line: &str) -> Option<(&'static str, &str, &str)> {
     let line = line.trim();
+    if line.starts_with("statefulset rolling update complete ") || line.starts_with("partitioned roll out complete: ") {
+        return Some((WAIT_DONE, "statefulset", ""));
+    }
     let outcome = object(line)?;
-    let (kind, name) = line.strip_suffix(outcome)?.trim_end().split_once([' ', '/'])?;
+    let object = line.strip_suffix(outcome)?.trim_end();
+    let (kind, name) = object.split_once(" \"").or_else(|| object.split_once('/'))?;
     let signature = match (kind, outcome) {
         ("pod", "evicted") => "eviction-done",
         // Some releases report the node as evicted.
-        ("node", "drained" | "evicted") => "drain-done",
+        ("node", "drained" | "evicted") => DRAIN_DONE,
+        (_, "successfully rolled out") => ROLLOUT_DONE,
+        (_, "condition met") => WAIT_DONE,
         _ => return None,
     };
     Some((signature, kind, name.trim_matches('"')))

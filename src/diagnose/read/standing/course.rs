@@ -120,7 +120,7 @@ pub(super) fn is_open_alarm(cluster: &Cluster, fact: &LogFact) -> bool {
 }
 
 /// The seconds that had at least passed since a line when its log was read.
-pub(super) fn age(cluster: &Cluster, line: Span, time: Clock, is_utc: bool) -> Option<i64> {
+pub(crate) fn age(cluster: &Cluster, line: Span, time: Clock, is_utc: bool) -> Option<i64> {
     let now = cluster.now.as_ref()?;
     let mut secs = Clock::Exact(Stamp(now.value.0.saturating_add(MAX_ZONE_SECS))).since(time)? - MAX_ZONE_SECS;
     if !is_utc && !matches!(time, Clock::Exact(_)) {

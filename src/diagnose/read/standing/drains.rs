@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::span::Span;
 use crate::model::cluster::Cluster;
+use crate::model::log_fact::DRAIN_DONE;
 use crate::model::statement::Statement;
 
 /// The successes that drains have reported.
@@ -24,7 +25,7 @@ impl<'a> Drains<'a> {
         Self {
             cluster,
             evicted: facts("eviction-done").filter_map(|it| Some((it.name.as_deref()?, it.last_span))).collect(),
-            drained: facts("drain-done").map(|it| (run_of(cluster, it.last_span), it.last_span)).collect(),
+            drained: facts(DRAIN_DONE).map(|it| (run_of(cluster, it.last_span), it.last_span)).collect(),
         }
     }
 

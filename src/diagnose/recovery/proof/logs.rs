@@ -9,14 +9,28 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
-use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS, has_ended};
+use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS, age, has_ended};
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::failure::{is_shown, writer_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
+use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::log_fact::{LogFact, LogText};
+use crate::model::provenance::{Activity, Origin, Series};
 use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
+
+/// Even a frequent error pauses for a while if it comes with requests.
+const MIN_SILENCE_SECS: i64 = 120;
+
+/// An error in a log of the earlier state.
+struct LoggedFault<'a> {
+    pod: &'a ObjectRef,
+    log: &'a LogText,
+    /// Its first line.
+    began: Span,
+    series: &'a Series,
+}
 
 impl<'a> Later<'a> {
     /// The newer logs of a pod or of its replacements. A sibling that worked before says nothing while the pod is still there.
@@ -24,9 +38,8 @@ impl<'a> Later<'a> {
         let by_workload = self.logs.get_or_init(|| {
             let mut all: BTreeMap<String, Vec<_>> = BTreeMap::new();
             for log in self.now.log_texts.iter().filter(|log| (self.has)(log.span)) {
-                let is_cut = |pipe: &str| !pipe.starts_with("tail");
                 let origin = self.now.provenance.origin(log.span);
-                let shows_end = origin.is_none_or(|origin| !origin.previous_run && !origin.typed.filtering_pipes().any(is_cut));
+                let shows_end = origin.is_none_or(|origin| !origin.previous_run && !is_filtered(origin));
                 if let Some(writer) = writer_of(self.now, log).filter(|_| shows_end) {
                     all.entry(WorkloadId::of(&writer).name().to_owned()).or_default().push((writer, log));
                 }
@@ -98,6 +111,7 @@ impl<'a> Later<'a> {
                 own.signature == fact.signature && (!own.signature.is_empty() || template_of(&own.message) == template_of(&fact.message))
             })
         };
+        let fault = LoggedFault { pod, log: earlier, began: error.map_or(line, |fact| fact.span), series: &series };
         let mut proof = None;
         for (writer, log) in self.logs_of(pod) {
             if log.program.is_some() && earlier.program.is_some() && log.program != earlier.program {
@@ -108,23 +122,58 @@ impl<'a> Later<'a> {
                 break;
             }
             let Some(activity) = self.now.provenance.activity.get(&log.span) else { continue };
-            let served = flows_of(self.now, writer).filter_map(|flow| flow.requests.back());
-            let served = served.filter(|last| !last.has_failed() && log.contains_line(last.line) && !is_before(last.time, series.last));
-            let last = activity.last.as_ref().filter(|last| !is_before(Some(last.value), series.last));
-            // The lines with which a new container starts are no work.
-            let restarts = |cluster: &Cluster| Some(cluster.pods.get(pod)?.restarts.as_ref()?.value.count);
-            let is_same_run =
-                writer == pod && pod.kind == Kind::Pod && restarts(self.then) == restarts(self.now) && !self.is_recreated(pod);
-            let work =
-                served.map(|last| last.line).max().or(last.and(activity.routine)).or(last.map(|last| last.span).filter(|_| is_same_run));
-            let has_enough = activity.lines >= series.gap_lines.saturating_mul(MISSED_REPEATS).max(MIN_PROGRESS_LINES);
-            let silent_secs = last.and_then(|last| last.value.since(series.last?));
-            let is_silent = silent_secs > Some(series.gap_secs.saturating_mul(MISSED_REPEATS.into()).max(RECENT_SECS / 2));
             let last_error = facts_in(self.now, log).filter(is_same).map(|fact| fact.last_span).max();
-            proof = proof.or(work.filter(|line| (has_enough || is_silent) && Some(*line) > last_error));
+            let follows_errors = |line: &Span| Some(*line) > last_error;
+            let work = self.new_work(&fault, writer, log, activity).filter(follows_errors);
+            proof = proof.or(work).or_else(|| self.long_silence(&fault, log, activity).filter(follows_errors));
         }
         let name = WorkloadId::of(pod).name();
         proof.map_or_else(|| Outcome::Unproved(say!(lacks_log, name)), |line| Outcome::Works(line, say!(clean_log, name)))
+    }
+
+    /// The last line of a kind of work that did not appear during the fault. A heartbeat or a health check did, and so proves nothing.
+    fn new_work(&self, fault: &LoggedFault<'_>, writer: &ObjectRef, log: &LogText, activity: &Activity) -> Option<Span> {
+        let series = fault.series;
+        let has_enough = activity.lines >= series.gap_lines.saturating_mul(MISSED_REPEATS).max(MIN_PROGRESS_LINES);
+        let secs_later = activity.period.as_ref().and_then(|(_, last)| last.value.since(series.last?));
+        if !has_enough && secs_later <= Some(needed_silence_secs(series)) {
+            return None;
+        }
+        let during_fault = |line: Span| line > fault.began && fault.log.contains_line(line);
+        let was_served = |route: &Flow| {
+            let mut same = flows_of(self.then, fault.pod).filter(|old| (old.method, &old.route) == (route.method, &route.route));
+            same.any(|old| old.requests.back().is_some_and(|last| !last.has_failed() && during_fault(last.line)))
+        };
+        let mut work = None;
+        for route in flows_of(self.now, writer).filter(|flow| flow.route.is_some() && !was_served(flow)) {
+            let last = route.requests.back().filter(|last| !last.has_failed() && log.contains_line(last.line));
+            work = work.max(last.filter(|last| !is_before(last.time, series.last)).map(|last| last.line));
+        }
+        // After `grep`, the other lines of the fault are unknown.
+        let was_filtered = self.then.provenance.origin(fault.log.span).is_some_and(is_filtered);
+        if was_filtered || activity.period.as_ref().is_none_or(|(_, last)| is_before(Some(last.value), series.last)) {
+            return work;
+        }
+        let old_kinds = self.then.provenance.activity.get(&fault.log.span).map_or(&[][..], |old| &old.kinds);
+        // The lines with which a new container starts are no work.
+        let is_same_run = writer == fault.pod && self.is_same_run(writer);
+        for kind in activity.kinds.iter().filter(|kind| kind.is_routine || is_same_run) {
+            if !old_kinds.iter().any(|old| old.template == kind.template && during_fault(old.last)) {
+                work = work.max(Some(kind.last));
+            }
+        }
+        work
+    }
+
+    /// The end of a log that has had no error for much longer than the pauses between them. A restart often stops an error for a while.
+    fn long_silence(&self, fault: &LoggedFault<'_>, log: &LogText, activity: &Activity) -> Option<Span> {
+        let series = fault.series;
+        let (began, last) = activity.period.as_ref()?;
+        // A tail does not show what was logged before its first line.
+        let since = if is_before(Some(*began), series.last) { series.last? } else { *began };
+        let secs = last.value.since(since).max(age(self.now, log.span, since, false))?;
+        let is_only_restarted = || Restarts::new(self.now).only_restart(fault.began..=fault.began, &[fault.pod]).is_some();
+        (series.last.is_some() && secs > needed_silence_secs(series) && !is_only_restarted()).then_some(last.span)
     }
 
     /// Whether a newer output has any log of this pod's workload.
@@ -141,11 +190,22 @@ impl<'a> Later<'a> {
         Some(self.absence(pod)).filter(|outcome| matches!(outcome, Outcome::Gone(_)) && self.pods(pod).is_empty())
     }
 
-    /// Whether a pod with a fixed name is younger than before.
-    fn is_recreated(&self, pod: &ObjectRef) -> bool {
+    /// Whether a pod has neither restarted nor been created again under its name.
+    fn is_same_run(&self, pod: &ObjectRef) -> bool {
+        let restarts = |cluster: &Cluster| Some(cluster.pods.get(pod)?.restarts.as_ref()?.value.count);
         let age = |cluster: &Cluster| Some(cluster.pods.get(pod)?.age_secs.as_ref()?.value);
-        age(self.now) < age(self.then)
+        pod.kind == Kind::Pod && restarts(self.then) == restarts(self.now) && age(self.now) >= age(self.then)
     }
+}
+
+fn needed_silence_secs(series: &Series) -> i64 {
+    let least = if series.repeats >= u64::from(MISSED_REPEATS) { MIN_SILENCE_SECS } else { RECENT_SECS / 2 };
+    series.gap_secs.saturating_mul(MISSED_REPEATS.into()).max(least)
+}
+
+/// `tail` keeps the end of a log as it is.
+fn is_filtered(origin: &Origin) -> bool {
+    origin.typed.filtering_pipes().any(|pipe| !pipe.starts_with("tail"))
 }
 
 fn facts_in<'a>(cluster: &'a Cluster, log: &'a LogText) -> impl Iterator<Item = &'a LogFact> {

@@ -45,6 +45,13 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
         }
         (log.name, log.namespace) = (Some(id.name), id.namespace);
     }
+    let mut texts = std::mem::take(&mut cluster.log_texts);
+    for log in texts.iter_mut().filter(|log| log.name.as_deref().is_none_or(|name| name.contains('/'))) {
+        if let Some(pod) = parts.all.get(index_of(log.span)).and_then(|part| selected_pod(cluster, part)) {
+            (log.name, log.namespace) = (Some(pod.id.name.clone()), pod.id.namespace.clone());
+        }
+    }
+    cluster.log_texts = texts;
     let mut traffic = std::mem::take(&mut cluster.provenance.traffic);
     for log in traffic.iter_mut().filter(|log| log.pod.kind != Kind::Pod || log.pod.is_stand_in()) {
         if let Some(pod) = parts.all.get(index_of(log.first_line)).and_then(|part| selected_pod(cluster, part)) {
