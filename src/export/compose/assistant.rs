@@ -107,7 +107,7 @@ pub fn incident_blocks(report: &Report, incident: usize, lang: Lang, source: &So
 fn closing(left_out: usize, report: &Report) -> Phrase {
     let (incidents, errors) = (report.diagnosis.incidents.len(), report.diagnosis.unexplained.len());
     phrase!(
-        "In total: {incidents} open ‹incident|incidents›, {errors} unexplained ‹error|errors›, {clusters} other ‹cluster|clusters›. \
+        "In total: {incidents} ‹incident|incidents› still open, {errors} unexplained ‹error|errors›, {clusters} other ‹cluster|clusters›. \
         Parts left out to fit the size: {left_out}.",
         "共有 {incidents} 起未结束的故障、{errors} 条未能解释的报错、{clusters} 个其他集群。因篇幅略去的部分：{left_out}。",
         incidents = incidents,

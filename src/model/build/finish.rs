@@ -177,19 +177,13 @@ fn take_revisions(specs: &mut Specs, parts: &Parts, at: usize) -> Vec<(i64, Spec
     own
 }
 
-/// Sources that repeat an earlier one, which are ignored. A paste that returns after another one is a new output, and may be a relapse.
+/// Files that repeat an earlier one, which are ignored. A paste that repeats another is a second run of its command, as within one text.
 fn duplicates(parts: &[Part], digests: &[u64], is_successive: bool) -> BTreeSet<u32> {
-    let (mut duplicates, mut seen, mut previous) = (BTreeSet::new(), BTreeSet::new(), None);
-    for part in parts.chunk_by(|one, next| one.first.source == next.first.source).filter_map(<[Part]>::first) {
-        let Some(digest) = digests.get(part.first.source.0 as usize) else { continue };
-        let is_repeated = if is_paste(&part.context.path, is_successive) { previous == Some(digest) } else { seen.contains(digest) };
-        if is_repeated {
-            duplicates.insert(part.first.source.0);
-        }
-        seen.insert(digest);
-        previous = Some(digest);
-    }
-    duplicates
+    let files = parts.iter().filter(|part| !is_paste(&part.context.path, is_successive));
+    let mut sources: BTreeSet<u32> = files.map(|part| part.first.source.0).collect();
+    let mut seen = BTreeSet::new();
+    sources.retain(|source| digests.get(*source as usize).is_some_and(|digest| !seen.insert(*digest)));
+    sources
 }
 
 /// Drops everything from some sources.
