@@ -20,8 +20,9 @@ use crate::model::log_fact::{LogFact, LogText};
 use crate::model::provenance::{Activity, Origin, Series};
 use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
-/// Even a frequent error pauses for a while if it comes with requests.
-const MIN_SILENCE_SECS: i64 = 120;
+/// Even a frequent error pauses for a while if it comes with requests. So this many must be overdue, within these bounds in seconds.
+const OVERDUE_ERRORS: i64 = 10;
+const SILENCE_BOUNDS: (i64, i64) = (30, 120);
 
 /// An error in a log of the earlier state.
 struct LoggedFault<'a> {
@@ -199,7 +200,12 @@ impl<'a> Later<'a> {
 }
 
 fn needed_silence_secs(series: &Series) -> i64 {
-    let least = if series.repeats >= u64::from(MISSED_REPEATS) { MIN_SILENCE_SECS } else { RECENT_SECS / 2 };
+    let least = match series.lasted_secs.zip(i64::try_from(series.repeats).ok()) {
+        Some((secs, repeats)) if repeats >= MISSED_REPEATS.into() => {
+            (secs.saturating_mul(OVERDUE_ERRORS) / (repeats - 1)).clamp(SILENCE_BOUNDS.0, SILENCE_BOUNDS.1)
+        }
+        _ => RECENT_SECS / 2,
+    };
     series.gap_secs.saturating_mul(MISSED_REPEATS.into()).max(least)
 }
 
