@@ -205,7 +205,7 @@ pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
     *steps = steps.iter().filter_map(|step| step.suggestion().fitted(cluster, None)).collect();
 }
 
-/// A [`Step`] is a released type that cannot gain a field, and users can build one. These are the only readers of its text.
+/// A [`Step`] is a released type that cannot gain a field, and users can build one. So its command must be read from its text.
 impl Step {
     pub(crate) fn suggestion(&self) -> Suggestion {
         Command::parse(&self.command).suggest_at(self.place.clone(), self.purpose.wording())

@@ -98,7 +98,7 @@ impl Diagnosis {
         let quote = |severity, title, why| (Headline { verdict, severity: Some(severity), title, why }, None);
         let worded = |title: Phrase, why| Headline { verdict, severity: None, title, why: Some(why) };
         let state = |title: Text, why| (worded(title.into(), why), None);
-        // The notes about earlier incidents are added last, and replace the doubt of the present state.
+        // The notes about earlier incidents are added last, and replace the doubt about the current outputs.
         let doubted = || self.findings.iter().rfind(|note| note.evidence.marks.as_ref().is_some_and(|marks| marks.is_doubt));
         if let Some(incident) = self.incidents.first() {
             return quote(incident.severity, self.with_skipped(&incident.headline), None);
