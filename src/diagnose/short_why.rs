@@ -8,16 +8,18 @@ use crate::diagnose::wording::Joint;
 
 /// `is_in_proof` says whether a value is a quote that the answer already shows as a line of the text.
 pub(super) fn short_why(root: &Candidate, title: &str, is_in_proof: &dyn Fn(&str) -> bool) -> Vec<Wording> {
-    let mut choice = Choice { root, title, is_in_proof, has_reason: false, has_guess: false, chosen: Vec::new() };
-    choice.add(&root.why);
-    choice.chosen
+    choose(root, title, is_in_proof).chosen
 }
 
 /// Whether these sentences come from a text that offers a guess or several causes.
 pub(super) fn offers_guess(root: &Candidate) -> bool {
-    let mut choice = Choice { root, title: "", is_in_proof: &|_| false, has_reason: false, has_guess: false, chosen: Vec::new() };
+    choose(root, "", &|_| false).has_guess
+}
+
+fn choose<'a>(root: &'a Candidate, title: &'a str, is_in_proof: &'a dyn Fn(&str) -> bool) -> Choice<'a> {
+    let mut choice = Choice { root, title, is_in_proof, has_reason: false, has_guess: false, chosen: Vec::new() };
     choice.add(&root.why);
-    choice.has_guess
+    choice
 }
 
 struct Choice<'a> {

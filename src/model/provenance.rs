@@ -110,12 +110,12 @@ pub(crate) struct Activity {
     pub lines: u32,
     /// The times of the first and the last one that is no request.
     pub period: Option<(Clock, Seen<Clock>)>,
-    /// The kinds of those lines, sorted by template. Only the most recent ones are kept.
+    /// The kinds of those lines. Only the most recent ones are kept.
     pub kinds: Vec<LineKind>,
 }
 
 /// The lines of a log that differ only in numbers and generated names.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct LineKind {
     pub template: u64,
     pub last: Span,

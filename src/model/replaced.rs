@@ -36,8 +36,7 @@ type Key = (Option<String>, String);
 /// What was found for each workload. One workload can leave thousands of failed pods, and each asks the same.
 #[derive(Default)]
 pub(crate) struct SuccessorCache {
-    /// By the first pod of each workload.
-    by_workload: Mutex<BTreeMap<ObjectRef, Successors>>,
+    by_workload: Mutex<BTreeMap<(Option<Kind>, Key), Successors>>,
     youngest_by_replica_set: Mutex<BTreeMap<Key, Option<ObjectRef>>>,
 }
 
@@ -131,21 +130,17 @@ impl Cluster {
             return false;
         }
         let Some(old) = age_of(pod) else { return false };
-        let Some(first) = self.pods_of_name(workload).next() else { return false };
         let Ok(mut cache) = self.graph.lookups.successors.by_workload.lock() else { return false };
-        let youngest = *cache.entry(first.id.clone()).or_insert_with(|| self.successors(workload));
+        let key = (workload.kind().cloned(), (pod.id.namespace.clone(), workload.name().to_owned()));
+        let youngest = *cache.entry(key).or_insert_with(|| self.successors(workload));
         let is_no_older = |age: Option<i64>| age.is_some_and(|new| new <= old);
         is_no_older(youngest.completed) || is_no_older(youngest.settled) || !was_evicted && youngest.running.is_some_and(|new| new < old)
     }
 
-    /// The pods whose own names show this workload.
-    fn pods_of_name<'a>(&'a self, workload: WorkloadId<'a>) -> impl Iterator<Item = &'a Pod> {
-        self.pods_starting(workload.namespace(), workload.name()).filter(move |pod| WorkloadId::of(&pod.id) == workload)
-    }
-
     fn successors(&self, workload: WorkloadId<'_>) -> Successors {
         let mut youngest = Successors::default();
-        for pod in self.pods_of_name(workload).filter(|pod| pod.is_well() == Some(true)) {
+        let namesakes = self.pods_starting(workload.namespace(), workload.name());
+        for pod in namesakes.filter(|pod| pod.is_well() == Some(true) && WorkloadId::of(&pod.id) == workload) {
             let Some(age) = age_of(pod) else { continue };
             let lower = |least: &mut Option<i64>| *least = Some(least.map_or(age, |least| least.min(age)));
             if pod.has_finished() {

@@ -51,8 +51,12 @@ impl Sink for Builder {
     }
 
     fn ordinary_line(&mut self, of: LogOf<'_>, message: &str, time: Clock, line: Span) {
-        if !self.ignored() {
-            self.logs.open.routines.add(of.name.unwrap_or_default(), message, time, line);
+        if self.ignored() {
+            return;
+        }
+        self.logs.open.routines.add(of.name.unwrap_or_default(), message, time, line);
+        // A stall is reported only for a named pod.
+        if of.name.is_some() {
             self.logs.open.work.add(message, line);
         }
     }

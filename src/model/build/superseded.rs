@@ -66,7 +66,7 @@ impl Superseded {
             if let [Observed { what: Observation::Pod(pod), part, .. }] = sightings
                 && !logged.contains(pod.id.name.as_str())
                 && filtered.is_empty()
-                && rollouts.is_empty()
+                && (rollouts.is_empty() || pod.is_well() != Some(false))
                 && lists_of_pods.iter().all(|list| list == part)
             {
                 continue;

@@ -75,6 +75,10 @@ impl<'a> WorkloadId<'a> {
         if by_name.kind.is_none() && by_name.is_same(by_owner) { by_owner } else { by_name }
     }
 
+    pub(crate) const fn kind(self) -> Option<&'a Kind> {
+        self.kind
+    }
+
     pub(crate) const fn name(self) -> &'a str {
         self.name
     }

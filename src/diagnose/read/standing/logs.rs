@@ -2,8 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::base::strings::split_last_part;
-use crate::base::strings::without_minute;
+use crate::base::strings::{split_last_part, without_minute};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
 use crate::catalogue::entry::Harm;

@@ -48,7 +48,6 @@ impl Routines {
         }
         kinds.order_by_key(|kind| Reverse((kind.is_routine, kind.last)));
         kinds.truncate(MAX_KINDS);
-        kinds.order();
         Activity { lines, period: self.began.zip(last), kinds }
     }
 

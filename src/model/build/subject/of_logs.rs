@@ -25,13 +25,16 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
     let index_of =
         |line: Span| parts.all.partition_point(|part| (part.first.source, part.first.line) <= (line.source, line.line)).saturating_sub(1);
     let mut by_command = BTreeMap::new();
+    let mut selected = |cluster: &Cluster, line: Span| -> Option<ObjectRef> {
+        let index = index_of(line);
+        by_command.entry(index).or_insert_with(|| Some(selected_pod(cluster, parts.all.get(index)?)?.id.clone())).clone()
+    };
     let mut by_program = BTreeMap::new();
     let mut owners = Vec::new();
     for (at, log) in cluster.logs.iter().enumerate().filter(|(_, log)| is_open(log)) {
-        let index = index_of(log.span);
-        let Some((part, earlier)) = parts.all.get(..=index).and_then(<[Part]>::split_last) else { continue };
-        if let Some(pod) = *by_command.entry(index).or_insert_with(|| selected_pod(cluster, part)) {
-            owners.push((at, pod.id.clone(), false));
+        let Some((_, earlier)) = parts.all.get(..=index_of(log.span)).and_then(<[Part]>::split_last) else { continue };
+        if let Some(pod) = selected(cluster, log.span) {
+            owners.push((at, pod, false));
         } else if !cluster.provenance.is_collected(log.span) && log.name.as_deref().is_none_or(|name| name.contains('$')) {
             let program = log.program.as_deref();
             let only_failing = by_program.entry(program).or_insert_with(|| fitting(cluster, Stage::Running, program));
@@ -47,15 +50,15 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
     }
     let mut texts = std::mem::take(&mut cluster.log_texts);
     for log in texts.iter_mut().filter(|log| log.name.as_deref().is_none_or(|name| name.contains('/'))) {
-        if let Some(pod) = parts.all.get(index_of(log.span)).and_then(|part| selected_pod(cluster, part)) {
-            (log.name, log.namespace) = (Some(pod.id.name.clone()), pod.id.namespace.clone());
+        if let Some(pod) = selected(cluster, log.span) {
+            (log.name, log.namespace) = (Some(pod.name), pod.namespace);
         }
     }
     cluster.log_texts = texts;
     let mut traffic = std::mem::take(&mut cluster.provenance.traffic);
     for log in traffic.iter_mut().filter(|log| log.pod.kind != Kind::Pod || log.pod.is_stand_in()) {
-        if let Some(pod) = parts.all.get(index_of(log.first_line)).and_then(|part| selected_pod(cluster, part)) {
-            log.pod = pod.id.clone();
+        if let Some(pod) = selected(cluster, log.first_line) {
+            log.pod = pod;
         }
     }
     traffic.retain(|log| !log.pod.is_stand_in() || !cluster.provenance.is_collected(log.first_line));
