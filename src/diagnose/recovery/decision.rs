@@ -8,7 +8,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
-use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::recovery::{EarlierIncident, State};
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, backends};
@@ -43,7 +42,6 @@ pub(super) struct Present<'a> {
     pub alarms: &'a BTreeMap<WorkloadId<'a>, BTreeMap<usize, &'a Candidate>>,
     /// The objects with a field that a newer output has changed.
     pub changed: BTreeSet<WorkloadId<'a>>,
-    pub restarts: &'a Restarts<'a>,
     /// The rule and subject of each earlier finding.
     pub known: &'a BTreeSet<(&'a str, WorkloadId<'a>)>,
 }
@@ -129,7 +127,7 @@ impl Present<'_> {
         for pod in subjects.iter().filter(|id| then.pods.contains_key(**id) && !self.input.pods.contains_key(**id)) {
             successors.extend(self.later.pods(pod).first().map(|next| ((*pod).clone(), next.id.clone())));
         }
-        let restart = self.restarts.only_restart(lines, &subjects);
+        let restart = self.later.restarts().only_restart(lines, &subjects);
         let mut reviewed = Reviewed { earlier: earlier.clone(), state: None, cause, requests, members, restart, successors };
         reviewed.state = self.state(&reviewed, root, is_served);
         if reviewed.state.is_none() && !self.must_be_kept(&reviewed, root) {
@@ -187,7 +185,7 @@ impl Present<'_> {
     }
 
     fn has_change_command(&self, root: &Finding) -> bool {
-        root.evidence.iter().next().is_some_and(|line| self.restarts.has_change_after(line.span))
+        root.evidence.iter().next().is_some_and(|line| self.later.restarts().has_change_after(line.span))
     }
 
     /// Whether an incident's objects have changed, and the newer outputs show nothing wrong with them.

@@ -10,6 +10,7 @@ use crate::base::span::Span;
 use crate::base::time::age;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_secs};
+use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, runs_pods};
@@ -47,11 +48,16 @@ pub(crate) struct Later<'a> {
     logs: OnceCell<BTreeMap<String, Vec<(ObjectRef, &'a LogText)>>>,
     /// The runs of each command, and under `None` those of any kubectl command.
     runs: OnceCell<BTreeMap<Option<String>, Vec<commands::Run<'a>>>>,
+    restarts: OnceCell<Restarts<'a>>,
 }
 
 impl<'a> Later<'a> {
     pub(crate) fn new(then: &'a Cluster, now: &'a Cluster, has: impl Fn(Span) -> bool + 'a) -> Self {
-        Self { then, now, has: Box::new(has), logs: OnceCell::new(), runs: OnceCell::new() }
+        Self { then, now, has: Box::new(has), logs: OnceCell::new(), runs: OnceCell::new(), restarts: OnceCell::new() }
+    }
+
+    pub(super) fn restarts(&self) -> &Restarts<'a> {
+        self.restarts.get_or_init(|| Restarts::new(self.now, &self.has))
     }
 
     /// The newer line that names an object.

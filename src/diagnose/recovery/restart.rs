@@ -1,26 +1,37 @@
 //! Whether the user has only restarted pods since an incident was seen.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use crate::base::command_line::CommandLine;
-use crate::base::span::Span;
+use crate::base::span::{SourceId, Span};
 use crate::base::strings::without_ordinal;
 use crate::diagnose::prelude::*;
 use crate::model::identity::WorkloadId;
 use crate::model::provenance::Origin;
 use crate::model::spec::may_be_same_namespace;
+use crate::model::timing::Timing;
 
 /// The restarts after the last command that may have changed anything else.
 pub(super) struct Restarts<'a> {
+    timing: &'a Timing,
+    /// The sources with outputs that followed the earlier state. Files have no order but this.
+    newer: BTreeSet<SourceId>,
     last_change: Option<Span>,
     commands: Vec<&'a Origin>,
 }
 
 impl<'a> Restarts<'a> {
-    pub(super) fn new(cluster: &'a Cluster) -> Self {
-        let mut restarts = Self { last_change: None, commands: Vec::new() };
+    /// `is_newer` says whether a line was printed after the earlier state.
+    pub(super) fn new(cluster: &'a Cluster, is_newer: &dyn Fn(Span) -> bool) -> Self {
+        let (timing, mut origins) = (&cluster.provenance.timing, Vec::from_iter(&cluster.provenance.origins));
+        let newer: BTreeSet<SourceId> = origins.iter().filter(|origin| is_newer(origin.start)).map(|origin| origin.start.source).collect();
+        if !timing.is_sequence {
+            origins.order_by_key(|origin| (newer.contains(&origin.start.source), origin.start));
+        }
+        let mut restarts = Self { timing, newer, last_change: None, commands: Vec::new() };
         // No output shows the effect of the changes at the end.
-        let origins = cluster.provenance.origins.iter().rev().skip_while(|origin| is_change(origin));
+        let origins = origins.into_iter().rev().skip_while(|origin| is_change(origin));
         for origin in origins.filter(|origin| !origin.command.is_empty() && !origin.typed.is_dry_run()) {
             if is_restart(&origin.typed) {
                 restarts.commands.push(origin);
@@ -34,14 +45,22 @@ impl<'a> Restarts<'a> {
 
     /// Whether the user has changed anything after a line, other than by a restart, and has then looked again.
     pub(super) fn has_change_after(&self, line: Span) -> bool {
-        self.last_change > Some(line)
+        self.last_change.is_some_and(|change| self.is_after(change, line))
     }
 
     /// The output of a command that has restarted one of these objects, if nothing else was changed after these lines.
     /// The last of them can follow the restart, because a check prints an unchanged object again.
     pub(super) fn only_restart(&self, lines: RangeInclusive<Span>, objects: &[&ObjectRef]) -> Option<Span> {
-        let mut later = self.commands.iter().filter(|origin| origin.start > *lines.start() && self.last_change < Some(*lines.end()));
-        later.find(|origin| objects.iter().any(|id| may_restart(&origin.typed, id))).map(|origin| origin.start)
+        let mut later = self.commands.iter().filter(|origin| self.is_after(origin.start, *lines.start()));
+        let restart = later.find(|origin| objects.iter().any(|id| may_restart(&origin.typed, id)))?;
+        (!self.has_change_after(*lines.end())).then_some(restart.start)
+    }
+
+    fn is_after(&self, output: Span, line: Span) -> bool {
+        if self.timing.is_sequence || self.timing.are_in_one_text(output, line) {
+            return output > line;
+        }
+        self.newer.contains(&output.source) && !self.newer.contains(&line.source)
     }
 }
 

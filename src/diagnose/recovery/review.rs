@@ -10,7 +10,6 @@ use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::decision::{Present, Reviewed};
 use crate::diagnose::recovery::proof::Later;
-use crate::diagnose::recovery::restart::Restarts;
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::statement::Carrier;
@@ -41,7 +40,6 @@ pub(in crate::diagnose) fn review<'a>(
     if earlier.is_empty() {
         return review;
     }
-    let restarts = &Restarts::new(input.cluster);
     let known =
         &earlier.iter().flat_map(EarlierIncident::members).map(|member| (member.rule.as_str(), WorkloadId::of(&member.subject))).collect();
     let mut alarms: BTreeMap<WorkloadId<'_>, BTreeMap<usize, &Candidate>> = BTreeMap::new();
@@ -56,7 +54,7 @@ pub(in crate::diagnose) fn review<'a>(
         let changed = input.changes.iter().filter(|change| change.object.kind != Kind::Pod && state.precedes(change.to.span));
         let changed = changed.map(|change| WorkloadId::of(&change.object)).collect();
         let later = Later::new(&state.cluster, input.cluster, |line| state.precedes(line));
-        let present = Present { input, later, alarms: &alarms, changed, restarts, known };
+        let present = Present { input, later, alarms: &alarms, changed, known };
         review.add(&present, incidents, &mut corrections);
         // Without a repair, newer objects may only have shown that an older error in a log matters.
         let has_repair = review.incidents.iter().any(|incident| incident.state.is_some());

@@ -29,6 +29,31 @@ fn a_paste_that_returns_is_a_relapse() {
     assert_eq!(paste_one_by_one(&[failed, served, failed]).incidents.len(), 1);
 }
 
+#[test]
+fn files_that_their_contents_order_get_the_answer_of_one_text() {
+    const POD: &str = "dock-5d8f7c6b94-x2x4z";
+    let log = |age: &str, period: std::ops::Range<u32>, messages: &[&str]| {
+        let mut lines = String::new();
+        for secs in period.step_by(15) {
+            lines.extend(messages.iter().map(|message| format!("2026-11-09T10:{:02}:{:02}Z {message}\n", secs / 60, secs % 60)));
+        }
+        let header = "NAME                    READY   STATUS    RESTARTS   AGE";
+        format!("$ kubectl get pods -n quay\n{header}\n{POD}   1/1     Running   0          {age}\n$ kubectl logs -n quay {POD}\n{lines}")
+    };
+    let fault = log("50m", 0..90, &["ERROR query failed: dial tcp 10.43.7.49:5432: connect: connection refused", "INFO heartbeat"]);
+    for (command, end, open) in [
+        ("$ kubectl apply -n quay -f db.yaml\nservice/db configured\n", 345, 0),
+        ("$ kubectl rollout restart -n quay deploy/dock\ndeployment.apps/dock restarted\n", 800, 1),
+    ] {
+        let check = command.to_owned() + &log("55m", 300..end, &["INFO heartbeat"]);
+        let whole = diagnose(&[&[fault.as_str(), &check].concat()]);
+        assert_eq!(whole.incidents.len(), open, "{command}");
+        for files in [[&fault, &check], [&check, &fault]] {
+            assert_eq!(answer(&diagnose(&files.map(String::as_str))), answer(&whole), "{command}");
+        }
+    }
+}
+
 /// The files that `--output-directory` would have written for a dump.
 fn as_folder(dump: &str) -> Vec<(String, String)> {
     let mut files: Vec<(String, String)> = Vec::new();

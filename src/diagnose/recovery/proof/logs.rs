@@ -13,7 +13,6 @@ use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::failure::{is_shown, writer_of};
 use crate::diagnose::recovery::proof::{Later, Outcome};
-use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::log_fact::{LogFact, LogText};
@@ -173,7 +172,7 @@ impl<'a> Later<'a> {
         // A tail does not show what was logged before its first line.
         let since = if is_before(Some(*began), series.last) { series.last? } else { *began };
         let secs = last.value.since(since).max(age(self.now, log.span, since, false))?;
-        let is_only_restarted = || Restarts::new(self.now).only_restart(fault.began..=fault.began, &[fault.pod]).is_some();
+        let is_only_restarted = || self.restarts().only_restart(fault.began..=fault.began, &[fault.pod]).is_some();
         (series.last.is_some() && secs > needed_silence_secs(series) && !is_only_restarted()).then_some(last.span)
     }
 
