@@ -8,14 +8,14 @@ import { record, recording, save } from './recording.mjs';
 import { alarm, complaint, fixCommands, hasWorkloadFirst } from './scenarios.mjs';
 
 const POLL_SECONDS = 10;
-const START_SECONDS = 400;
+export const START_SECONDS = 400;
 /** Longer than the back-off of a container that has crashed a few times. */
 const HEAL_SECONDS = 240;
 const QUIET_SECONDS = 180;
 /** The clients call every ten seconds, and an error counts as over once it has failed to appear three times. */
 const FIRST_CHECK_SECONDS = 50;
 /** A container must run for two minutes before its crashes count as over. */
-const CHECK_SECONDS = 130;
+export const CHECK_SECONDS = 130;
 
 /** @import { Diagnosis } from './cluster.mjs' */
 
@@ -156,7 +156,7 @@ export async function play(cluster, scenario, options) {
   }
 }
 
-const succeeds = (/** @type {Promise<unknown>} */ work) => work.then(() => true).catch(() => false);
+export const succeeds = (/** @type {Promise<unknown>} */ work) => work.then(() => true).catch(() => false);
 
 /**
  * Whether `check` passes in time. Its last attempt starts when the time is up.
@@ -164,7 +164,7 @@ const succeeds = (/** @type {Promise<unknown>} */ work) => work.then(() => true)
  * @param {number} pause seconds between attempts
  * @param {() => Promise<boolean>} check
  */
-async function within(seconds, pause, check) {
+export async function within(seconds, pause, check) {
   const end = Date.now() + seconds * 1000;
   while (!(await check())) {
     if (Date.now() >= end) return false;

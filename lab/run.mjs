@@ -1,11 +1,12 @@
 // Starts the clusters, plays the scenarios, and removes the clusters. kubectl-porthole must be on PATH.
-// usage: node lab/run.mjs [--record] [--paste] [--save FOLDER] [--faults-only] [--restart] [--keep] [--clusters N] [--parallel N] [SCENARIO | SET]...
+// usage: node lab/run.mjs [--record] [--paste] [--save FOLDER] [--faults-only] [--restart] [--sequence] [--keep] [--clusters N] [--parallel N] [SCENARIO | SET]...
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Cluster } from './cluster.mjs';
 import { play } from './play.mjs';
 import { describe, describeConversation, describeEffect, isFalseRepair, summarize, summarizeConversations } from './results.mjs';
 import { scenarios } from './scenarios.mjs';
+import { playInSequence } from './sequence.mjs';
 
 /** Applications that start at the same moment would fail their probes for lack of CPU. */
 const STAGGER_MS = 10_000;
@@ -18,6 +19,7 @@ const { values: options, positionals } = parseArgs({
     save: { type: 'string' },
     'faults-only': { type: 'boolean', default: false },
     restart: { type: 'boolean', default: false },
+    sequence: { type: 'boolean', default: false },
     keep: { type: 'boolean', default: false },
     clusters: { type: 'string', default: '2' },
     parallel: { type: 'string', default: '10' },
@@ -26,7 +28,8 @@ const { values: options, positionals } = parseArgs({
 const [describeResult, summarizeResults] = options.paste ? [describeConversation, summarizeConversations] : [describe, summarize];
 const chosen = scenarios(positionals);
 const [alone, together] = [chosen.filter((it) => it.alone), chosen.filter((it) => !it.alone)];
-const clusters = Array.from({ length: Math.min(Number(options.clusters), alone.length + Math.sign(together.length)) }, (_, at) => new Cluster(at + 1));
+const clusterCount = options.sequence ? 1 : Math.min(Number(options.clusters), alone.length + Math.sign(together.length));
+const clusters = Array.from({ length: clusterCount }, (_, at) => new Cluster(at + 1));
 /** @type {(import('./play.mjs').Result & { isFault: boolean })[]} */
 const results = [];
 
@@ -60,6 +63,10 @@ try {
   for (const cluster of clusters) {
     // A cluster that --keep has left running is used again.
     await cluster.control('kubectl', 'version').catch(() => cluster.control('down').then(() => cluster.control('up')));
+    if (options.sequence) {
+      runs.push(playInSequence(cluster, chosen, options.save));
+      continue;
+    }
     const lanes = cluster === clusters[0] ? Math.min(Number(options.parallel), together.length) : 0;
     const sideBySide = Array.from({ length: lanes }, (_, lane) => setTimeout(lane * STAGGER_MS).then(() => work(cluster, together)));
     runs.push(Promise.all(sideBySide).then(() => work(cluster, alone)));
@@ -69,4 +76,4 @@ try {
   await removeClusters();
 }
 
-if (!options['faults-only']) console.log(summarizeResults(results));
+if (!options['faults-only'] && !options.sequence) console.log(summarizeResults(results));
