@@ -19,10 +19,11 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::read::Input;
 use crate::diagnose::recovery::EarlierIncident;
-use crate::diagnose::recovery::decision::Reviewed;
-use crate::diagnose::recovery::review::review;
+use crate::diagnose::recovery::outdated::review;
+use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
 use crate::model::query::replicas::Replicas;
 
 pub(crate) mod advise;
@@ -98,7 +99,7 @@ pub use crate::compat::f09e732::modules::diagnose::*;
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut earlier = Vec::new();
     for state in &cluster.provenance.earlier {
-        let (diagnosis, reviewed) = diagnose_state(&state.cluster, dismissals, &earlier);
+        let (diagnosis, reviewed, _) = diagnose_state(&state.cluster, dismissals, &earlier);
         let diagnosis = Rc::new(diagnosis);
         earlier = reviewed.into_iter().map(|incident| incident.earlier).collect();
         earlier.extend(diagnosis.incidents.iter().map(|incident| EarlierIncident {
@@ -107,8 +108,8 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
             incident: incident.clone(),
         }));
     }
-    let (mut diagnosis, reviewed) = diagnose_state(cluster, dismissals, &earlier);
-    recovery::story::add_earlier(cluster, &mut diagnosis, &reviewed, dismissals);
+    let (mut diagnosis, reviewed, doubted) = diagnose_state(cluster, dismissals, &earlier);
+    recovery::story::add_earlier(cluster, &mut diagnosis, &reviewed, dismissals, doubted.as_ref());
     recovery::changed::withdraw_outdated_changes(cluster, &mut diagnosis);
     if let Some(namespace) = &cluster.provenance.chosen_namespace {
         diagnosis.limit_to(namespace);
@@ -116,8 +117,13 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     diagnosis
 }
 
-/// Runs the stages for one state. Also returns the earlier incidents that its own findings do not report.
-fn diagnose_state<'a>(cluster: &Cluster, dismissals: &[Dismissal], earlier: &[EarlierIncident<'a>]) -> (Diagnosis, Vec<Reviewed<'a>>) {
+/// Runs the stages for one state. Also returns the earlier incidents that its own findings do not report, and the object that
+/// prevents its all-clear.
+fn diagnose_state<'a>(
+    cluster: &Cluster,
+    dismissals: &[Dismissal],
+    earlier: &[EarlierIncident<'a>],
+) -> (Diagnosis, Vec<Reviewed<'a>>, Option<ObjectRef>) {
     let mut trace = Trace::default();
     let mut input = Input::read(cluster);
     let candidates = collect::collect(&input, &mut trace);
@@ -127,7 +133,8 @@ fn diagnose_state<'a>(cluster: &Cluster, dismissals: &[Dismissal], earlier: &[Ea
     let mut causes = link::link(&input, &candidates);
     let cascades = causes.cascades(&candidates);
     let has_demoted = gate::demote_harmless(&input, &mut candidates, &cascades);
-    let review = review(&mut input, &mut candidates, earlier);
+    let (reviewed, outdated) = review(&input, &candidates, earlier);
+    let mut candidates = outdated.set_aside(&mut input, candidates);
     if has_demoted || !earlier.is_empty() {
         causes = link::link(&input, &candidates);
     }
@@ -150,9 +157,10 @@ fn diagnose_state<'a>(cluster: &Cluster, dismissals: &[Dismissal], earlier: &[Ea
         candidates: &candidates,
         dismissed: &dismissed,
         has_incidents: !incidents.is_empty(),
-        outdated: &review.outdated,
+        outdated: &outdated,
     };
     let judgement = judge::judge(&ranked);
+    let doubted = judgement.doubt.as_ref().and_then(|doubt| doubt.subject(&candidates)).cloned();
     advise::advise(&input, &mut candidates, &causes, &judgement);
     for (candidate, _) in &mut dismissed {
         advise::complete(&input, candidate);
@@ -160,7 +168,7 @@ fn diagnose_state<'a>(cluster: &Cluster, dismissals: &[Dismissal], earlier: &[Ea
     let mut diagnosis =
         render::render(&render::Reasoned { input: &input, replicas, candidates, dismissed, causes, incidents, judgement, trace });
     recovery::check::add_checks(cluster, &mut diagnosis);
-    (diagnosis, review.incidents)
+    (diagnosis, reviewed, doubted)
 }
 
 pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {

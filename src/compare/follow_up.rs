@@ -4,7 +4,7 @@ use crate::base::command_line::clients::begins_with_client;
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::follow_up::{Answer, Outcome, Round, acknowledged, answered_by_hand, asked_by, follow_up, steps_of};
+use crate::diagnose::follow_up::{Answer, Outcome, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of};
 use crate::diagnose::read_back::is_read;
 use crate::phrase;
 use crate::report::outputs::Outputs;
@@ -28,6 +28,16 @@ impl Conversation {
                 let first_new = u32::try_from(self.texts.len()).unwrap_or(u32::MAX);
                 let mut answers = follow_up(previous, &report.cluster, &report.diagnosis, first_new);
                 answers.extend(typed_answer(previous, &report.sources, self.texts.len(), &self.rounds));
+                // The first answer is the receipt, so it must say what has happened to the headline.
+                if !answers.first().is_some_and(|first| {
+                    matches!(
+                        first.outcome,
+                        Outcome::Explained | Outcome::Over | Outcome::Found | Outcome::Refuted | Outcome::Seen | Outcome::Unseen
+                    )
+                }) {
+                    let line = first_output(&report.sources, self.texts.len());
+                    answers.splice(..0, line.and_then(|line| change_of_answer(previous, &report.diagnosis, line)));
+                }
                 if answers.is_empty() {
                     answers.extend(checked_output(previous, report, self.texts.len()));
                 }
@@ -72,10 +82,16 @@ fn checked_output(previous: &Diagnosis, report: &Report, first_new: usize) -> Op
     if has_unread_lines || has_failed || report.diagnosis.unexplained.iter().any(|error| error.evidence.span.source >= source) {
         return None;
     }
-    let (line, last) = new.first()?.blocks.first()?.lines;
-    let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("the checked output", "已检查的输出") };
+    let line = first_output(&report.sources, first_new)?;
     let outputs = Outputs::new(new);
     acknowledged(previous, &report.diagnosis, &|command| is_read(command) && outputs.was_run(command), line)
+}
+
+/// The first lines of the source with this index.
+fn first_output(sources: &[SourceReport], at: usize) -> Option<Evidence> {
+    let (line, last) = sources.get(at)?.blocks.first()?.lines;
+    let span = Span { source: SourceId(u32::try_from(at).ok()?), line, last, ..Span::default() };
+    Some(Evidence { span, note: phrase!("the checked output", "已检查的输出") })
 }
 
 /// The user's typed answer, if one of the sources from `first_new` on contains one.

@@ -11,8 +11,8 @@ use crate::compare::troubles::Troubles;
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::recovery::failure::{Failure, failures_of};
-use crate::diagnose::recovery::proof::{Later, Outcome};
+use crate::diagnose::recovery::decision::{Case, decide_alone};
+use crate::diagnose::recovery::proof::Later;
 
 /// How many objects the headline of a resolved incident names.
 const MAX_HEADLINE_OBJECTS: usize = 3;
@@ -146,18 +146,12 @@ impl<'a> Both<'a> {
         Some((Point { fate: Turn::Over, what: recovery.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
     }
 
-    /// Whether the newer text, which lacks a finding, shows that it is over. For a setting, it must have the same kind of output.
+    /// Whether the newer text, which lacks a finding, shows that it is over.
     fn is_over(&self, finding: &'a Finding) -> bool {
-        let mut is_proved = false;
-        for failure in failures_of(self.older.cluster, finding, usize::MAX) {
-            match (failure.test(&self.later), failure) {
-                (Outcome::Fails, _) => return false,
-                (_, Failure::Object(_)) => {}
-                (Outcome::Unproved(_), _) => return false,
-                (Outcome::Works(..) | Outcome::Gone(_), _) => is_proved = true,
-            }
+        match decide_alone(finding, &self.later) {
+            Case::Untestable => self.is.could_show(finding, self.older),
+            case => case.state().is_some(),
         }
-        is_proved || self.is.could_show(finding, self.older)
     }
 
     fn new_point(&self, finding: &'a Finding) -> Point {

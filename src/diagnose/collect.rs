@@ -87,7 +87,7 @@ fn resolution(input: &Input<'_>, candidate: &Candidate) -> Option<Resolution> {
     let lead = lead(input, candidate)?;
     let is_harmed = candidate.objects().any(|id| input.cluster.health(id) == Health::Harmed && !is_leftover_pod(input.cluster, id));
     let resolution = |message: &Message<'_>| match message.standing {
-        Standing::Resolved(Resolution::Isolated) => None,
+        Standing::Resolved(Resolution::Isolated | Resolution::Occasional) => None,
         // Evicted pods are gone, but the pressure on their node may not be.
         Standing::Resolved(Resolution::Old | Resolution::Gone | Resolution::Healthy | Resolution::Unchosen) if is_harmed => None,
         Standing::Resolved(resolution) => Some(resolution),

@@ -228,6 +228,11 @@ impl Finding {
         self.essentials().map_or(&[], |essentials| &essentials.check)
     }
 
+    /// The commands of that check whose output has already shown what it had to.
+    pub(crate) fn answered_checks(&self) -> &[String] {
+        self.evidence.marks.as_ref().map_or(&[], |marks| &marks.answered_checks)
+    }
+
     pub(crate) fn past_incident(&self) -> Option<&PastIncident> {
         self.evidence.marks.as_ref()?.past.as_ref()
     }

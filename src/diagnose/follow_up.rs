@@ -13,6 +13,7 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity, Step};
 use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::recovery::State;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
@@ -44,6 +45,12 @@ pub enum Outcome {
     Narrowed,
     /// A suggested command has printed nothing that changes the answer.
     Checked,
+    /// The output shows a change to the incident's objects, but does not prove the repair.
+    Unconfirmed,
+    /// The output answers a part of the check.
+    PartlyChecked,
+    /// The headline is now about something else.
+    Changed,
 }
 
 /// An earlier finding and its outcome, with the evidence for both.
@@ -95,6 +102,37 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
         answers.extend(proof.and_then(|line| recovered(&incident.headline, note, line)));
     }
     if answers.is_empty() { found(&earlier, after, &new).into_iter().collect() } else { answers }
+}
+
+/// How the headline has changed, or that a part of its check is answered. `line` is the new output.
+pub(crate) fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evidence) -> Option<Answer> {
+    let (was, now) = (before.headline().title, after.headline().title);
+    let state = |finding: &Finding| finding.past_incident().map(|past| past.state);
+    let has_cause = after.incidents.first().is_some_and(|first| after.causes.contains(&first.root));
+    let outcome = match (leading(before), leading(after)) {
+        (Some(old), Some(new)) if state(old) == state(new) && old.rule == new.rule && is_same_workload(old, new) => {
+            (new.answered_checks().len() > old.answered_checks().len()).then_some(Outcome::PartlyChecked)?
+        }
+        _ if was == now => return None,
+        (_, Some(new)) if state(new) == Some(State::Unconfirmed) => Outcome::Unconfirmed,
+        (_, Some(new)) if state(new) == Some(State::Resolved) => Outcome::Over,
+        (Some(old), Some(new)) if has_cause && is_same_workload(old, new) && state(old).is_none() => Outcome::Explained,
+        _ if before.incidents.is_empty() && !after.incidents.is_empty() => Outcome::Found,
+        _ => Outcome::Changed,
+    };
+    Some(Answer { outcome, now: Some(now).filter(|now| *now != was), was, before: line.clone(), after: line })
+}
+
+/// The finding that the headline is about.
+fn leading(diagnosis: &Diagnosis) -> Option<&Finding> {
+    match diagnosis.incidents.first() {
+        Some(incident) => diagnosis.findings.get(incident.root),
+        None => diagnosis.headline_and_note().1,
+    }
+}
+
+fn is_same_workload(one: &Finding, other: &Finding) -> bool {
+    WorkloadId::of(&one.subject).is_same(WorkloadId::of(&other.subject))
 }
 
 fn recovered(title: &Phrase, was: &Finding, proof: &Evidence) -> Option<Answer> {

@@ -1,9 +1,11 @@
 //! The summary at the top of an incident: who is affected, since when, and what to run next.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::base::order::SharedSort;
 use crate::base::pod_status::PodState;
 use crate::base::time::{Stamp, age};
 use crate::catalogue::schema::Tag;
@@ -15,10 +17,12 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::read::standing::RECENT_SECS;
 use crate::model::cluster::Cluster;
+use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, is_same_host};
-use crate::model::moment::{self, Grade, MomentKind};
-use crate::model::object_ref::NODE;
+use crate::model::moment::{self, Grade, Moment, MomentKind};
+use crate::model::object_ref::{NODE, ObjectRef};
 use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
@@ -118,12 +122,11 @@ pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &
 /// The age of the first sign in seconds, and its time if the text has one.
 pub(super) fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<(i64, Option<Stamp>)> {
     let findings = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
-    let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
-    let dated = objects.flat_map(|it| moment::moments_of(cluster, it)).filter(|it| {
-        it.grade > Grade::Normal && !matches!(it.what, MomentKind::Restarted | MomentKind::Ended(..) | MomentKind::Changed(_))
-    });
     let end = moment::newest_time(cluster);
-    let first = dated.map(|it| it.from).min();
+    let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
+    let of_states = objects.filter(|id| cluster.health(id) != Health::Healthy).filter_map(|id| start_of_trouble(cluster, id));
+    let of_messages = findings().filter_map(|finding| finding.evidence.marks.as_ref()?.first_seen_secs);
+    let first = of_states.chain(of_messages.map(|secs| Stamp(end.0.saturating_sub(secs)))).min();
     let dated_secs = first.map(|first| end.0.saturating_sub(first.0));
     // Ages count from when the output was printed, which can be much later than the newest time in it.
     let pods = findings().flat_map(Finding::objects).flat_map(|id| {
@@ -132,6 +135,24 @@ pub(super) fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: 
     });
     let stuck_secs = pods.take(MAX_OBJECTS).filter_map(|pod| stuck_secs(cluster, pod)).max();
     Some((dated_secs.max(stuck_secs)?, first.filter(|_| end != Stamp(0) && dated_secs >= stuck_secs)))
+}
+
+/// The first of an object's events and conditions that lead up to its last one. Those before a long pause belong to an earlier fault.
+fn start_of_trouble(cluster: &Cluster, id: &ObjectRef) -> Option<Stamp> {
+    let mut signs = moment::moments_of(cluster, id);
+    signs.retain(|sign| {
+        sign.grade > Grade::Normal && matches!(sign.what, MomentKind::Event(_) | MomentKind::Condition(..) | MomentKind::Deleted)
+    });
+    // A condition or a deletion lasts until now.
+    let end_of = |sign: &Moment| if matches!(sign.what, MomentKind::Event(_)) { sign.to.0 } else { i64::MAX };
+    signs.order_by_key(|sign| Reverse(end_of(sign)));
+    let mut start = signs.first()?.from;
+    for sign in &signs {
+        if end_of(sign) >= start.0.saturating_sub(RECENT_SECS) {
+            start = start.min(sign.from);
+        }
+    }
+    Some(start)
 }
 
 /// For how many seconds a pod has been terminating, or has been waiting for its first start.

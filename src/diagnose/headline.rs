@@ -4,6 +4,7 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::recovery::State;
 use crate::diagnose::verdict::Verdict;
 use crate::text;
 
@@ -106,6 +107,11 @@ impl Diagnosis {
         if let Some(title) = self.doubt.clone().filter(|_| self.limit == Some(Limit::OneNamespace)) {
             return (worded(title, NO_FAULT_WHY), None);
         }
+        if let Some((note, past)) = doubted().and_then(|note| Some((note, note.past_incident()?))) {
+            let is_over = past.state == State::Resolved && note.next.is_empty();
+            let why = (verdict == Verdict::Healthy).then_some(NO_FAULT_WHY);
+            return (Headline { verdict, severity: (!is_over).then_some(note.severity), title: note.title.clone(), why }, Some(note));
+        }
         if let Some(doubt) = self.doubt.clone().filter(|_| self.limit == Some(Limit::ErrorsContinue)) {
             return quote(Severity::Warning, doubt, Some(ERRORS_CONTINUE_WHY));
         }
@@ -123,7 +129,7 @@ impl Diagnosis {
         let is_aside = |note: &&Finding| note.rule == "manifest-not-checked" && matches!(note.subject.kind, Kind::Other(_));
         let note = self.of_no_incident().1.into_iter().filter_map(|at| self.findings.get(at)).find(|it| !is_aside(it));
         match (verdict, note, self.limit) {
-            (Verdict::Healthy, ..) if let Some(title) = self.doubt.clone() => (worded(title, NO_FAULT_WHY), doubted()),
+            (Verdict::Healthy, ..) if let Some(title) = self.doubt.clone() => (worded(title, NO_FAULT_WHY), None),
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
             (_, _, Some(Limit::Stopped)) => state(STOPPED, STOPPED_WHY),
             (_, _, Some(Limit::NotCollected)) => state(NOT_COLLECTED, NOT_COLLECTED_WHY),

@@ -3,9 +3,6 @@
 pub(super) mod all_clear;
 pub(super) mod errors;
 
-use std::collections::BTreeSet;
-
-use crate::base::span::Span;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::dismissal::Dismissal;
@@ -14,6 +11,7 @@ use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::merge::{is_possible_fault, shows_objects};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::Standing;
+use crate::diagnose::recovery::outdated::Outdated;
 
 /// The results of the stages up to `rank`.
 pub(super) struct Ranked<'a, 'c> {
@@ -22,14 +20,6 @@ pub(super) struct Ranked<'a, 'c> {
     pub dismissed: &'c [(Candidate, Dismissal)],
     pub has_incidents: bool,
     pub outdated: &'c Outdated,
-}
-
-/// What was last printed before a repair that concerns it, and so casts no doubt.
-#[derive(Default)]
-pub(super) struct Outdated {
-    pub objects: BTreeSet<ObjectRef>,
-    /// The last request of each such log, and the lines that its incident has quoted.
-    pub requests: BTreeSet<Span>,
 }
 
 pub(super) struct Judgement<'a> {

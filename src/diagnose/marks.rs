@@ -38,6 +38,8 @@ pub(crate) struct Marks {
     pub is_doubt: bool,
     /// Only the root of an incident has them.
     pub essentials: Option<Essentials>,
+    /// The commands of its incident's check that need not be run again.
+    pub answered_checks: Vec<String>,
     /// Only the note about an incident that is no longer open has one.
     pub past: Option<PastIncident>,
 }

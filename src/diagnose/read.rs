@@ -24,7 +24,7 @@ use crate::diagnose::read::scheduler::Waiting;
 use crate::diagnose::read::standing::noise::Noise;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::standing::requests::{Outage, outages_without};
-use crate::diagnose::read::standing::{Standing, Timeline};
+use crate::diagnose::read::standing::{Resolution, Standing, Timeline};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
@@ -162,6 +162,11 @@ impl Message<'_> {
     /// Whether it may describe a present fault.
     pub(crate) fn is_open(&self) -> bool {
         !matches!(self.standing, Standing::Resolved(_))
+    }
+
+    /// Whether it is open, or only too rare for an incident.
+    pub(crate) fn may_continue(&self) -> bool {
+        self.is_open() || self.standing == Standing::Resolved(Resolution::Occasional)
     }
 
     /// Whether the message was collected in bulk, as in a support bundle, rather than selected by the user.

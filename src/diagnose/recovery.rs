@@ -1,12 +1,14 @@
-//! An incident is over when what failed works again. The verdict, the receipts, `diff` and the drills all ask here.
+//! An incident is over when what failed works again.
 //!
 //! The model keeps a few earlier states of a transcript. Each is diagnosed in turn, and the incidents that were found so far are tested
-//! against the outputs that followed them. [`failure`] has the table of what resolves each kind of failure.
+//! against the outputs that followed them. `failure` has the table of what resolves each kind of failure, and [`decision`]
+//! the table of states.
 
 pub(super) mod changed;
 pub(super) mod check;
-pub(super) mod decision;
+pub(crate) mod decision;
 pub(crate) mod failure;
+pub(super) mod outdated;
 pub(crate) mod proof;
 mod restart;
 pub(super) mod review;
@@ -67,6 +69,8 @@ pub(crate) struct PastIncident {
     pub lasted_secs: Option<i64>,
     /// What the text does not show yet.
     pub missing: Vec<Phrase>,
+    /// The headline that the rest of the text would have without it, if that is no all-clear.
+    pub remark: Option<Phrase>,
     /// The titles of the effects that no newer output covers.
     pub not_checked: Vec<Phrase>,
     /// The rule and subject of each of its findings, with whether that is proved to be over.

@@ -2,6 +2,8 @@
 //!
 //! The page has no cluster, so this is all that the choice of the next step needs beside the diagnosis.
 
+mod longer_tail;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
@@ -15,6 +17,7 @@ use crate::diagnose::families::survey::{applications, examined_application, is_a
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
 use crate::diagnose::render::missing_input::about_pod;
+use crate::diagnose::search::longer_tail::longer_tail;
 use crate::diagnose::texts::search as texts;
 use crate::model::component::Role;
 use crate::model::failed_read::FailedRead;
@@ -60,6 +63,8 @@ pub(crate) struct Survey {
     /// About a pod that is not ready, but too young for an incident.
     pub unready: Vec<Step>,
     pub logs: Option<Step>,
+    /// More of the first log that stack traces have filled.
+    pub longer_tail: Option<Step>,
     pub objects: Option<Step>,
     /// The objects that a dump leaves out.
     pub omitted: Option<Step>,
@@ -83,6 +88,12 @@ impl Search {
             search.pods = command!("kubectl get pods -A -o wide").suggest(say!(shows_pods)).fitted(cluster, None);
         }
         search.add_unready_pods(cluster, diagnosis);
+        for log in &cluster.log_texts {
+            let survey = search.by_namespace.get_mut(cluster.log_namespace(log).unwrap_or_default());
+            if let Some(survey) = survey.filter(|survey| survey.longer_tail.is_none()) {
+                survey.longer_tail = longer_tail(cluster, log).and_then(|longer| longer.fitted(cluster, None));
+            }
+        }
         search.note_failed_reads(cluster);
         for pod in diagnosis.findings.iter().filter_map(|finding| cluster.pods.get(&finding.subject)) {
             if pod.created.is_some() && cluster.scope.covering(&Kind::Event, pod.id.namespace.as_deref()).is_some() {
@@ -197,6 +208,7 @@ impl Survey {
         let rest = command!("kubectl get sts,ing,netpol,cm,pvc{of} -o yaml", of = namespace_flag(&pod)).suggest(say!(shows_omitted));
         Self {
             unready: Vec::new(),
+            longer_tail: None,
             omitted: rest.fitted(cluster, None).filter(|_| !cluster.scope.dumps.is_empty() && !is_shown(&Kind::ConfigMap)),
             is_complete: [Kind::EndpointSlice, Kind::Service, Kind::ReplicaSet, Kind::ConfigMap].iter().all(is_shown),
             pods: if Reach::any_may_cover(pod_lists, namespace) { None } else { list_pods(cluster, &pod, say!(shows_pods)) },

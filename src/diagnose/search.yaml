@@ -5,7 +5,9 @@ en:
   shows_controller: requests that fail in the ingress controller
   shows_other_pods: the state of DNS, the pod network and the ingress controller
   shows_omitted: the routes, policies and settings that a dump leaves out
+  shows_longer_tail: how often the error appears; stack traces filled the shorter log
 zh:
+  shows_longer_tail: 该错误出现的频率；较短的日志被堆栈跟踪占满了
   shows_omitted: 转储中没有的路由、网络策略和配置
   shows_pods: 未就绪或反复重启的 Pod
   shows_replacement: 接替那个未找到的 Pod 的新 Pod

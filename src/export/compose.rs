@@ -273,6 +273,7 @@ impl Composer<'_> {
             self.commands(steps.into_iter());
         }
         if !matches!(next, NextStep::Check(_)) {
+            self.answered_checks(root);
             self.check(root.check());
         }
     }

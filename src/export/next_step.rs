@@ -171,7 +171,7 @@ impl<'a, 'o> Case<'a, 'o> {
             Leads::Objects => self.first_open(survey.objects.iter()).map_or(NextStep::None, NextStep::Run),
             Leads::Namespace | Leads::All => {
                 let surroundings = self.search.surroundings.iter().filter(|_| leads == Leads::All);
-                let outputs = [&survey.logs, &survey.objects, &survey.omitted].into_iter().flatten();
+                let outputs = [&survey.logs, &survey.objects, &survey.longer_tail, &survey.omitted].into_iter().flatten();
                 let steps = survey.pods.iter().chain(&survey.unready).chain(outputs).chain(surroundings);
                 self.first_open(steps).map_or(NextStep::Exhausted, NextStep::Run)
             }

@@ -23,6 +23,7 @@ pub(crate) fn sections<'a>(note: &'a Finding, past: &'a PastIncident) -> Vec<Sec
     };
     let mut all = vec![
         section(text!("Still missing", "尚缺少"), past.missing.as_slice()),
+        section(text!("Apart from this incident", "除该故障之外"), past.remark.as_slice()),
         Section {
             lines: note.evidence.iter().skip(past.proofs.len()).take(1).collect(),
             ..section(text!("What happened", "故障经过"), &past.happened)

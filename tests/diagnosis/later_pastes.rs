@@ -216,3 +216,46 @@ fn a_yes_or_no_answer_is_recorded_and_no_suggests_another_cause() {
     // An answer to a command that was never suggested is ignored.
     assert_eq!(conversation.paste("fourth", "$ uptime\nPorthole: no\n").len(), 2);
 }
+
+#[test]
+fn the_first_answer_to_a_paste_says_what_has_become_of_the_headline() {
+    let pods =
+        |name: &str, age: &str| format!("$ kubectl get pods -n quay\nNAME  READY  STATUS  RESTARTS  AGE\n{name}  1/1  Running  0  {age}\n");
+    let log = |error: &str| {
+        let lines = [24, 34, 44].map(|second| format!("2026-03-12T09:10:{second}Z ERROR {error}\n"));
+        format!("$ kubectl logs -n quay dock-5d8f7c6b94-x2x4z\n{}", lines.concat())
+    };
+    let (old, new) = ("dock-5d8f7c6b94-x2x4z", "dock-7f9c6d5b48-m4n8z");
+    let full_disk = || log("OSError: [Errno 28] No space left on device");
+    for (pastes, expected) in [
+        (vec![log("the tide table has a gap")], Outcome::Changed),
+        (vec![full_disk()], Outcome::Found),
+        (vec![full_disk(), pods(old, "16m")], Outcome::PartlyChecked),
+        (vec![full_disk(), pods(new, "40s")], Outcome::Unconfirmed),
+    ] {
+        let mut conversation = Conversation::begin(&pods(old, "14m"));
+        for text in &pastes {
+            conversation.paste("later", text);
+        }
+        let last = conversation.answers();
+        assert_eq!(last.first().map(|(outcome, _, source)| (*outcome, *source as usize)), Some((expected, pastes.len())), "{pastes:?}");
+    }
+}
+
+#[test]
+fn a_duration_does_not_count_from_an_earlier_trouble_of_the_same_pod() {
+    let text = "$ kubectl get pods -n quay
+NAME     READY   STATUS    RESTARTS   AGE
+dock-0   0/1     Running   0          55m
+$ kubectl get events -n quay
+LAST SEEN          TYPE      REASON        OBJECT       MESSAGE
+54m                Warning   FailedMount   pod/dock-0   MountVolume.SetUp failed for volume \"tides\" : configmap \"tides\" not found
+53m                Normal    Started       pod/dock-0   Started container dock
+5s (x30 over 5m)   Warning   Unhealthy     pod/dock-0   Readiness probe failed: HTTP probe failed with statuscode: 500
+";
+    let mut session = porthole::Session::default();
+    session.add("paste", text.as_bytes().to_vec());
+    let report = session.analyze();
+    let since = porthole::diagnose::glance::first_sign(&report.cluster, &report.diagnosis, &report.diagnosis.incidents[0]);
+    assert_eq!(since.unwrap().en, "at least 5m before this output");
+}

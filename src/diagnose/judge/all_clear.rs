@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::base::strings::truncate;
+use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::reported::is_failed_check;
@@ -36,6 +37,18 @@ pub(crate) enum Doubt {
     Own(Wording),
     /// An object whose state is not good, and that state in words.
     Object(ObjectRef, Wording),
+    /// An object whose events or requests show a failure, and that failure in words.
+    Symptom(ObjectRef, Wording),
+}
+
+impl Doubt {
+    pub(in crate::diagnose) fn subject<'a>(&'a self, candidates: &'a [Candidate]) -> Option<&'a ObjectRef> {
+        match self {
+            Self::Note(at) => candidates.get(*at).map(|note| &note.subject),
+            Self::Object(id, _) | Self::Symptom(id, _) => Some(id),
+            Self::Own(_) => None,
+        }
+    }
 }
 
 /// The limit, with what is in doubt if the limit is about one object or event.
@@ -111,7 +124,7 @@ fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let (pod, requests) = failing_ends(ranked.input)
         .find(|(_, requests)| !requests.iter().any(|request| ranked.outdated.requests.contains(&request.line)))
         .filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
-    Some(Doubt::Own(say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
+    Some(Doubt::Symptom(pod.clone(), say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
 }
 
 /// A ready pod that has crashed repeatedly within the last hour, and has not clearly outlived its last run.
@@ -226,31 +239,31 @@ fn is_good(cluster: &Cluster, it: &Other) -> bool {
     }
 }
 
-/// A Warning event, or the error of a command that the user ran, if nothing shows that it is over.
+/// A Warning event, or the error of a command that the user ran, that may continue.
 fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let cluster = ranked.input.cluster;
     let dismissed: BTreeSet<usize> = ranked.dismissed.iter().flat_map(|(it, _)| &it.messages).copied().collect();
     let collections = cluster.provenance.collections();
-    let is_open = |message: &Message<'_>| {
-        let is_healthy = message.statement.object.as_ref().is_some_and(|id| cluster.health(id) == Health::Healthy);
-        let is_harmless = message.chain.as_ref().is_some_and(|it| it.harm() == Harm::None);
-        match message.standing {
-            _ if message.statement.object.as_ref().is_some_and(|id| is_of_collector(cluster, id)) => false,
-            Standing::Resolved(resolution) => resolution == Resolution::Isolated && !is_healthy,
-            _ => !(is_harmless && (is_healthy || message.is_collected() || collections.contains(&message.statement.span.source))),
+    let matters = |message: &Message<'_>| {
+        let (object, harm) = (message.statement.object.as_ref(), message.chain.as_ref().map(Chain::harm));
+        if !matches!(message.record, Record::Event(event) if event.kind == "Warning") {
+            let is_answer = message.statement.carrier == Carrier::Answer || is_failed_check(message);
+            return is_answer && harm.is_some_and(|harm| harm != Harm::None) && !message.is_collected();
         }
+        let is_chosen = !message.is_collected() && !collections.contains(&message.statement.span.source);
+        let is_healthy = object.is_some_and(|id| cluster.health(id) == Health::Healthy);
+        (harm != Some(Harm::None) || (is_chosen && !is_healthy)) && !object.is_some_and(|id| is_of_collector(cluster, id))
     };
-    let mut open = ranked.input.messages.iter().enumerate().rev().filter(|(at, _)| !dismissed.contains(at));
-    let is_warning = |it: &Message<'_>| matches!(it.record, Record::Event(event) if event.kind == "Warning");
-    let is_refusal = |it: &Message<'_>| {
-        let is_harmful = it.chain.as_ref().is_some_and(|chain| chain.harm() != Harm::None);
-        (it.statement.carrier == Carrier::Answer || is_failed_check(it)) && is_harmful && it.is_open() && !it.is_collected()
-    };
-    let (at, message) = open.find(|(_, it)| is_warning(it) && is_open(it) || is_refusal(it))?;
-    let note = ranked.candidates.iter().position(|candidate| candidate.messages.contains(&at));
-    let said = truncate(message.statement.text, MAX_MESSAGE_CHARS);
-    let quoted = say!(warning_may_temporary, said);
-    Some(note.map_or(Doubt::Own(quoted), Doubt::Note))
+    let mut messages = ranked.input.messages.iter().enumerate();
+    let (at, message) = messages.rfind(|(at, message)| message.may_continue() && !dismissed.contains(at) && matters(message))?;
+    if let Some(note) = ranked.candidates.iter().position(|candidate| candidate.messages.contains(&at)) {
+        return Some(Doubt::Note(note));
+    }
+    let quoted = say!(warning_may_temporary, said = truncate(message.statement.text, MAX_MESSAGE_CHARS));
+    Some(match &message.statement.object {
+        Some(id) => Doubt::Symptom(id.clone(), quoted),
+        None => Doubt::Own(quoted),
+    })
 }
 
 /// A pod, node or workload that has a state, but not a good one.

@@ -118,7 +118,7 @@ impl Input<'_> {
 
     fn is_log_over(&self, fact: &LogFact) -> bool {
         let own = self.starting_at(fact.last_span).find(|it| matches!(it.record, Record::Log(other) if std::ptr::eq(other, fact)));
-        own.is_some_and(|it| matches!(it.standing, Standing::Resolved(resolution) if resolution != Resolution::Isolated))
+        own.is_some_and(|it| matches!(it.standing, Standing::Resolved(resolution) if !matches!(resolution, Resolution::Isolated | Resolution::Occasional)))
     }
 
     pub(crate) fn starting_at(&self, span: Span) -> impl Iterator<Item = &Message<'_>> {

@@ -76,6 +76,8 @@ pub(crate) enum Resolution {
     Old,
     /// It may be recent, but nothing shows harm and it does not recur. It still counts as evidence for a rule.
     Isolated,
+    /// It is too rare for an incident, but nothing shows that it is over. It counts as evidence, and prevents the all-clear.
+    Occasional,
     /// It was collected in a bundle, which shows no state for its object.
     Unchosen,
     /// It is part of the normal replacement of a pod.

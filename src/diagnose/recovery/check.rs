@@ -6,6 +6,7 @@ use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{Failure, Needs};
+use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::texts::recovery_check as texts;
 use crate::model::identity::whole_of;
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
@@ -28,37 +29,72 @@ pub(super) enum Output<'a> {
     Access,
 }
 
-/// Stores the check of each incident with its root.
-pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
-    for incident in &diagnosis.incidents {
-        let Some(root) = diagnosis.findings.get(incident.root) else { continue };
-        let needs = Needs::new(cluster, incident.findings().filter_map(|at| diagnosis.findings.get(at)), MAX_OBJECTS);
-        let steps = check(cluster, root, needs.cause.iter().chain(needs.requests.first()));
-        if let Some(essentials) = diagnosis.findings.get_mut(incident.root).and_then(Finding::essentials_mut) {
-            essentials.check = steps;
+/// The commands that would show a repair.
+#[derive(Clone, Default)]
+pub(super) struct Check {
+    pub open: Vec<Step>,
+    /// Those whose newer output has shown what it had to.
+    pub answered: Vec<String>,
+}
+
+impl Check {
+    pub(super) fn store_in(self, root: &mut Finding) {
+        if let Some(essentials) = root.essentials_mut() {
+            essentials.check = self.open;
         }
+        root.evidence.marks.get_or_insert_default().answered_checks = self.answered;
     }
 }
 
-/// The commands for some failures of the incident with this root, each once.
-pub(super) fn check<'f, 'a: 'f>(cluster: &Cluster, root: &Finding, failures: impl Iterator<Item = &'f Failure<'a>>) -> Vec<Step> {
-    let mut steps: Vec<Step> = Vec::new();
-    for output in failures.take(MAX_OBJECTS).flat_map(|failure| failure.row().0) {
-        let suggestions = match output {
-            Output::Pods(pod) => vec![list(&ObjectRef { kind: Kind::Pod, ..pod.clone() }, say!(shows_pods))],
-            Output::Object(id) => std::iter::once(id).chain(quoted_neighbours(cluster, root, id)).filter_map(print).collect(),
-            Output::Log(pod) => vec![read_log(cluster, pod)],
-            Output::Access => vec![command!("kubectl get pods").suggest(say!(shows_access))],
-            Output::Rerun(origin) => rerun(origin).into_iter().collect(),
-        };
-        for step in suggestions.iter().filter_map(|suggestion| suggestion.fitted(cluster, None)) {
-            if steps.iter().all(|known| known.command != step.command) {
-                steps.push(step);
+/// Stores the check of each incident with its root.
+pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
+    let later = cluster.provenance.earlier.last().map(|state| Later::new(&state.cluster, cluster, |line| state.precedes(line)));
+    for incident in &diagnosis.incidents {
+        let needs = Needs::new(cluster, incident.findings().filter_map(|at| diagnosis.findings.get(at)), MAX_OBJECTS);
+        let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
+        let later = later.as_ref().filter(|later| !root.evidence.iter().any(|line| (later.has)(line.span)));
+        check(cluster, root, needs.cause.iter().chain(needs.requests.first()).map(|failure| (failure, false)), later).store_in(root);
+    }
+}
+
+/// The commands for the failures of the incident with this root, each once. A failure comes with whether it is proved to be over.
+pub(super) fn check<'f, 'a: 'f>(
+    cluster: &Cluster,
+    root: &Finding,
+    failures: impl Iterator<Item = (&'f Failure<'a>, bool)>,
+    later: Option<&Later<'_>>,
+) -> Check {
+    let (over, open): (Vec<_>, Vec<_>) = failures.partition(|(_, is_over)| *is_over);
+    let mut check = Check::default();
+    for (failure, is_over) in open.into_iter().take(MAX_OBJECTS).chain(over.into_iter().take(MAX_OBJECTS)) {
+        for output in failure.row().0 {
+            // Beside a log, the list only has to show which pods there are.
+            let is_listed =
+                matches!(output, Output::Pods(pod) if failure.writer().is_some() && later.is_some_and(|later| later.has_list_of(pod)));
+            for step in suggestions(cluster, root, &output).iter().filter_map(|suggestion| suggestion.fitted(cluster, None)) {
+                let is_asked = check.open.iter().any(|known| known.command == step.command);
+                if !is_asked && !is_over && !is_listed {
+                    check.answered.retain(|command| *command != step.command);
+                    check.open.push(step);
+                } else if !is_asked && !check.answered.contains(&step.command) {
+                    check.answered.push(step.command);
+                }
             }
         }
     }
-    steps.truncate(MAX_COMMANDS);
-    steps
+    check.open.truncate(MAX_COMMANDS);
+    check.answered.truncate(MAX_COMMANDS);
+    check
+}
+
+fn suggestions(cluster: &Cluster, root: &Finding, output: &Output<'_>) -> Vec<Suggestion> {
+    match *output {
+        Output::Pods(pod) => vec![list(&ObjectRef { kind: Kind::Pod, ..pod.clone() }, say!(shows_pods))],
+        Output::Object(id) => std::iter::once(id).chain(quoted_neighbours(cluster, root, id)).filter_map(print).collect(),
+        Output::Log(pod) => vec![read_log(cluster, pod)],
+        Output::Access => vec![command!("kubectl get pods").suggest(say!(shows_access))],
+        Output::Rerun(origin) => rerun(origin).into_iter().collect(),
+    }
 }
 
 fn print(id: &ObjectRef) -> Option<Suggestion> {

@@ -28,7 +28,7 @@ const CLIENTS: [&str; 7] = ["curl", "wget", "nc", "nslookup", "dig", "helm", "et
 type Test<'a> = Box<dyn Fn(&Later<'_>) -> Outcome + 'a>;
 
 #[derive(Clone)]
-pub(crate) enum Failure<'a> {
+pub(super) enum Failure<'a> {
     /// A pod could not start or become ready.
     Start(&'a Pod),
     /// A container crashed, or its pod was evicted.
@@ -61,17 +61,22 @@ impl Failure<'_> {
         }
     }
 
-    pub(crate) fn test(&self, later: &Later<'_>) -> Outcome {
+    pub(super) fn test(&self, later: &Later<'_>) -> Outcome {
         self.row().1(later)
     }
 
     pub(super) const fn is_of_requests(&self) -> bool {
         matches!(self, Self::Requests(..))
     }
+
+    /// The pod whose log shows it.
+    pub(super) const fn writer(&self) -> Option<&ObjectRef> {
+        if let Self::Requests(pod, _) | Self::Logged(pod, ..) = self { Some(pod) } else { None }
+    }
 }
 
 /// What fails for a finding, once for each workload among its first `limit` objects. Empty if no output could show its end.
-pub(crate) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: usize) -> Vec<Failure<'a>> {
+pub(super) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: usize) -> Vec<Failure<'a>> {
     let subject = &finding.subject;
     let Some(line) = finding.evidence.iter().next().map(|first| first.span) else { return Vec::new() };
     if cluster.graph.spec(subject).is_some_and(|spec| spec.form == Form::Manifest) {

@@ -21,7 +21,7 @@ use crate::model::scope::Listing;
 /// The parts of an object that a user edits.
 const DECLARED: [&str; 6] = ["spec", "data", "rules", "subjects", "metadata.annotations", "metadata.labels"];
 
-pub(crate) enum Outcome {
+pub(super) enum Outcome {
     /// The line that proves it, and what that shows.
     Works(Span, Wording),
     /// A newer output shows the failure again.
@@ -33,7 +33,7 @@ pub(crate) enum Outcome {
 }
 
 impl Outcome {
-    pub(crate) const fn works(&self) -> bool {
+    pub(super) const fn works(&self) -> bool {
         matches!(self, Self::Works(..))
     }
 }
@@ -155,6 +155,13 @@ impl<'a> Later<'a> {
         }
     }
 
+    /// Whether a newer table has the ready pods of a workload. A list of objects was asked for to find the cause, before any repair.
+    pub(super) fn has_list_of(&self, id: &ObjectRef) -> bool {
+        let is_table =
+            |line: Span| self.now.provenance.origin(line).is_none_or(|own| !matches!(own.typed.option("output"), Some("yaml" | "json")));
+        matches!(self.has_ready_pods(id), Outcome::Works(line, _) if is_table(line))
+    }
+
     /// Ready pods, or a rollout that has finished. A pod that crashes later is ready too, so this does not prove that crashes are over.
     pub(super) fn has_started(&self, id: &ObjectRef) -> Outcome {
         let by_pods = self.has_ready_pods(id);
@@ -196,6 +203,15 @@ impl<'a> Later<'a> {
         }
     }
 
+    /// Whether a newer output shows as much of an object as the earlier state. A row lacks the fields in which the fault was found.
+    fn has_detail(&self, id: &ObjectRef) -> bool {
+        let details = |cluster: &Cluster| match cluster.nodes.get(&id.name).filter(|_| id.kind == Kind::Node) {
+            Some(node) => node.conditions.values().map(|condition| condition.span).max(),
+            None => cluster.graph.spec(id).filter(|spec| spec.form != Form::Row).map(|spec| spec.span),
+        };
+        details(self.now).map_or(details(self.then).is_none(), &self.has)
+    }
+
     /// A setting is sound only if its rule no longer finds it, which the caller knows.
     pub(super) fn has_sound_object(&self, id: &ObjectRef) -> Outcome {
         if id.kind == Kind::Pod {
@@ -213,7 +229,7 @@ impl<'a> Later<'a> {
             return if is_shown(self.now, id) { Outcome::Unproved(say!(lacks_object, kind, name)) } else { self.absence(id) };
         };
         let is_stopped = self.now.others.get(id).and_then(Other::replicas).is_some_and(|count| count.wanted == 0);
-        let has_detail = self.now.graph.spec(id).is_none_or(|spec| (self.has)(spec.span));
+        let has_detail = self.has_detail(id);
         // An older description of a Service repeats its older endpoints.
         let lacked_endpoints = of_endpoints().is_some() && self.then.health(&endpoints) == Health::Harmed;
         match self.now.health(if lacked_endpoints { &endpoints } else { id }) {

@@ -1,166 +1,191 @@
-//! Reviews the earlier incidents, and removes the current candidates that only repeat old outputs.
+//! Tests an earlier incident against the newer outputs and the current alarms, and collects the signs for the decision.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::families::reported::is_reported;
+use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::judge::Outdated;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::{Resolution, Standing};
-use crate::diagnose::recovery::EarlierIncident;
-use crate::diagnose::recovery::decision::{Present, Reviewed};
-use crate::diagnose::recovery::proof::Later;
+use crate::diagnose::read::standing::requests::outage_of;
+use crate::diagnose::recovery::check::{Check, check};
+use crate::diagnose::recovery::decision::{Case, Signs, Tested, decide, result, test};
+use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
+use crate::diagnose::recovery::proof::{Later, Outcome};
+use crate::diagnose::recovery::{EarlierIncident, State};
 use crate::model::health::Health;
-use crate::model::identity::{WorkloadId, whole_of};
+use crate::model::identity::WorkloadId;
 use crate::model::statement::Carrier;
 
-#[derive(Default)]
-pub(in crate::diagnose) struct Review<'a> {
-    pub incidents: Vec<Reviewed<'a>>,
-    pub outdated: Outdated,
+/// This many objects of a finding are searched for new pods.
+const MAX_OBJECTS: usize = 8;
+
+/// An earlier incident that the current findings do not report.
+pub(in crate::diagnose) struct Reviewed<'a> {
+    pub earlier: EarlierIncident<'a>,
+    /// `None` if it is still open.
+    pub(super) state: Option<State>,
+    pub(super) cause: Vec<Tested<'a>>,
+    /// Whether users are served again, if their requests were among its effects.
+    pub(super) requests: Option<Tested<'a>>,
+    /// For each of its findings: whether it works or fails again, if a newer output shows that.
+    pub(super) members: Vec<Option<bool>>,
+    /// The output of the restart, if nothing else was done.
+    pub(super) restart: Option<Span>,
+    /// A current pod for each replaced one.
+    pub(super) successors: BTreeMap<ObjectRef, ObjectRef>,
+    pub(super) check: Check,
 }
 
-/// What the earlier incidents mean for the current candidates and messages, which are given by their indices.
-#[derive(Default)]
-struct Corrections {
-    obsolete: BTreeSet<usize>,
-    /// Those that belong to an open incident, and stay even if a repair concerns their objects.
-    standing: BTreeSet<usize>,
-    old_messages: Vec<usize>,
-    /// The subject that an incident has had so far. Its lines may now come in another order.
-    subjects: BTreeMap<usize, ObjectRef>,
+/// The current alarms by each of their objects, with their indices among the candidates.
+pub(super) type Alarms<'a> = BTreeMap<WorkloadId<'a>, BTreeMap<usize, &'a Candidate>>;
+
+/// The current alarms, as they relate to one earlier state.
+pub(super) struct Present<'a> {
+    pub input: &'a Input<'a>,
+    pub later: Later<'a>,
+    pub alarms: &'a Alarms<'a>,
+    /// The objects with a field that a newer output has changed.
+    pub changed: BTreeSet<WorkloadId<'a>>,
+    /// The rule and subject of each earlier finding.
+    pub known: &'a BTreeSet<(&'a str, WorkloadId<'a>)>,
 }
 
-pub(in crate::diagnose) fn review<'a>(
-    input: &mut Input<'_>,
-    candidates: &mut Vec<Candidate>,
-    earlier: &[EarlierIncident<'a>],
-) -> Review<'a> {
-    let mut review = Review::default();
-    if earlier.is_empty() {
-        return review;
-    }
-    let known =
-        &earlier.iter().flat_map(EarlierIncident::members).map(|member| (member.rule.as_str(), WorkloadId::of(&member.subject))).collect();
-    let mut alarms: BTreeMap<WorkloadId<'_>, BTreeMap<usize, &Candidate>> = BTreeMap::new();
-    for (at, alarm) in candidates.iter().enumerate().filter(|(_, candidate)| candidate.is_alarm()) {
-        for id in alarm.objects() {
-            alarms.entry(WorkloadId::of(id)).or_default().insert(at, alarm);
+impl Present<'_> {
+    /// `None` if the current findings report the incident, or more evidence has refuted it.
+    pub(super) fn review<'a>(&self, earlier: &EarlierIncident<'a>) -> Option<Reviewed<'a>> {
+        let (later, then, root) = (&self.later, &earlier.state.cluster, earlier.members().next()?);
+        if self.same_as(root).any(|(_, alarm)| self.is_seen_again(alarm) && !self.is_about_last_run(alarm)) {
+            return None;
         }
-    }
-    let mut corrections = Corrections::default();
-    for incidents in earlier.chunk_by(|one, other| std::ptr::eq(one.state, other.state)) {
-        let Some(state) = incidents.first().map(|first| first.state) else { continue };
-        let changed = input.changes.iter().filter(|change| change.object.kind != Kind::Pod && state.precedes(change.to.span));
-        let changed = changed.map(|change| WorkloadId::of(&change.object)).collect();
-        let later = Later::new(&state.cluster, input.cluster, |line| state.precedes(line));
-        let present = Present { input, later, alarms: &alarms, changed, known };
-        review.add(&present, incidents, &mut corrections);
-        // Without a repair, newer objects may only have shown that an older error in a log matters.
-        let has_repair = review.incidents.iter().any(|incident| incident.state.is_some());
-        let can_age = |alarm: &Candidate| has_repair || alarm.quotes(input).all(|message| message.statement.carrier != Carrier::Log);
-        let aged = candidates.iter().enumerate().filter(|(_, alarm)| alarm.is_alarm() && can_age(alarm) && present.has_only_aged(alarm));
-        corrections.obsolete.extend(aged.map(|(at, _)| at));
-    }
-    // A reported symptom goes with the incident that has explained it.
-    for (at, symptom) in candidates.iter().enumerate() {
-        if is_reported(input, symptom) && symptom.evidence.iter().all(|line| review.outdated.requests.contains(&line.span)) {
-            corrections.obsolete.insert(at);
+        let needs = Needs::new(then, earlier.members(), usize::MAX);
+        let mut cause = test(needs.cause, later);
+        let requests =
+            test(needs.requests, later).into_iter().min_by_key(|(_, outcome)| (!matches!(outcome, Outcome::Fails), !outcome.works()));
+        let are_requests_served = cause.iter().chain(&requests).any(|(failure, outcome)| failure.is_of_requests() && outcome.works());
+        if are_requests_served {
+            // A program that logs nothing while it works has done that work if the requests succeed.
+            cause.retain(|tested| !matches!(tested, (Failure::Logged(pod, ..), Outcome::Unproved(_)) if later.has_log(pod)));
         }
+        let subjects: Vec<&ObjectRef> = earlier.members().map(|member| &member.subject).collect();
+        let mut successors = BTreeMap::new();
+        for pod in subjects.iter().filter(|id| then.pods.contains_key(**id) && !self.input.pods.contains_key(**id)) {
+            successors.extend(later.pods(pod).first().map(|next| ((*pod).clone(), next.id.clone())));
+        }
+        let lines = root.evidence.iter().map(|line| line.span).min()?..=root.evidence.iter().map(|line| line.span).max()?;
+        let mut reviewed = Reviewed {
+            earlier: earlier.clone(),
+            state: None,
+            members: earlier.members().map(|member| result(&test(failures_of(then, member, usize::MAX), later))).collect(),
+            restart: later.restarts().only_restart(lines, &subjects),
+            check: check(then, root, cause.iter().chain(&requests).map(|(failure, outcome)| (failure, outcome.works())), Some(later)),
+            cause,
+            requests,
+            successors,
+        };
+        let case = decide(&reviewed.cause, &Signs { are_requests_served, ..self.signs(&reviewed, root) });
+        reviewed.state = case.state();
+        (reviewed.state.is_some() || self.must_be_kept(&reviewed, root, case)).then_some(reviewed)
     }
-    correct(input, candidates, corrections);
-    review
-}
 
-impl<'a> Review<'a> {
-    /// Reviews the incidents of one state.
-    fn add(&mut self, present: &Present<'_>, incidents: &[EarlierIncident<'a>], corrections: &mut Corrections) {
-        let Present { input, later, .. } = present;
-        let mut concerned = BTreeSet::new();
-        for incident in incidents {
-            let Some(reviewed) = present.decide(incident) else {
-                corrections.standing.extend(incident.members().flat_map(|member| present.same_as(member)).map(|(at, _)| at));
-                incident.members().take(1).for_each(|root| keep_root(present, root, corrections));
-                continue;
-            };
-            for (member, works) in incident.members().zip(&reviewed.members) {
-                let same = present.same_as(member).map(|(at, _)| at);
-                let of_last_run = present.about(member).filter(|(_, alarm)| present.is_about_last_run(alarm));
-                match (reviewed.state, works) {
-                    (None, _) => corrections.obsolete.extend(same),
-                    (_, Some(false)) => corrections.standing.extend(same),
-                    (_, Some(true)) => corrections.obsolete.extend(of_last_run.map(|(at, _)| at)),
-                    (_, None) => {}
+    fn signs(&self, reviewed: &Reviewed<'_>, root: &Finding) -> Signs {
+        let was_only_restarted = reviewed.restart.is_some();
+        // The events about a workload outlast its repair.
+        let has_new_pods = !was_only_restarted && root.subject.kind != Kind::Pod && self.later.has_new_healthy_pod(&root.subject);
+        let is_of_events = |alarm: &Candidate| alarm.lead(self.input).is_some_and(|message| message.statement.carrier != Carrier::Log);
+        let is_still_found = self.same_as(root).any(|(_, alarm)| !(has_new_pods && is_of_events(alarm)));
+        let effects = reviewed.members.get(1..).unwrap_or_default();
+        let have_effects_ended = effects.contains(&Some(true)) && !effects.contains(&Some(false));
+        let mut signs = Signs {
+            was_only_restarted,
+            is_seen_again: self.about(root).any(|(_, alarm)| self.is_seen_again(alarm)),
+            was_changed: have_effects_ended || self.has_changed_objects(reviewed, root) || self.looks_well_after_change(reviewed, root),
+            ..Signs::default()
+        };
+        for (failure, _) in &reviewed.cause {
+            match failure {
+                Failure::Object(id) if self.later.then.health(id) != Health::Harmed && !have_effects_ended => {
+                    signs.has_weak_proof |= is_still_found || (id.kind == Kind::Pod && was_only_restarted);
                 }
-                // A proxy logs the requests to a Service, and is none of the incident's objects.
-                self.outdated.requests.extend(member.evidence.iter().map(|line| line.span));
-                for id in member.objects() {
-                    concerned.extend(later.then.graph.services_behind(later.then, id).into_iter().chain([id]).map(WorkloadId::of));
-                    concerned.extend(later.then.pods.get(id).map(WorkloadId::around));
+                // The same pod between two crashes.
+                Failure::Crash(pod) => {
+                    signs.is_seen_again |= is_still_found && self.input.pods.get(&pod.id).is_some_and(Pod::has_restarted);
                 }
-            }
-            concerned.extend(incident.incident.affected.iter().map(WorkloadId::of));
-            self.incidents.push(reviewed);
-        }
-        // Only the failed requests in an old log make such an error look harmful.
-        let are_outages_old = !input.outages.is_empty() && input.outages.iter().all(|outage| !present.has_newer_requests(outage));
-        for (at, alarm) in concerned.iter().flat_map(|workload| workload.values_in(present.alarms)).flatten() {
-            if !present.is_seen_again(alarm) || (are_outages_old && was_background(present, alarm)) {
-                corrections.obsolete.insert(*at);
+                _ => {}
             }
         }
-        let is_concerned = |id: &ObjectRef| WorkloadId::of(id).is_in(&concerned);
-        let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
-        self.outdated.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
-        let objects = input.pods.keys().chain(input.others.keys());
-        self.outdated.objects.extend(objects.filter(|id| is_concerned(id) && later.sighting(id).is_none()).cloned());
-        for (at, message) in input.messages.iter().enumerate() {
-            if !(later.has)(message.statement.span) && message.statement.object.as_ref().is_some_and(is_concerned) {
-                corrections.old_messages.push(at);
-            }
-        }
+        signs
     }
-}
 
-/// An incident that is seen again keeps its subject. A shorter log does not blame an error that the longer one has shown as background.
-fn keep_root(present: &Present<'_>, root: &Finding, corrections: &mut Corrections) {
-    let is_count = root.has_tag(Tag::FailsRequests) && present.same_as(root).next().is_some();
-    for (at, alarm) in present.about(root) {
-        let is_other_part = alarm.is_about(&root.subject) || whole_of(present.input, &alarm.subject) == root.subject;
-        if alarm.id == root.rule && is_other_part && alarm.subject != root.subject {
-            corrections.subjects.insert(at, root.subject.clone());
-        }
-        if is_count && was_background(present, alarm) {
-            corrections.obsolete.insert(at);
-        }
+    /// An object that is printed for the first time has not changed.
+    fn has_changed_objects(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+        let later = &self.later;
+        let has_recovered =
+            |id: &ObjectRef| id.kind == Kind::Pod && later.then.health(id) == Health::Harmed && later.has_ready_pods(id).works();
+        WorkloadId::of(&root.subject).is_in(&self.changed)
+            || later.is_edited(&root.subject)
+            || root.objects().take(MAX_OBJECTS).any(|id| later.has_new_healthy_pod(id))
+            || reviewed.earlier.members().flat_map(|member| member.objects().take(MAX_OBJECTS)).any(has_recovered)
     }
-}
 
-/// Whether a ready pod logged the same error in the earlier state, where it was no fault.
-fn was_background(present: &Present<'_>, alarm: &Candidate) -> bool {
-    !present.is_known(alarm)
-        && present.input.health(&alarm.subject) == Health::Healthy
-        && present.later.then.logs_named(&alarm.subject.name).any(|fact| fact.signature == alarm.id)
-}
-
-/// Removes candidates, and closes their messages and the other old ones, unless a remaining alarm quotes them.
-fn correct(input: &mut Input<'_>, candidates: &mut Vec<Candidate>, corrections: Corrections) {
-    let Corrections { obsolete, standing, old_messages: mut messages, mut subjects } = corrections;
-    for (at, mut candidate) in std::mem::take(candidates).into_iter().enumerate() {
-        if let Some(subject) = subjects.remove(&at) {
-            candidate.also.retain(|id| *id != subject);
-            candidate.also.push(std::mem::replace(&mut candidate.subject, subject));
-        }
-        if obsolete.contains(&at) && !standing.contains(&at) {
-            messages.extend(candidate.messages);
-        } else {
-            candidates.push(candidate);
-        }
+    /// Whether a command or a replaced pod shows a change, and the newer outputs lack the fault.
+    fn looks_well_after_change(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+        let has_command = root.evidence.iter().next().is_some_and(|line| self.later.restarts().has_change_after(line.span));
+        let is_read_again = reviewed.cause.iter().filter_map(|(failure, _)| failure.writer()).any(|pod| self.later.has_active_log(pod));
+        let has_quiet_log = is_read_again && !reviewed.members.contains(&Some(false));
+        let is_no_longer_found = self.same_as(root).next().is_none() && !self.has_same_writer(reviewed, root);
+        (has_command || !reviewed.successors.is_empty()) && (has_quiet_log || is_no_longer_found)
     }
-    let quoted: BTreeSet<&usize> = candidates.iter().filter(|candidate| candidate.is_alarm()).flat_map(|alarm| &alarm.messages).collect();
-    for at in messages.into_iter().filter(|at| !quoted.contains(at)) {
-        if let Some(message) = input.messages.get_mut(at) {
-            (message.standing, message.continues) = (Standing::Resolved(Resolution::Superseded), false);
+
+    /// Whether a log has shown the fault, and its pod is still there. The lines may then only have aged.
+    fn has_same_writer(&self, reviewed: &Reviewed<'_>, root: &Finding) -> bool {
+        let is_replaced = self.later.then.pods.contains_key(&root.subject) && !self.input.pods.contains_key(&root.subject);
+        !is_replaced && reviewed.cause.iter().any(|(failure, _)| failure.writer().is_some())
+    }
+
+    /// Whether an open incident says more than the current findings. It never vanishes without its proof, unless it was only a suspicion.
+    fn must_be_kept(&self, reviewed: &Reviewed<'_>, root: &Finding, case: Case) -> bool {
+        let is_new = |alarm: &Candidate| alarm.depth > Depth::State && !self.is_known(alarm);
+        let has_new_cause = self.about(root).any(|(_, alarm)| is_new(alarm) && (reviewed.restart.is_none() || self.is_seen_again(alarm)));
+        // The last attempt of a command counts, whatever its error.
+        if has_new_cause || matches!(reviewed.cause[..], [(Failure::Command(_) | Failure::Access(_), Outcome::Fails)]) {
+            return false;
         }
+        let is_sure = case == Case::FailsAgain || (case != Case::Untestable && root.confidence > Confidence::Possible);
+        let has_aged = self.has_same_writer(reviewed, root) && self.same_as(root).next().is_none();
+        reviewed.restart.is_some() || has_aged || (is_sure && self.about(root).next().is_none())
+    }
+
+    /// The alarms about a finding's workload or object.
+    fn about<'s>(&'s self, finding: &'s Finding) -> impl Iterator<Item = (usize, &'s Candidate)> {
+        let near = WorkloadId::of(&finding.subject).values_in(self.alarms).flatten().map(|(at, alarm)| (*at, *alarm));
+        near.filter(|(_, alarm)| finding.subject.kind != Kind::Cluster || alarm.id == finding.rule)
+    }
+
+    pub(super) fn same_as<'s>(&'s self, finding: &'s Finding) -> impl Iterator<Item = (usize, &'s Candidate)> {
+        self.about(finding).filter(|(_, alarm)| alarm.id == finding.rule)
+    }
+
+    /// Whether a newer output shows the fault of an alarm, and is not merely quoted beside the old ones.
+    pub(super) fn is_seen_again(&self, alarm: &Candidate) -> bool {
+        let is_newer = &self.later.has;
+        if let Some(outage) = outage_of(&self.input.outages, &alarm.subject).filter(|_| alarm.has_tag(Tag::FailsRequests)) {
+            return outage.by_pod.values().filter_map(|requests| requests.last()).any(|last| is_newer(last.line));
+        }
+        let is_harmed_now =
+            |id: &ObjectRef| id.kind == Kind::Pod && self.input.health(id) == Health::Harmed && self.later.sighting(id).is_some();
+        alarm.evidence.iter().take(1).any(|line| is_newer(line.span))
+            || alarm.quotes(self.input).any(|message| message.is_open() && is_newer(message.statement.span))
+            || alarm.objects().any(is_harmed_now)
+    }
+
+    pub(super) fn is_known(&self, alarm: &Candidate) -> bool {
+        alarm.objects().any(|id| self.known.contains(&(alarm.id, WorkloadId::of(id))))
+    }
+
+    /// Whether an alarm only rests on the restarts of ready pods.
+    pub(super) fn is_about_last_run(&self, alarm: &Candidate) -> bool {
+        let is_ready_again =
+            |id: &ObjectRef| self.later.then.pods.get(id).is_some_and(|pod| pod.has_restarted() && self.later.has_longer_run(pod).works());
+        let quotes_newer_log = alarm.evidence.iter().any(|line| (self.later.has)(line.span) && self.input.log_around(line.span).is_some());
+        !quotes_newer_log && (alarm.messages.is_empty() || self.is_known(alarm)) && is_ready_again(&alarm.subject)
     }
 }

@@ -6,44 +6,70 @@ use crate::base::i18n::Phrase;
 use crate::base::time::age;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
-use crate::diagnose::finding::{Evidence, Finding, Step};
+use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::glance;
 use crate::diagnose::marks::Marks;
 use crate::diagnose::moments;
 use crate::diagnose::prelude::*;
-use crate::diagnose::recovery::check::check;
-use crate::diagnose::recovery::decision::{Reviewed, Tested};
+use crate::diagnose::recovery::check::Check;
+use crate::diagnose::recovery::decision::Tested;
 use crate::diagnose::recovery::proof::Outcome;
+use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::recovery::{NOTE_ID, PastIncident, State};
 use crate::diagnose::texts::recovery_story as texts;
 use crate::diagnose::verdict::Verdict;
-use crate::model::identity::runs_pods;
+use crate::model::identity::{WorkloadId, runs_pods};
 
 /// An incident can cover thousands of workloads.
 const MAX_SENTENCES: usize = 4;
 
-pub(in crate::diagnose) fn add_earlier(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &[Reviewed<'_>], dismissals: &[Dismissal]) {
+/// `doubted` is the object that prevents the all-clear for the current outputs.
+pub(in crate::diagnose) fn add_earlier(
+    cluster: &Cluster,
+    diagnosis: &mut Diagnosis,
+    reviewed: &[Reviewed<'_>],
+    dismissals: &[Dismissal],
+    doubted: Option<&ObjectRef>,
+) {
     let mut notes = Vec::new();
     for incident in reviewed {
         match incident.state {
             None => reopen(cluster, diagnosis, incident, dismissals),
-            Some(state) => notes.extend(note(cluster, incident, state).map(|note| (incident.allows_all_clear(&note), state, note))),
+            Some(state) => notes.extend(note(cluster, incident, state).map(|note| (incident, note))),
         }
     }
-    notes.retain(|(.., note)| !is_dismissed(diagnosis, note, dismissals));
-    notes.order_by_key(|(allows_all_clear, state, _)| (*allows_all_clear, *state == State::Gone));
-    let is_quiet = diagnosis.incidents.is_empty();
-    match notes.first_mut() {
-        Some((false, _, note)) if is_quiet && matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled)) => {
-            (diagnosis.limit, diagnosis.doubt) = (Some(Limit::Unsettled), Some(note.make_doubt()));
-        }
-        Some((true, State::Resolved, note)) if Verdict::from_diagnosis(diagnosis) == Verdict::Healthy && diagnosis.doubt.is_none() => {
-            note.title = say!(resolved, what = note.past_incident().map(|past| past.headline.clone()).unwrap_or_default()).phrase();
-            diagnosis.doubt = Some(note.make_doubt());
-        }
-        _ => {}
+    notes.retain(|(_, note)| !is_dismissed(diagnosis, note, dismissals));
+    notes.order_by_key(|(incident, note)| (incident.allows_all_clear(note), incident.state == Some(State::Gone)));
+    if let Some((incident, note)) = notes.first_mut().filter(|_| diagnosis.incidents.is_empty()) {
+        make_headline(diagnosis, incident, note, doubted);
     }
-    diagnosis.findings.extend(notes.into_iter().map(|(.., note)| note));
+    diagnosis.findings.extend(notes.into_iter().map(|(_, note)| note));
+}
+
+/// Puts an earlier incident above any remark on the rest of the text, unless that shows new trouble of its own objects.
+fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, doubted: Option<&ObjectRef>) {
+    let is_read = matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled | Limit::ErrorsContinue));
+    let has_remark = diagnosis.doubt.is_some() || !diagnosis.unexplained.is_empty();
+    let is_troubled = doubted.into_iter().chain(diagnosis.unexplained.iter().map(|error| &error.subject)).any(|id| incident.concerns(id));
+    let remark = has_remark.then(|| diagnosis.headline().title);
+    if !incident.allows_all_clear(note) {
+        if !is_read || (is_troubled && !diagnosis.unexplained.is_empty()) {
+            return;
+        }
+        diagnosis.limit = Some(Limit::Unsettled);
+    } else if incident.state == Some(State::Resolved)
+        && is_read
+        && !is_troubled
+        && (has_remark || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy)
+    {
+        note.title = say!(resolved, what = incident.earlier.incident.headline.clone()).phrase();
+    } else {
+        return;
+    }
+    diagnosis.doubt = Some(note.make_doubt());
+    if let Some(past) = note.evidence.marks.as_mut().and_then(|marks| marks.past.as_mut()) {
+        past.remark = remark.filter(|_| !is_troubled);
+    }
 }
 
 fn is_dismissed(diagnosis: &mut Diagnosis, finding: &Finding, dismissals: &[Dismissal]) -> bool {
@@ -79,10 +105,9 @@ impl<'a> Reviewed<'a> {
         sentences
     }
 
-    fn remaining_check(&self, root: &Finding) -> Vec<Step> {
-        let open = self.tests().filter(|(_, outcome)| matches!(outcome, Outcome::Unproved(_) | Outcome::Fails));
-        let steps = check(&self.earlier.state.cluster, root, open.map(|(failure, _)| failure));
-        if steps.is_empty() && self.state == Some(State::Unconfirmed) { root.check().to_vec() } else { steps }
+    fn concerns(&self, id: &ObjectRef) -> bool {
+        let mut objects = self.earlier.members().flat_map(Finding::objects).chain(&self.earlier.incident.affected);
+        objects.any(|own| WorkloadId::of(own).is_same(WorkloadId::of(id)))
     }
 
     /// A finding about the pod that has replaced its subject. Its commands name the old pod, so they are dropped.
@@ -122,6 +147,9 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
     if let Some(essentials) = root.essentials_mut() {
         essentials.facts = essentials.facts.wording().then(&remark).phrase();
         essentials.awaits_check = reviewed.restart.is_some();
+    }
+    if !reviewed.check.open.is_empty() {
+        reviewed.check.clone().store_in(root);
     }
     let places: BTreeMap<usize, usize> = earlier.incident.findings().zip(diagnosis.findings.len()..).collect();
     incident.renumber(&|at| places.get(at).copied());
@@ -168,6 +196,7 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
         lasted_secs: glance::age_and_start(&earlier.state.cluster, &earlier.diagnosis, &earlier.incident)
             .and_then(|(secs, first)| first.map(|_| secs)),
         missing: reviewed.missing(),
+        remark: None,
         not_checked: unchecked.take(MAX_SENTENCES).map(|(effect, _)| effect.title.clone()).collect(),
         members: results()
             .enumerate()
@@ -180,14 +209,22 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
         State::Resolved if past.missing.is_empty() => (say!(over, what), say!(fix_none)),
         State::Resolved => (say!(requests_unchecked, what), say!(fix_check)),
     };
-    evidence.marks = Some(Box::new(Marks { past: Some(past), ..Marks::default() }));
+    let Check { open, answered } = reviewed.check.clone();
+    let (next, answered_checks) = match state {
+        State::Unconfirmed if open.is_empty() => (root.check().to_vec(), Vec::new()),
+        _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, Outcome::Fails)) => {
+            (Vec::new(), Vec::new())
+        }
+        _ => (open, answered),
+    };
+    evidence.marks = Some(Box::new(Marks { past: Some(past), answered_checks, ..Marks::default() }));
     Some(Finding {
         rule: NOTE_ID.to_owned(),
         severity: Severity::Info,
         also: Vec::new(),
         title: title.phrase(),
         fix: fix.phrase(),
-        next: reviewed.remaining_check(root),
+        next,
         evidence,
         ..reviewed.moved(root)
     })

@@ -98,7 +98,7 @@ pub(super) fn why_resolved(resolution: Resolution) -> Phrase {
         Resolution::Healthy => phrase!("the object is now healthy", "相关对象现在是正常的"),
         Resolution::Gone => phrase!("the object no longer exists", "相关对象已不存在"),
         Resolution::Old => phrase!("the message has stopped", "该消息已不再出现"),
-        Resolution::Isolated => phrase!("the message did not recur", "该消息没有反复出现"),
+        Resolution::Isolated | Resolution::Occasional => phrase!("the message did not recur", "该消息没有反复出现"),
         Resolution::Background => phrase!("the message does not come with the failed requests", "该消息并非伴随失败的请求出现"),
         Resolution::Shutdown => phrase!("the program was shutting down", "程序当时正在关闭"),
         Resolution::Rollout => phrase!("this is normal while an old pod is terminating", "旧 Pod 终止期间的正常现象"),

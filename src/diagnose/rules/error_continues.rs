@@ -52,7 +52,7 @@ fn finding(input: &Input<'_>, workload: &ObjectRef, message: &Message<'_>) -> Op
     let (title, why) = match message.harm? {
         Sign::FailedCall => (continuing, say!(why_call)),
         Sign::FailedCallers => (continuing, say!(why_callers, name)),
-        Sign::Alarm => return None,
+        Sign::Alarm | Sign::SharedByReplicas => return None,
         Sign::ReplacedSuccesses => (continuing, say!(why_replaced)),
         Sign::BeganWithRollout => (continuing, say!(why_rollout)),
         Sign::RejectedValue => (say!(title_rejected, kind = workload.kind.name(), name), say!(why_rejected, name)),

@@ -5,6 +5,7 @@ use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::past_incident::sections;
 use crate::export::words;
+use crate::phrase;
 
 impl Composer<'_> {
     /// A check is printed even if the text has an older output of its command.
@@ -12,6 +13,16 @@ impl Composer<'_> {
         if !steps.is_empty() {
             self.label(words::CHECK_REPAIR);
             self.commands(steps.iter());
+        }
+    }
+
+    /// The commands of a finding's check that need not be run again.
+    pub(super) fn answered_checks(&mut self, finding: &Finding) {
+        if !finding.answered_checks().is_empty() {
+            self.label(words::ALREADY_CHECKED);
+        }
+        for command in finding.answered_checks() {
+            self.item(0, &phrase!("`{command}`", "`{command}`", command = command));
         }
     }
 
@@ -32,6 +43,7 @@ impl Composer<'_> {
             self.label(words::WHY);
             self.paragraph(&note.why);
         }
+        self.answered_checks(note);
         self.check(&note.next);
     }
 }

@@ -11,7 +11,7 @@ use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
 use crate::export::document::{Block, Command, Quotation};
-use crate::export::next_step::Case;
+use crate::export::next_step::{Case, NextStep};
 use crate::export::proof::proofs;
 use crate::export::short::{ShortAnswer, confidence_label};
 use crate::export::words;
@@ -40,6 +40,9 @@ impl Composer<'_> {
             self.fix(&answer);
         } else {
             self.fix(&answer);
+            if matches!(answer.next, NextStep::Check(_)) {
+                self.answered_checks(answer.root);
+            }
             self.next_step(&answer.next);
         }
     }

@@ -129,7 +129,7 @@ impl Input {
         Stock { specs, traffic }: &mut Stock,
     ) -> Cluster {
         let (parts, logs) = (chronology.parts, &self.logs);
-        seen.retain(|observed| !superseded.has(observed, chronology));
+        seen.retain(|observed| !superseded.has(observed));
         let is_own = |part: u32| {
             !superseded.parts.contains(&part)
                 && parts.get(part).is_some_and(|it| it.cluster == at && !self.duplicates.contains(&it.first.source.0))

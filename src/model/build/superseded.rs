@@ -24,8 +24,6 @@ pub(super) struct Superseded {
     pub objects: BTreeSet<ObjectRef>,
     /// The outputs that report a finished rollout, which has replaced some of these objects.
     pub rollouts: BTreeSet<u32>,
-    /// The objects other than pods that were repaired, each with the part that shows it.
-    repaired: BTreeMap<ObjectRef, u32>,
     /// The outputs whose log lines and errors no longer count.
     pub parts: BTreeSet<u32>,
     /// The logs that were read again, by their part and pod, each with whether that pod is ready.
@@ -75,13 +73,6 @@ impl Superseded {
             let Some((last, id)) = newest.and_then(|last| Some((last, last.what.id()?))) else { continue };
             if id.kind == Kind::Pod && logged.contains(id.name.as_str()) {
                 ready.entry(&id.name).or_default().push((id, last.what.is_healthy() == Some(true)));
-            }
-            if id.kind != Kind::Pod
-                && sightings.len() > 1
-                && last.what.is_healthy() == Some(true)
-                && sightings.iter().any(|old| old.what.is_healthy() == Some(false))
-            {
-                found.repaired.insert(id.clone(), last.part);
             }
             if let Observation::Pod(pod) = &last.what
                 && pod.is_well() == Some(false)
@@ -193,7 +184,7 @@ impl Superseded {
         self.objects.contains(pod) || self.reread.contains_key(&(part, pod.name.clone()))
     }
 
-    pub(super) fn has(&self, observed: &Observed, chronology: &Chronology<'_>) -> bool {
+    pub(super) fn has(&self, observed: &Observed) -> bool {
         match &observed.what {
             Observation::Log(log)
                 if log.name.as_deref().is_some_and(|name| self.objects.contains(&ObjectRef::pod(log.namespace.as_deref(), name))) =>
@@ -206,9 +197,6 @@ impl Superseded {
                 true
             }
             Observation::Log(_) | Observation::Message(_) | Observation::Check(_) => self.parts.contains(&observed.part),
-            Observation::Event(event) if let Some(healthy) = event.object.as_ref().and_then(|id| self.repaired.get(id)) => {
-                chronology.is_newer(*healthy, observed.part)
-            }
             what => what.object().is_some_and(|id| self.objects.contains(id)),
         }
     }

@@ -59,11 +59,11 @@ pub(super) fn note_answer(app: &App, note: &Finding) -> Html {
 
 /// When kubectl can show no more about the cause, it can still check a repair.
 fn command(app: &App, answer: &ShortAnswer<'_>) -> Html {
-    let check = answer.root.check();
+    let (check, answered) = (answer.root.check(), answer.root.answered_checks());
     html! {
         <>
-            { next_step(app, &answer.next, false) }
-            if answer.next == NextStep::Exhausted && !check.is_empty() { { next_step(app, &NextStep::Check(check), false) } }
+            { next_step(app, &answer.next, answered, false) }
+            if answer.next == NextStep::Exhausted && !check.is_empty() { { next_step(app, &NextStep::Check(check), answered, false) } }
         </>
     }
 }

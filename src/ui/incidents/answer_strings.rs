@@ -17,6 +17,8 @@ pub const NO: Text = text!("No", "否");
 pub(crate) const NARROWED: Text = text!("changes the advice", "建议已更新");
 #[cfg(feature = "web")]
 pub(crate) const CHECKED: Text = text!("checked; the answer stands", "已检查，结论不变");
+#[cfg(feature = "web")]
+pub(crate) const CHANGED: Text = text!("changes the answer", "结论已改变");
 
 /// Shown in the trail after a question that the user answered.
 pub const SAID_YES: Text = text!("You said yes.", "你回答了“是”。");

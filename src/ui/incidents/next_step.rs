@@ -8,9 +8,10 @@ use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::Step;
 use crate::export::next_step::NextStep;
-use crate::export::words::{CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT};
+use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT};
 use crate::text;
 use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::reply::reply;
 use crate::ui::shell::strings::NAMESPACE;
 use crate::ui::state::Overlay;
@@ -24,15 +25,18 @@ const OTHER: Text = text!("Other", "其他");
 const CURRENT: Text = text!("Current namespace", "当前命名空间");
 const SHARE: Text = text!("Ask a colleague", "请同事帮忙");
 
-/// If the text shows no fault, the step is only for a user who knows of one.
-pub(super) fn next_step(app: &App, next: &NextStep<'_>, is_healthy: bool) -> Html {
+/// `answered` has the finished commands of a check. If the text shows no fault, the step is only for a user who knows of one.
+pub(super) fn next_step(app: &App, next: &NextStep<'_>, answered: &[String], is_healthy: bool) -> Html {
     let (heading, content) = match next {
         NextStep::Run(step) => (Some(NEXT), ask(app, step)),
         NextStep::Choose(choices) => {
             let choices: Vec<(String, Step)> = choices.iter().map(|(name, step)| ((*name).to_owned(), (*step).clone())).collect();
             (Some(WHICH_IS_FAILING), html! { <Applications app={app.clone()} {choices} /> })
         }
-        NextStep::Check(all) => (Some(CHECK_REPAIR), ask_all(app, all)),
+        NextStep::Check(all) => (
+            Some(CHECK_REPAIR),
+            html! { <>{ for answered.iter().map(|command| ticked(app, command)) }{ for all.iter().map(|step| ask(app, step)) }</> },
+        ),
         NextStep::Exhausted => (None, exhausted(app)),
         NextStep::None => return Html::default(),
     };
@@ -54,8 +58,8 @@ fn ask(app: &App, step: &Step) -> Html {
     html! { <>{ steps(app, std::slice::from_ref(step)) }{ reply(app, step) }</> }
 }
 
-pub(super) fn ask_all(app: &App, all: &[Step]) -> Html {
-    all.iter().map(|step| ask(app, step)).collect()
+fn ticked(app: &App, command: &str) -> Html {
+    html! { <p class="past-proof is-answered">{ icon(Glyph::Ok) }<span>{ app.t(ALREADY_CHECKED) }{ " " }<code>{ reveal_for_page(command) }</code></span></p> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -5,13 +5,14 @@ use yew::prelude::*;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::recovery::{PastIncident, State};
+use crate::export::next_step::NextStep;
 use crate::export::past_incident::{Section, sections};
-use crate::export::words::{CHECK_REPAIR, EARLIER};
+use crate::export::words::EARLIER;
 use crate::phrase;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings::duration;
-use crate::ui::incidents::next_step::ask_all;
+use crate::ui::incidents::next_step::next_step;
 use crate::ui::state::headline::MIN_AGE_SECS;
 use crate::ui::widgets::evidence::{evidence_list, quoted};
 use crate::ui::widgets::prose::prose;
@@ -29,7 +30,7 @@ pub(super) fn open_check(app: &App, note: &Finding, past: &PastIncident) -> Html
                 <p class="verdict-why">{ app.p(&phrase!("It lasted at least {time}.", "故障至少持续了 {time}。", time = duration(secs))) }</p>
             }
             { for past.missing.iter().map(|sentence| html! { <p class="verdict-facts">{ prose(&app.p(sentence)) }</p> }) }
-            if !note.next.is_empty() { <div class="verdict-next is-check"><h4>{ app.t(CHECK_REPAIR) }</h4>{ ask_all(app, &note.next) }</div> }
+            if !note.next.is_empty() { { next_step(app, &NextStep::Check(&note.next), note.answered_checks(), false) } }
         </>
     }
 }

@@ -78,7 +78,7 @@ pub(super) fn what_changed(summary: &ReportSummary<'_>, round: &Round) -> Phrase
         return if !blocks.is_empty() && blocks.iter().all(|block| block.is_error()) {
             phrase!("The command failed.", "命令执行失败。")
         } else {
-            phrase!("{output} shows no new fault.", "{output}中没有新的故障。", output = output)
+            unchanged(&output)
         };
     };
     match first.outcome {
@@ -91,10 +91,21 @@ pub(super) fn what_changed(summary: &ReportSummary<'_>, round: &Round) -> Phrase
         Outcome::Over => phrase!("{output} shows a recovery.", "{output}显示有故障已恢复。", output = output),
         Outcome::Found => phrase!("{output} shows a new fault.", "{output}显示了新的故障。", output = output),
         Outcome::Narrowed => phrase!("{output} changes the advice.", "已根据{output}更新建议。", output = output),
-        Outcome::Checked => phrase!("{output} does not change the answer.", "{output}没有改变结论。", output = output),
+        Outcome::Checked => unchanged(&output),
+        Outcome::Unconfirmed => phrase!(
+            "{output} shows a change, but does not prove the repair yet.",
+            "{output}显示已有变更，但还不能证明故障已修复。",
+            output = output
+        ),
+        Outcome::PartlyChecked => phrase!("{output} answers a part of the check.", "{output}完成了一部分检查。", output = output),
+        Outcome::Changed => phrase!("{output} changes the answer.", "{output}改变了结论。", output = output),
         Outcome::Seen => typed_answer(&blocks, first, answer_strings::SAID_YES),
         Outcome::Unseen => typed_answer(&blocks, first, answer_strings::SAID_NO),
     }
+}
+
+fn unchanged(output: &Phrase) -> Phrase {
+    phrase!("{output} does not change the answer.", "{output}没有改变结论。", output = output)
 }
 
 fn proves_requests(diagnosis: &Diagnosis, answer: &Answer) -> bool {

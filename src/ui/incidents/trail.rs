@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::follow_up::{Answer, Outcome, Round};
+use crate::export::words::ALREADY_CHECKED;
 use crate::report::excerpt::typed_command;
 use crate::ui::context::App;
 use crate::ui::incidents::receipt::what_changed;
@@ -47,6 +48,8 @@ fn sign(outcome: Outcome) -> (&'static str, Text) {
         Outcome::Found => ("is-broken", headline_strings::FOUND),
         Outcome::Narrowed => ("is-look", answer_strings::NARROWED),
         Outcome::Checked => ("is-info", answer_strings::CHECKED),
+        Outcome::PartlyChecked => ("is-info", ALREADY_CHECKED),
+        Outcome::Unconfirmed | Outcome::Changed => ("is-look", answer_strings::CHANGED),
         Outcome::Seen => ("is-info", answer_strings::SAID_YES),
         Outcome::Unseen => ("is-info", answer_strings::SAID_NO),
     }

@@ -90,7 +90,7 @@ fn without_incident(app: &App, diagnosis: &Diagnosis, headline: &Headline) -> Ht
             if let Some(note) = note { { note_answer(app, note) } }
             if diagnosis.incidents.is_empty() { { unexplained(app, &diagnosis.unexplained) } }
             if let Some(change) = diagnosis.last_change.as_ref().filter(|_| past.is_none()) { <p class="last-change">{ prose(&app.p(change)) }</p> }
-            if past.is_some() { { copy_summary(app) } } else { { next_step(app, &app.state.next_step(), headline.verdict == Verdict::Healthy) } }
+            if past.is_some() { { copy_summary(app) } } else { { next_step(app, &app.state.next_step(), &[], headline.verdict == Verdict::Healthy) } }
         </>
     }
 }

@@ -105,7 +105,7 @@ impl Timeline<'_> {
                 let is_last = state == State::Harmed && later.iter().all(|other| other.kind == "Normal");
                 if is_last { Standing::Current } else { Standing::Resolved(Resolution::Old) }
             }
-            State::Harmed | State::Unknown if is_passing_probe(event) => Standing::Resolved(Resolution::Isolated),
+            State::Harmed | State::Unknown if is_passing_probe(event) => Standing::Resolved(Resolution::Occasional),
             State::Harmed => Standing::Current,
             State::Unknown => Standing::Unknown,
         }

@@ -229,7 +229,7 @@ pub(super) fn is_installed_after(cluster: &Cluster, line: Span) -> bool {
 }
 
 /// Whether the lines are one burst at the start of a log, after which the program continued.
-fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
+pub(super) fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
     let starts_log = || cluster.log_around(fact.last_span).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);
     series.lines_after >= MIN_LINES_AFTER && fact.count >= u64::from(lines) && starts_log()

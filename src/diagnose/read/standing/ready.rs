@@ -11,11 +11,12 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
-use crate::diagnose::read::standing::logs::{fills_end, is_steady};
+use crate::diagnose::read::standing::logs::{fills_end, is_startup_noise, is_steady};
 use crate::diagnose::read::standing::requests::{Outage, flows_of, pods_behind, recovered_at, serving};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
+use crate::model::health::Health;
 use crate::model::identity::whole_of;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
@@ -40,6 +41,8 @@ pub(crate) enum Sign {
     FailedCallers,
     ReplacedSuccesses,
     BeganWithRollout,
+    /// Several replicas keep logging the same known cause.
+    SharedByReplicas,
     /// A controller has rejected a value that the object still has.
     RejectedValue,
     /// The program has stopped its work until an alarm is cleared.
@@ -57,6 +60,8 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
     let (mut recurring, mut occasional) = (Vec::new(), Vec::new());
     let recovered = recovered_services(cluster, outages);
     let shared = shared_by_replicas(cluster, messages);
+    let writers =
+        |fact: &LogFact, workload: &ObjectRef| shared.get(&(workload.clone(), fact.signature.as_str())).copied().unwrap_or_default();
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
         let (Record::Log(fact), Some(object)) = (message.record, &message.statement.object) else { continue };
         let Some(series) = cluster.provenance.series(fact.span) else { continue };
@@ -64,10 +69,11 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
         let outage = unserved.get(&workload);
         if course == Course::Continues && is_open_alarm(cluster, fact) {
             (message.harm, message.standing) = (Some(Sign::Alarm), Standing::Recurring);
-        } else if outage.is_none() && has_callers_recovered(cluster, &recovered, object, series) {
-            message.standing = Standing::Resolved(Resolution::Succeeded);
-        } else if course == Course::Continues && (is_steady(fact, series) || shared.contains(&(workload.clone(), fact.signature.as_str())))
+        } else if outage.is_none()
+            && (has_callers_recovered(cluster, &recovered, object, series) || has_target_recovered(cluster, outages, message, series))
         {
+            message.standing = Standing::Resolved(Resolution::Succeeded);
+        } else if course == Course::Continues && (is_steady(fact, series) || writers(fact, &workload) > 0) {
             let possible = BTreeSet::from_iter(if is_call(cluster, message) { targets(cluster, message) } else { Vec::new() });
             message.harm = (!possible.is_empty() || calls(message, Site::ApiServer)).then_some(Sign::FailedCall);
             // A call that may have gone to several targets blames none of them.
@@ -87,6 +93,11 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             && proxied.get(object).is_some_and(|outage| is_answer_to(cluster, outage, object, fact))
         {
             occasional.push((message, fact, workload, false, true));
+        } else if course != Course::Over && series.last.is_some() && is_known_failure(message) && !is_call(cluster, message) {
+            // A recent known cause prevents the all-clear, however seldom it appears. Calls often fail while their target starts.
+            if message.is_of_application(cluster) && !is_startup_noise(cluster, fact, series) {
+                (message.standing, message.continues) = (Standing::Recurring, true);
+            }
         }
     }
     let explained: BTreeSet<&ObjectRef> =
@@ -116,6 +127,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             message.harm.get_or_insert(Sign::FailedCallers);
         } else if is_error && message.continues {
             message.harm = message.harm.or_else(|| sign_at_start(cluster, rollouts, fact, &workload));
+            message.harm = message.harm.or((writers(fact, &workload) > 1).then_some(Sign::SharedByReplicas));
         }
         if message.harm.is_some() || message.continues {
             message.standing = Standing::Recurring;
@@ -128,19 +140,32 @@ fn may_be_open(message: &Message<'_>) -> bool {
         && matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Healthy | Resolution::Isolated))
 }
 
-/// The known causes that are repeated if the replicas of a workload count together. Stack traces leave room for few errors in one tail.
-fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeSet<(ObjectRef, &'a str)> {
-    let mut counts: BTreeMap<(ObjectRef, &str), u64> = BTreeMap::new();
+/// The known causes that are repeated if the replicas of a workload count together, each with the number of pods that log it.
+/// Stack traces leave room for few errors in one tail.
+fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeMap<(ObjectRef, &'a str), usize> {
+    let mut all: BTreeMap<(ObjectRef, &str), Vec<&LogFact>> = BTreeMap::new();
     for message in messages.iter().filter(|message| may_be_open(message) && is_known_failure(message)) {
         let (Record::Log(fact), Some(pod)) = (message.record, &message.statement.object) else { continue };
-        let Some(series) = cluster.provenance.series(fact.span) else { continue };
-        // Each replica can log an error in one burst while it starts.
-        if fact.first < fact.last && of_error(cluster, fact, series) == Course::Continues {
-            *counts.entry((whole_of(cluster, pod), &fact.signature)).or_default() += fact.count;
+        if cluster.provenance.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Continues) {
+            all.entry((whole_of(cluster, pod), &fact.signature)).or_default().push(fact);
         }
     }
-    counts.retain(|_, count| *count >= MIN_REPEATS);
-    counts.into_keys().collect()
+    // Each replica can log an error in one burst while it starts.
+    all.retain(|_, facts| {
+        facts.iter().any(|fact| fact.first < fact.last) && facts.iter().map(|fact| fact.count).sum::<u64>() >= MIN_REPEATS
+    });
+    all.into_iter().map(|(key, facts)| (key, facts.iter().map(|fact| &fact.name).collect::<BTreeSet<_>>().len())).collect()
+}
+
+/// Whether an undated call failed many times in a row, work has followed, and all that it may have called is ready and serves.
+fn has_target_recovered(cluster: &Cluster, outages: &[Outage<'_>], message: &Message<'_>, series: &Series) -> bool {
+    if series.last.is_some() || series.run < TREND || (series.progress_after as usize) < TREND || !is_call(cluster, message) {
+        return false;
+    }
+    let is_ready =
+        |service: &ObjectRef| pods_behind(cluster, service).iter().map(|pod| cluster.health(pod) == Health::Healthy).min() == Some(true);
+    let serves = |service: &ObjectRef| is_ready(service) && outages.iter().all(|outage| outage.subject.namespace != service.namespace);
+    targets(cluster, message).into_iter().map(serves).min() == Some(true)
 }
 
 /// The most frequent error of each pod.

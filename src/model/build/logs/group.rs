@@ -6,6 +6,7 @@ use crate::base::time::Clock;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;
+use crate::model::traffic::TREND;
 use crate::parse::record::{Level, LogLine};
 
 /// Beyond this, the template that has been absent for longest is dropped.
@@ -134,6 +135,11 @@ impl Group {
     fn add_gap(&mut self, lines: u32, secs: i64) {
         self.gaps.rotate_right(1);
         self.gaps[0] = (lines, secs);
+        self.series.run = if lines == 0 { self.series.run.max(1) + 1 } else { 1 };
+        // Errors that follow each other for a while without any work are an outage. The work before it was no pause of that outage.
+        if self.gaps.iter().take(TREND - 1).all(|(lines, secs)| *lines == 0 && *secs > 0) {
+            self.gaps = self.gaps.map(|gap| if gap.0 == 0 { gap } else { (0, 0) });
+        }
         self.series.gap_lines = if self.fact.count == 2 { lines } else { second_largest(self.gaps.map(|(lines, _)| lines)) };
         self.series.gap_secs = secs.max(second_largest(self.gaps.map(|(_, secs)| secs)));
     }

@@ -1,0 +1,139 @@
+//! After a repair, the text still has the outputs from before it. What only they show about an incident's objects is outdated.
+
+use std::collections::BTreeSet;
+
+use crate::base::span::Span;
+use crate::diagnose::families::reported::is_reported;
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::recovery::EarlierIncident;
+use crate::diagnose::recovery::proof::Later;
+use crate::diagnose::recovery::review::{Alarms, Present, Reviewed};
+use crate::model::identity::{WorkloadId, backends};
+
+#[derive(Default)]
+pub(in crate::diagnose) struct Outdated {
+    pub objects: BTreeSet<ObjectRef>,
+    /// The last request of each such log, and the lines that its incident has quoted.
+    pub requests: BTreeSet<Span>,
+    /// The indices of the candidates and of the messages.
+    alarms: BTreeSet<usize>,
+    messages: Vec<usize>,
+}
+
+/// The earlier incidents that the current alarms do not report, and what they make outdated.
+pub(in crate::diagnose) fn review<'a>(
+    input: &Input<'_>,
+    candidates: &[Candidate],
+    earlier: &[EarlierIncident<'a>],
+) -> (Vec<Reviewed<'a>>, Outdated) {
+    let (mut all, mut outdated) = (Vec::new(), Outdated::default());
+    let members = earlier.iter().flat_map(EarlierIncident::members);
+    let known = &members.map(|member| (member.rule.as_str(), WorkloadId::of(&member.subject))).collect();
+    let current = || candidates.iter().enumerate().filter(|(_, candidate)| candidate.is_alarm() && !earlier.is_empty());
+    let mut alarms = Alarms::new();
+    for (at, alarm) in current() {
+        for id in alarm.objects() {
+            alarms.entry(WorkloadId::of(id)).or_default().insert(at, alarm);
+        }
+    }
+    // The alarms of the faults that go on stay, even if a repair concerns their objects.
+    let mut open = BTreeSet::new();
+    for incidents in earlier.chunk_by(|one, other| std::ptr::eq(one.state, other.state)) {
+        let Some(state) = incidents.first().map(|first| first.state) else { continue };
+        let changed = input.changes.iter().filter(|change| change.object.kind != Kind::Pod && state.precedes(change.to.span));
+        let changed = changed.map(|change| WorkloadId::of(&change.object)).collect();
+        let later = Later::new(&state.cluster, input.cluster, |line| state.precedes(line));
+        let present = Present { input, later, alarms: &alarms, changed, known };
+        let mut reviewed = Vec::new();
+        for incident in incidents {
+            let review = present.review(incident);
+            for (at, member) in incident.members().enumerate() {
+                if review.as_ref().is_none_or(|own| own.state.is_some() && own.members.get(at) == Some(&Some(false))) {
+                    open.extend(present.same_as(member).map(|(at, _)| at));
+                }
+            }
+            reviewed.extend(review);
+        }
+        outdated.add(&present, &reviewed);
+        outdated.alarms.extend(current().filter(|(_, alarm)| has_only_aged(&present, alarm)).map(|(at, _)| at));
+        all.extend(reviewed);
+    }
+    // A reported symptom goes with the incident that has explained it.
+    for (at, symptom) in candidates.iter().enumerate().filter(|(_, candidate)| !all.is_empty() && is_reported(input, candidate)) {
+        if symptom.evidence.iter().all(|line| outdated.requests.contains(&line.span)) {
+            outdated.alarms.insert(at);
+        }
+    }
+    outdated.alarms.retain(|at| !open.contains(at));
+    (all, outdated)
+}
+
+impl Outdated {
+    /// Adds what preceded the newer outputs, for the objects of the reviewed incidents of one state.
+    fn add(&mut self, present: &Present<'_>, reviewed: &[Reviewed<'_>]) {
+        let Present { input, later, .. } = present;
+        let mut concerned = BTreeSet::new();
+        for Reviewed { earlier, state, .. } in reviewed {
+            for member in earlier.members() {
+                // An open incident is shown as it was, in place of its current alarms.
+                let is_replaced = |(_, alarm): &(usize, &Candidate)| state.is_none() || present.is_about_last_run(alarm);
+                self.alarms.extend(present.same_as(member).filter(is_replaced).map(|(at, _)| at));
+                // A proxy logs the requests to a Service, and is none of the incident's objects.
+                self.requests.extend(member.evidence.iter().map(|line| line.span));
+                for id in member.objects() {
+                    concerned.extend(later.then.graph.services_behind(later.then, id).into_iter().chain([id]).map(WorkloadId::of));
+                    concerned.extend(later.then.pods.get(id).map(WorkloadId::around));
+                }
+            }
+            concerned.extend(earlier.incident.affected.iter().map(WorkloadId::of));
+        }
+        let is_concerned = |id: &ObjectRef| WorkloadId::of(id).is_in(&concerned);
+        let alarms = concerned.iter().flat_map(|workload| workload.values_in(present.alarms)).flatten();
+        self.alarms.extend(alarms.filter(|(_, alarm)| !present.is_seen_again(alarm)).map(|(at, _)| at));
+        let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
+        self.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
+        let objects = input.pods.keys().chain(input.others.keys());
+        self.objects.extend(objects.filter(|id| is_concerned(id) && later.sighting(id).is_none()).cloned());
+        for (at, message) in input.messages.iter().enumerate() {
+            if !(later.has)(message.statement.span) && message.statement.object.as_ref().is_some_and(is_concerned) {
+                self.messages.push(at);
+            }
+        }
+    }
+
+    /// Takes the outdated alarms and messages out of the diagnosis. A message stays open while another alarm quotes it.
+    pub(in crate::diagnose) fn set_aside(&self, input: &mut Input<'_>, candidates: Vec<Candidate>) -> Vec<Candidate> {
+        let (mut kept, mut messages) = (Vec::new(), self.messages.clone());
+        for (at, candidate) in candidates.into_iter().enumerate() {
+            if self.alarms.contains(&at) {
+                messages.extend(candidate.messages);
+            } else {
+                kept.push(candidate);
+            }
+        }
+        let quoted: BTreeSet<&usize> = kept.iter().filter(|candidate| candidate.is_alarm()).flat_map(|alarm| &alarm.messages).collect();
+        for at in messages.into_iter().filter(|at| !quoted.contains(at)) {
+            if let Some(message) = input.messages.get_mut(at) {
+                (message.standing, message.continues) = (Standing::Resolved(Resolution::Superseded), false);
+            }
+        }
+        kept
+    }
+}
+
+/// Whether only old lines raise a new alarm: a deletion had just begun and the text now has a later time, or a Service had no
+/// endpoints and now has ready pods.
+fn has_only_aged(present: &Present<'_>, alarm: &Candidate) -> bool {
+    let Present { input, later, .. } = present;
+    if present.is_known(alarm) || present.is_seen_again(alarm) {
+        return false;
+    }
+    if alarm.subject.kind == Kind::Service && alarm.depth < Depth::Cause && alarm.call.is_none() {
+        return backends(input, &alarm.subject).workloads.iter().any(|workload| later.has_new_healthy_pod(workload));
+    }
+    // Newer objects may only have shown that an older error in a log matters.
+    let quotes_log = alarm.evidence.iter().any(|line| input.log_around(line.span).is_some());
+    let has_later_time = input.now.as_ref().is_some_and(|now| (later.has)(now.span));
+    has_later_time && !quotes_log && !alarm.evidence.iter().any(|line| (later.has)(line.span))
+}
