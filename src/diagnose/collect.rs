@@ -35,6 +35,10 @@ pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {
         }
     }
     candidates.extend(from_messages::candidates(input));
+    for rule in DEFINITIONS {
+        let found = rule.candidates_for(input, &candidates);
+        candidates.extend(found);
+    }
     let similar = similar::candidate(input, &candidates);
     candidates.extend(similar);
     let last_error = last_error::candidate(input, &candidates);

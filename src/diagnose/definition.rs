@@ -31,6 +31,8 @@ pub(crate) struct Rule {
     pub is_entry: bool,
     /// All its candidates. [`Rule::candidates`] adds the id and the depth.
     pub check: fn(&Input<'_>) -> Vec<Candidate>,
+    /// Candidates that are needed only as the cause of the others. It runs after all checks, and what explains nothing becomes a note.
+    pub for_effects: Option<CauseSearch>,
     /// Whether it is about hardening, not about faults.
     pub posture: bool,
     /// Whether it only passes on what an object reports, so that an entry for those words explains them better.
@@ -56,6 +58,7 @@ impl Rule {
         tags: &[],
         is_entry: false,
         check: |_| Vec::new(),
+        for_effects: None,
         posture: false,
         relays: false,
         restates: &[],
@@ -66,9 +69,19 @@ impl Rule {
     pub(crate) const ENTRY: Self = Self { is_entry: true, ..Self::DEFAULT };
 
     pub(crate) fn candidates(&'static self, input: &Input<'_>) -> impl Iterator<Item = Candidate> {
-        (self.check)(input).into_iter().map(|it| Candidate { id: self.id, depth: self.depth, rule: Some(self), ..it })
+        self.sign((self.check)(input))
+    }
+
+    pub(crate) fn candidates_for(&'static self, input: &Input<'_>, others: &[Candidate]) -> Vec<Candidate> {
+        self.for_effects.map(|search| self.sign(search(input, others)).collect()).unwrap_or_default()
+    }
+
+    fn sign(&'static self, candidates: Vec<Candidate>) -> impl Iterator<Item = Candidate> {
+        candidates.into_iter().map(|it| Candidate { id: self.id, depth: self.depth, rule: Some(self), ..it })
     }
 }
+
+type CauseSearch = fn(&Input<'_>, others: &[Candidate]) -> Vec<Candidate>;
 
 /// Why an effect follows from a cause; `None` if it does not.
 pub(crate) type Because = fn(&Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording>;

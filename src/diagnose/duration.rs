@@ -8,6 +8,7 @@ pub(crate) fn duration(secs: i64) -> Wording {
     match (secs / 86_400, secs / 3_600) {
         (n @ 2.., _) => say!(days, n),
         (_, n @ 2..) => say!(hours, n),
+        _ if secs < 60 => say!(under_a_minute),
         _ => say!(minutes, n = secs / 60),
     }
 }

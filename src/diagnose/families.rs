@@ -25,6 +25,7 @@ pub(crate) mod pod_network;
 pub(crate) mod pressure;
 pub(crate) mod probe_settings;
 pub(crate) mod probes;
+pub(crate) mod providers;
 pub(crate) mod rbac_grant;
 pub(crate) mod reboot;
 pub(crate) mod refused_pods;

@@ -233,6 +233,11 @@ impl Finding {
         self.evidence.marks.as_ref().map_or(&[], |marks| &marks.answered_checks)
     }
 
+    /// Whether its link to its cause is merely usual.
+    pub(crate) fn is_possible_effect(&self) -> bool {
+        self.evidence.marks.as_ref().is_some_and(|marks| marks.is_possible_effect)
+    }
+
     pub(crate) fn past_incident(&self) -> Option<&PastIncident> {
         self.evidence.marks.as_ref()?.past.as_ref()
     }

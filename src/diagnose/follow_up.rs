@@ -14,6 +14,7 @@ use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity, Step};
 use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::recovery::State;
+use crate::diagnose::verdict::Verdict;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
@@ -49,7 +50,7 @@ pub enum Outcome {
     Unconfirmed,
     /// The output answers a part of the check.
     PartlyChecked,
-    /// The headline is now about something else.
+    /// The headline or the verdict is different in another way.
     Changed,
 }
 
@@ -111,7 +112,11 @@ pub(crate) fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evid
     let has_cause = after.incidents.first().is_some_and(|first| after.causes.contains(&first.root));
     let outcome = match (leading(before), leading(after)) {
         (Some(old), Some(new)) if state(old) == state(new) && old.rule == new.rule && is_same_workload(old, new) => {
-            (new.answered_checks().len() > old.answered_checks().len()).then_some(Outcome::PartlyChecked)?
+            if Verdict::from_diagnosis(before) == Verdict::from_diagnosis(after) {
+                (new.answered_checks().len() > old.answered_checks().len()).then_some(Outcome::PartlyChecked)?
+            } else {
+                Outcome::Changed
+            }
         }
         _ if was == now => return None,
         (_, Some(new)) if state(new) == Some(State::Unconfirmed) => Outcome::Unconfirmed,

@@ -23,7 +23,10 @@ const COLLECTORS: [&str; 5] = ["sonobuoy", "heptio-sonobuoy", "openshift-must-ga
 pub(super) fn demote_harmless(input: &Input<'_>, candidates: &mut [Candidate], cascades: &[Cascade]) -> bool {
     let needs = Needs::new(input);
     let is_harmless = |alarm: &Candidate| {
-        is_of_collector(input, &alarm.subject) || is_passing_event(input, alarm) || (is_setting(input, alarm) && !needs.concern(alarm))
+        alarm.rule.is_some_and(|rule| rule.for_effects.is_some())
+            || is_of_collector(input, &alarm.subject)
+            || is_passing_event(input, alarm)
+            || (is_setting(input, alarm) && !needs.concern(alarm))
     };
     let mut harmless = Vec::new();
     for cascade in cascades {

@@ -76,6 +76,7 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     edges.retain(|edge| !is_symptom(edge.cause) || is_symptom(edge.effect));
     edges.order_by_key(|edge| (edge.effect, Reverse((edge.basis, candidates.get(edge.cause).map(strength))), edge.cause));
     edges.dedup_by_key(|edge| (edge.effect, edge.cause));
+    let usual: Vec<Edge> = edges.extract_if(.., |edge| edge.basis == Basis::Usual).collect();
     let mut causes = Causes::default();
     let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
     for effect in &faults.all {
@@ -94,6 +95,15 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(peers::same_trouble(input, &faults.all)).collect();
     for edge in peers {
         causes.choose(edge);
+    }
+    for edge in peers::same_dns(input, faults.all.iter().filter(|fault| !causes.of.contains_key(&fault.at))) {
+        causes.choose(edge);
+    }
+    // Any reason in the text overrules a usual link, also one for another finding about the same pods.
+    for edge in usual {
+        if !faults.all.get(edge.effect).is_some_and(|effect| faults.has_own_reason(effect)) {
+            causes.choose(edge);
+        }
     }
     let mut compared: BTreeMap<usize, usize> = BTreeMap::new();
     rivals.retain(|rival| {
@@ -176,7 +186,8 @@ fn edges(faults: &Faults<'_>, candidates: &[Candidate]) -> Vec<Edge> {
         same_object::edges,
         same_object::edges_of_lines,
     ] {
-        let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
+        let known: BTreeSet<(usize, usize)> =
+            edges.iter().filter(|edge| edge.basis != Basis::Usual).map(|edge| (edge.cause, edge.effect)).collect();
         edges.extend(general(faults).into_iter().filter(|edge| !known.contains(&(edge.effect, edge.cause)) || can_reverse(edge)));
     }
     edges.extend(answers::edges(faults.input, candidates));

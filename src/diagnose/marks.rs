@@ -28,6 +28,8 @@ pub(crate) struct Marks {
     pub is_relay: bool,
     /// Whether the text only suggests that it follows from its cause.
     pub is_inferred: bool,
+    /// Whether its link to its cause is merely usual.
+    pub is_possible_effect: bool,
     /// Only an alert or the user's failed request has one.
     pub reported: Option<Reported>,
     /// Whether it is about a part that every namespace needs.

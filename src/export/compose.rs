@@ -285,7 +285,7 @@ impl Composer<'_> {
     fn statement_with(&mut self, finding: &Finding, confidence: Text) {
         let tag = format!("{} · {}", finding.rule, confidence.get(self.lang));
         let text = self.translate(&finding.title);
-        let repeats_heading = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if *heading == text);
+        let repeats_heading = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if heading.starts_with(&text));
         self.blocks.push(Block::Statement { severity: finding.severity, text: if repeats_heading { String::new() } else { text }, tag });
     }
 

@@ -109,6 +109,9 @@ pub(crate) fn is_inferred(diagnosis: &Diagnosis, step: &[Effect]) -> bool {
 /// The words beside the title of an incident. A bare symptom names no cause in which one could have confidence.
 pub(crate) fn confidence_label(diagnosis: &Diagnosis, incident: &Incident) -> Text {
     match diagnosis.findings.get(incident.root).and_then(Finding::essentials) {
+        _ if incident.findings().filter_map(|at| diagnosis.findings.get(at)).any(Finding::is_possible_effect) => {
+            text!("one cause is possible", "可能是同一原因")
+        }
         Some(own) if own.names_no_cause => text!("cause not shown yet", "尚未看到原因"),
         _ => words::confidence(incident.confidence),
     }

@@ -27,7 +27,7 @@ pub(crate) use self::link::{Break, Link, Relation, State};
 pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::names::LooseEnds;
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
-pub(crate) use self::routes::{RouteNames, backend_named};
+pub(crate) use self::routes::{RouteNames, backend_named, upstream_pod};
 pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;

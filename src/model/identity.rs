@@ -6,6 +6,7 @@ mod backends;
 mod hosts;
 mod parent;
 mod providers;
+pub(crate) mod stores;
 mod workload;
 
 use std::cmp::Ordering;
@@ -30,6 +31,8 @@ const DIRECT_CONTROLLERS: [Kind; 5] = [Kind::DaemonSet, Kind::Job, Kind::Replica
 /// How an answer is known. A guess never supports "certain".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Basis {
+    /// Nothing in the text suggests it, but it is common. It is only "possible".
+    Usual,
     Guessed,
     Proved,
 }

@@ -43,6 +43,7 @@ pub(crate) struct Lookups {
     claims_by_ending: OnceLock<Vec<usize>>,
     slices_by_service: OnceLock<Vec<(ObjectRef, usize)>>,
     has_no_ready_node: OnceLock<bool>,
+    closed_workers: OnceLock<Vec<String>>,
     lacks_etcd_leader: OnceLock<bool>,
     is_eks_auto_mode: OnceLock<Option<bool>>,
     are_nodes_busy: OnceLock<Option<bool>>,
@@ -120,6 +121,13 @@ impl Cluster {
             logs.map(|log| self.log_namespace(log).map(str::to_owned)).collect()
         });
         namespaces.contains(&near.namespace) || namespaces.contains(&None) || (near.namespace.is_none() && !namespaces.is_empty())
+    }
+
+    /// The nodes outside the control plane that are cordoned or have a taint.
+    pub(crate) fn closed_workers(&self) -> impl Iterator<Item = &Node> {
+        let is_closed = |node: &&Node| !node.is_control_plane() && (node.is_cordoned() || node.taints.iter().flatten().next().is_some());
+        let names = || self.nodes.values().filter(is_closed).map(|node| node.id.name.clone()).collect();
+        self.graph.lookups.closed_workers.get_or_init(names).iter().filter_map(|name| self.nodes.get(name))
     }
 
     /// The logs in the same text as a line.

@@ -212,7 +212,7 @@ pub(crate) struct Series {
     pub gap_lines: u32,
     pub gap_secs: i64,
     /// How often it was logged since the last line of normal work before it.
-    pub run: usize,
+    pub run: u64,
     /// Whether neither its last line nor any later one has a time. It may then be much newer than `last`.
     pub is_undated: bool,
     /// The first of the errors directly above its last line.

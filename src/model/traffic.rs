@@ -39,6 +39,8 @@ pub(crate) struct Traffic {
 pub(crate) struct Flow {
     /// Empty for the lines that name none.
     pub backend: String,
+    /// The last address to which the proxy has passed a request for that backend. Empty if it has logged none.
+    pub upstream: String,
     pub route: Option<String>,
     /// The hash of the method of its route.
     pub method: u64,
@@ -118,15 +120,16 @@ impl Traffic {
         }
         self.make_room();
         for (key, route) in [(key, Some(route)), (0, None)] {
-            self.flows
-                .entry((key, backend))
-                .or_insert_with(|| Flow {
-                    backend: request.backend.to_owned(),
-                    route,
-                    method: hash_of([request.method].into_iter()),
-                    ..Flow::default()
-                })
-                .push(answered);
+            let flow = self.flows.entry((key, backend)).or_insert_with(|| Flow {
+                backend: request.backend.to_owned(),
+                route,
+                method: hash_of([request.method].into_iter()),
+                ..Flow::default()
+            });
+            if !request.upstream.is_empty() && !request.backend.is_empty() {
+                request.upstream.clone_into(&mut flow.upstream);
+            }
+            flow.push(answered);
         }
     }
 

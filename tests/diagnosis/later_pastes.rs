@@ -247,11 +247,11 @@ fn a_duration_does_not_count_from_an_earlier_trouble_of_the_same_pod() {
     let text = "$ kubectl get pods -n quay
 NAME     READY   STATUS    RESTARTS   AGE
 dock-0   0/1     Running   0          55m
-$ kubectl get events -n quay
-LAST SEEN          TYPE      REASON        OBJECT       MESSAGE
-54m                Warning   FailedMount   pod/dock-0   MountVolume.SetUp failed for volume \"tides\" : configmap \"tides\" not found
-53m                Normal    Started       pod/dock-0   Started container dock
-5s (x30 over 5m)   Warning   Unhealthy     pod/dock-0   Readiness probe failed: HTTP probe failed with statuscode: 500
+$ kubectl get events -n quay -o wide
+LAST SEEN   TYPE      REASON        OBJECT       MESSAGE                                                   FIRST SEEN   COUNT
+54m         Warning   FailedMount   pod/dock-0   MountVolume.SetUp failed: configmap tides not found       54m          1
+53m         Normal    Started       pod/dock-0   Started container dock                                    53m          1
+5s          Warning   Unhealthy     pod/dock-0   Readiness probe failed: HTTP probe failed with code 500   5m           30
 ";
     let mut session = porthole::Session::default();
     session.add("paste", text.as_bytes().to_vec());

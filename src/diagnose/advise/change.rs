@@ -24,7 +24,9 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_
     let can_matter = |rollout: &&Rollout<'_>| !(rollout.has_never_run && path.has_traffic);
     let is_at_onset = |rollout: &Rollout<'_>| path.onset.is_some_and(|onset| rollout.just_precedes(onset));
     let own = path.own.iter().find_map(|workload| input.rollouts.of(workload)).filter(can_matter);
-    if let Some(rollout) = own {
+    // An earlier change of its own says little beside one with which the failures began.
+    let began_elsewhere = path.callees.iter().filter_map(|workload| input.rollouts.of(workload)).filter(can_matter).any(is_at_onset);
+    if let Some(rollout) = own.filter(|rollout| is_at_onset(rollout) || !began_elsewhere) {
         root.why = root.why.then(&describe_rollout(rollout));
         if is_at_onset(rollout) {
             root.why = root.why.then(&say!(failures_began));

@@ -7,18 +7,20 @@ use crate::catalogue::Meaning;
 use crate::catalogue::chain::{Chain, Fit};
 use crate::catalogue::entry::{Harm, fill_slots};
 use crate::catalogue::schema::Speaker;
+use crate::diagnose::advise::change::RECENT_CHANGE_SECS;
 use crate::diagnose::advise::mentioned;
 use crate::diagnose::advise::steps::{Advice, ask_speaker};
 use crate::diagnose::candidate::Reading;
 use crate::diagnose::duration::duration;
 use crate::diagnose::entry_fix::{fix, hazards};
 use crate::diagnose::entry_title;
+use crate::diagnose::families::dns;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::innermost_error::outermost;
 use crate::diagnose::read::standing::calls::unresolved_service;
 use crate::diagnose::texts::advise_entry as texts;
-use crate::model::identity::whole_of;
+use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 
@@ -116,8 +118,20 @@ fn blame_lookup(input: &Input<'_>, candidate: &mut Candidate, message: &Message<
         command!("kubectl get {kind}{of} {name} -o yaml", kind = candidate.subject.kind.plural(), of, name = candidate.subject.name)
             .suggest(say!(shows_dns_settings)),
         command!("kubectl get networkpolicies{of} -o yaml", of).suggest(say!(shows_dns_policies)),
-        command!("kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide").suggest(say!(shows_dns_pods)),
     ];
+    let servers = command!("kubectl get deploy,rs,pods -n kube-system -l k8s-app=kube-dns -o yaml").suggest(say!(shows_dns_pods));
+    let has_changed =
+        |pod: &&Pod| input.rollouts.of(&whole_of(input, &pod.id)).is_some_and(|rollout| rollout.age_secs <= RECENT_CHANGE_SECS);
+    let is_of_other = |other: &Message<'_>| {
+        other.statement.object.as_ref().is_some_and(|id| !WorkloadId::of(id).is_same(WorkloadId::of(&candidate.subject)))
+    };
+    if dns::servers(input).iter().any(has_changed) || candidate.quotes(input).any(is_of_other) {
+        candidate.fix = say!(fix_cluster_dns);
+        let corefile = command!("kubectl get configmap -n kube-system coredns -o yaml").suggest(say!(shows_corefile));
+        candidate.next.splice(..0, [servers, corefile]);
+    } else {
+        candidate.next.push(servers);
+    }
 }
 
 /// Whether these words are part of one of the entry's own patterns.

@@ -16,7 +16,9 @@ en:
   fix_name_exists: Check the pod's `dnsPolicy` and `dnsConfig`, then that NetworkPolicies allow port 53 and that CoreDNS is ready.
   shows_dns_settings: '`dnsPolicy`, `dnsConfig` and `hostNetwork`'
   shows_dns_policies: egress rules that leave out port 53
-  shows_dns_pods: whether the DNS pods are ready
+  shows_dns_pods: whether the DNS pods are ready, and when they last changed
+  shows_corefile: the zone after `kubernetes`, which must be the cluster's domain
+  fix_cluster_dns: Check the Corefile and the last change of cluster DNS first, then that NetworkPolicies allow port 53.
   why_doubted: A few words of this error match a known message, but the rest of the input does not confirm that it means the same.
   fix_doubted: Check the lines around this error, and search the program's documentation for its exact words, before you change anything.
   resembles: 'The known message means: {guess}. {why}'
@@ -36,7 +38,9 @@ zh:
   fix_name_exists: 检查 Pod 的 `dnsPolicy` 和 `dnsConfig`，再确认 NetworkPolicy 放行了 53 端口且 CoreDNS 已就绪。
   shows_dns_settings: '`dnsPolicy`、`dnsConfig` 和 `hostNetwork`'
   shows_dns_policies: 没有放行 53 端口的出站规则
-  shows_dns_pods: DNS Pod 是否就绪
+  shows_dns_pods: DNS Pod 是否就绪，以及最近一次变更的时间
+  shows_corefile: '`kubernetes` 之后的区域，它必须是集群的域名'
+  fix_cluster_dns: 先检查 Corefile 和集群 DNS 最近的变更，再确认 NetworkPolicy 放行了 53 端口。
   why_doubted: 这条报错中有几个词与一条已知消息相同，但输入的其余部分无法证实两者含义一致。
   fix_doubted: 做出更改之前，先查看这条报错前后的日志，并在该程序的文档中搜索报错原文。
   resembles: 那条已知消息的含义是：{guess}。{why}

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::time::Stamp;
+use crate::diagnose::families::dns::{fails_on_dns, servers};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::add_callees;
 use crate::diagnose::read::standing::requests::Outage;
@@ -28,14 +29,19 @@ impl<'a> FailingPath<'a> {
         let graph = &input.graph;
         let mut own = vec![whole_of(input, &root.subject)];
         own.extend(graph.selected_workloads(input, &root.subject).into_iter().map(|workload| workload.id.clone()));
-        let has_traffic = root.call.is_some() || root.quotes(input).any(|message| message.harm.is_some());
+        let needs_dns = fails_on_dns(input, root);
+        let has_traffic = needs_dns || root.call.is_some() || root.quotes(input).any(|message| message.harm.is_some());
         if !has_traffic {
             return Self { own, services: BTreeSet::new(), callees: Vec::new(), callers: Vec::new(), has_traffic, onset: None };
         }
         let mut services = root.call.iter().flat_map(|call| &call.to).filter_map(|id| Some(&graph.spec(id)?.id)).collect();
         add_callees(input, &mut services);
         let callees = services.iter().flat_map(|service| graph.selected_workloads(input, service)).map(|workload| &workload.id);
-        let callees = callees.filter(|workload| !own.contains(workload)).collect();
+        let mut callees: Vec<&ObjectRef> = callees.filter(|workload| !own.contains(workload)).collect();
+        if needs_dns {
+            // The lookup has failed before the call, so its target is not on the path.
+            callees = servers(input).into_iter().filter_map(|pod| graph.workload_of(input, &pod.id)).map(|workload| &workload.id).collect();
+        }
         let dependents = graph.dependents(graph.services_behind(input, &root.subject));
         let callers: Vec<&ObjectRef> = dependents.into_iter().map(|dependent| &dependent.link.from).collect();
         let is_near = |outage: &&Outage<'_>| outage.subject.namespace == root.subject.namespace || callers.contains(&&outage.workload);

@@ -3,6 +3,7 @@
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::calls::unresolved_service;
 use crate::diagnose::texts::families_dns as texts;
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -51,6 +52,11 @@ pub fn lookup_failed<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a Lo
         .logs_named(&pod.name)
         .filter(|it| matches!(it.signature.as_str(), "host-unknown" | "dns-no-answer"))
         .find(|it| is_from_pod(it, pod))
+}
+
+/// Whether a finding is about the failed lookup of a Service that exists. A headless Service has no address without a ready pod.
+pub(crate) fn fails_on_dns(input: &Input<'_>, finding: &Candidate) -> bool {
+    finding.lead(input).and_then(|message| unresolved_service(input, message)).is_some_and(|service| !service.is_headless())
 }
 
 /// The finding is about a DNS server itself.

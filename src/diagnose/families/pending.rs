@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalogue::scheduler::Detail;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
 pub use crate::diagnose::read::scheduler::{Stuck, Verdict};
 use crate::diagnose::texts::families_pending as texts;
+use crate::model::identity::Basis;
 use crate::model::node::Node;
 use crate::model::query::node_choice::NodeChoice;
 use crate::model::query::node_fit::{request, untolerated};
@@ -138,7 +140,8 @@ fn is_only_cordoned(pod: &Pod, node: &Node) -> bool {
 
 /// Whether the tainted nodes are those of the control plane, which are not meant for the pod.
 fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bool {
-    let control_plane = cluster.nodes.values().filter(|node| node.is_control_plane() && !node.is_cordoned()).count();
+    let members = cluster.topology.control_plane.iter().filter_map(|member| cluster.nodes.get(&member.node));
+    let control_plane = members.filter(|node| node.is_control_plane() && !node.is_cordoned()).count();
     let is_of_role = |it: &Reason<'_>| it.taint().map_or(it.nodes as usize <= control_plane, |key| key.starts_with("node-role."));
     refusal.of_kind(RefusalReason::Taint).all(is_of_role)
 }
@@ -149,20 +152,52 @@ pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&
     let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
     let choice = NodeChoice::of(pod);
     let fits = move |node: &Node| is_only_cordoned(pod, node) && choice.matches(node) != Some(false);
-    let mut homes = None;
+    let mut home = None;
     let needs_control_plane = match verdict(cluster, pod, &refusal) {
         Verdict::Unschedulable => !cluster.nodes.values().any(|node| !node.is_control_plane() && fits(node)),
         Verdict::Insufficient | Verdict::Apart => false,
         Verdict::Volume => {
-            homes = Some(places_of_volumes(cluster, pod));
+            home = Some(closed_home(cluster, pod)?.0.id.name.clone());
             false
         }
         _ => return None,
     };
     Some(move |node: &Node| {
-        let has_volumes = homes.as_ref().is_none_or(|homes| homes.contains(&node.id.name));
+        let has_volumes = home.as_ref().is_none_or(|name| *name == node.id.name);
         node.is_control_plane() == needs_control_plane && fits(node) && has_volumes
     })
+}
+
+/// The node that has a waiting pod's volumes, but is cordoned or tainted. If the text does not show where the volumes are, it is the only
+/// such worker that the scheduler counts.
+pub(crate) fn closed_home<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<(&'a Node, Basis)> {
+    let refusal = refusal(pod).filter(|refusal| refusal.closest() == RefusalReason::Volume)?;
+    if refusal.reasons.iter().any(|reason| reason.detail == Some(Detail::VolumeLimit)) {
+        return None;
+    }
+    let has_cordon = refusal.reasons.iter().any(Reason::is_cordon);
+    let has_taint = !only_control_plane_is_tainted(cluster, &refusal);
+    let is_closed = |node: &&Node| {
+        !node.is_control_plane() && ((has_cordon && node.is_cordoned()) || (has_taint && !untolerated(pod, node).is_empty()))
+    };
+    let places = places_of_volumes(cluster, pod);
+    if let Some(node) = places.iter().find_map(|name| cluster.nodes.get(name)) {
+        return Some(node).filter(is_closed).zip(Some(Basis::Proved));
+    }
+    // The place is a zone, or a node that is gone.
+    let may_be_home = |node: &&Node| places.is_empty() || node.labels.values().any(|value| places.contains(value));
+    let mut closed = cluster.closed_workers().filter(is_closed).filter(may_be_home);
+    closed.next().filter(|_| closed.next().is_none()).zip(Some(Basis::Guessed))
+}
+
+/// Whether the scheduler has counted a cordoned or tainted worker, and the text does not show which.
+pub(crate) fn lacks_closed_node(cluster: &Cluster, refusal: &Refusal<'_>) -> bool {
+    if refusal.reasons.iter().any(Reason::is_cordon) {
+        return cluster.nodes.is_empty();
+    }
+    !only_control_plane_is_tainted(cluster, refusal)
+        && cluster.nodes.values().next().is_none_or(|node| node.taints.is_none())
+        && cluster.closed_workers().next().is_none()
 }
 
 fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {

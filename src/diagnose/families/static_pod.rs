@@ -42,8 +42,8 @@ pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wordin
         }
         // Only one replica is the leader, so the failing replicas are one fault.
         let one = matches!(role, Role::ControllerManager | Role::Scheduler) && !node.is_empty();
-        nodes.push(node);
-        match res.first_mut().filter(|_| one) {
+        nodes.extend(Some(node).filter(|name| !name.is_empty()));
+        match res.first_mut().filter(|_| one && nodes.len() > 1) {
             Some(first) => {
                 let name = product(pod);
                 let which = name_list(nodes.iter().map(String::as_str));

@@ -9,10 +9,12 @@ mod node_services;
 mod on_node;
 mod product;
 mod storage;
+mod usual;
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use crate::diagnose::families::providers::UsualProviders;
 use crate::diagnose::link::Edge;
 use crate::diagnose::link::faults::{Explanation, Fault, Faults};
 use crate::model::component::Role;
@@ -32,6 +34,7 @@ const NEEDS: &[Need] = &[
     node_services::service,
     on_node::schedulable_node,
     on_node::uncordoned_node,
+    on_node::node_of_volume,
     on_node::kubelet,
     on_node::working_node,
     on_node::sandbox,
@@ -42,10 +45,17 @@ const NEEDS: &[Need] = &[
     storage::provisioner,
     storage::node_plugin,
     storage::detached_volume,
+    usual::provider,
+    usual::closed_node,
 ];
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
-    let providers = Providers { faults, services_down: node_services::services_down(faults), known: RefCell::default() };
+    let providers = Providers {
+        faults,
+        usual: UsualProviders::new(faults.input),
+        services_down: node_services::services_down(faults),
+        known: RefCell::default(),
+    };
     let mut edges = calls::edges(faults);
     for effect in faults.all.iter().filter(|effect| !effect.is_remark()) {
         for explanation in NEEDS.iter().filter_map(|need| need(&providers, effect)) {
@@ -62,10 +72,12 @@ enum Shared {
     Provisioner(String),
     DevicePlugin(String),
     Sandboxes,
+    ClosedNodes,
 }
 
 struct Providers<'a> {
     faults: &'a Faults<'a>,
+    usual: UsualProviders<'a>,
     services_down: node_services::Services<'a>,
     known: RefCell<BTreeMap<Shared, Option<Explanation>>>,
 }

@@ -29,7 +29,17 @@ en:
   cannot_start_without: it cannot start without this service
   serves_api: the API server depends on this service
   calls_part: 'it normally calls this part of the product, so that is a possible cause'
+  usual_store: 'applications often fail like this while a data store beside them, such as {name}, is down'
+  usual_agent: 'pods often fail like this while the network agent {name} is down on their node'
+  usual_proxy: 'pods often fail like this while {name} is down on their node, because they cannot reach any Service'
+  usual_node: 'other pods wait for this node, and these may too'
+  holds_volume: 'the pod must run where its volume is, and that node accepts no new pods'
 zh:
+  usual_store: '同一命名空间的数据存储（如 {name}）不可用时，应用常常出现这种故障'
+  usual_agent: '所在节点的网络代理 {name} 不可用时，Pod 常常出现这种故障'
+  usual_proxy: '所在节点的 {name} 不可用时，Pod 无法访问任何 Service，常常出现这种故障'
+  usual_node: '其他 Pod 正在等待该节点，这些 Pod 可能也是如此'
+  holds_volume: 'Pod 必须在其卷所在的节点上运行，而该节点不接收新的 Pod'
   calls_target: 失败的调用发往 {kind} {name}，而后者出现了故障
   calls_dependant: 被调用的服务依赖 {kind} {name}，而后者出现了故障
   etcd_member_down: 该故障使一个 etcd 成员被视为不可用

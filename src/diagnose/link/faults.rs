@@ -208,6 +208,12 @@ impl<'a> Faults<'a> {
         own.chain(lost_pods.flat_map(|pod| self.stopping_node_of(pod))).collect()
     }
 
+    /// Whether another finding says why the workload of a bare state fails.
+    pub(super) fn has_own_reason(&self, state: &Fault<'_>) -> bool {
+        let gives_reason = |other: &Fault<'_>| other.depth > Depth::Failure && other.phases.iter().any(|phase| state.is_in(*phase));
+        state.wholes.iter().take(1).any(|id| self.with(&Key::Object(id.clone())).any(gives_reason))
+    }
+
     /// Whether this pod or one of its replicas serves.
     pub(super) fn has_serving_replica(&self, pod: &Pod) -> bool {
         let name = WorkloadId::around(pod).name();

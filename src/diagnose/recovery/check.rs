@@ -5,7 +5,7 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
-use crate::diagnose::recovery::failure::{Failure, Needs};
+use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
 use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::texts::recovery_check as texts;
 use crate::model::identity::whole_of;
@@ -50,7 +50,11 @@ impl Check {
 pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let later = cluster.provenance.earlier.last().map(|state| Later::new(&state.cluster, cluster, |line| state.precedes(line)));
     for incident in &diagnosis.incidents {
-        let needs = Needs::new(cluster, incident.findings().filter_map(|at| diagnosis.findings.get(at)), MAX_OBJECTS);
+        let members = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
+        let mut needs = Needs::new(cluster, members(), MAX_OBJECTS);
+        for effect in members().filter(|member| member.is_possible_effect()).take(MAX_OBJECTS) {
+            needs.cause.extend(failures_of(cluster, effect, 1));
+        }
         let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
         let later = later.as_ref().filter(|later| !root.evidence.iter().any(|line| (later.has)(line.span)));
         check(cluster, root, needs.cause.iter().chain(needs.requests.first()).map(|failure| (failure, false)), later).store_in(root);

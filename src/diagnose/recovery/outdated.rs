@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::diagnose::families::reported::is_reported;
+use crate::diagnose::finding::Finding;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::recovery::review::{Alarms, Present, Reviewed};
+use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, backends};
 
 #[derive(Default)]
@@ -75,7 +77,10 @@ impl Outdated {
         let Present { input, later, .. } = present;
         let mut concerned = BTreeSet::new();
         for Reviewed { earlier, state, .. } in reviewed {
-            for member in earlier.members() {
+            // An effect that is only possible may have a cause of its own, so it does not go with the repair.
+            let goes_with_root =
+                |member: &&Finding| !member.is_possible_effect() || state.is_none() || later.has_ready_pods(&member.subject).works();
+            for member in earlier.members().filter(goes_with_root) {
                 // An open incident is shown as it was, in place of its current alarms.
                 let is_replaced = |(_, alarm): &(usize, &Candidate)| state.is_none() || present.is_about_last_run(alarm);
                 self.alarms.extend(present.same_as(member).filter(is_replaced).map(|(at, _)| at));
@@ -90,7 +95,13 @@ impl Outdated {
         }
         let is_concerned = |id: &ObjectRef| WorkloadId::of(id).is_in(&concerned);
         let alarms = concerned.iter().flat_map(|workload| workload.values_in(present.alarms)).flatten();
-        self.alarms.extend(alarms.filter(|(_, alarm)| !present.is_seen_again(alarm)).map(|(at, _)| at));
+        // A newer log repeats the errors of an older one, and only the failed requests of that make them look harmful.
+        let are_outages_old = !input.outages.is_empty() && !input.outages.iter().any(|outage| present.has_newer_requests(outage));
+        let is_repeated = |alarm: &Candidate| {
+            let is_of_ready_pod = input.health(&alarm.subject) == Health::Healthy && !present.is_known(alarm);
+            are_outages_old && is_of_ready_pod && later.then.logs_named(&alarm.subject.name).any(|fact| fact.signature == alarm.id)
+        };
+        self.alarms.extend(alarms.filter(|(_, alarm)| !present.is_seen_again(alarm) || is_repeated(alarm)).map(|(at, _)| at));
         let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
         self.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
         let objects = input.pods.keys().chain(input.others.keys());

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::requests::outage_of;
+use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::check::{Check, check};
 use crate::diagnose::recovery::decision::{Case, Signs, Tested, decide, result, test};
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
@@ -168,13 +168,17 @@ impl Present<'_> {
     pub(super) fn is_seen_again(&self, alarm: &Candidate) -> bool {
         let is_newer = &self.later.has;
         if let Some(outage) = outage_of(&self.input.outages, &alarm.subject).filter(|_| alarm.has_tag(Tag::FailsRequests)) {
-            return outage.by_pod.values().filter_map(|requests| requests.last()).any(|last| is_newer(last.line));
+            return self.has_newer_requests(outage);
         }
         let is_harmed_now =
             |id: &ObjectRef| id.kind == Kind::Pod && self.input.health(id) == Health::Harmed && self.later.sighting(id).is_some();
         alarm.evidence.iter().take(1).any(|line| is_newer(line.span))
             || alarm.quotes(self.input).any(|message| message.is_open() && is_newer(message.statement.span))
             || alarm.objects().any(is_harmed_now)
+    }
+
+    pub(super) fn has_newer_requests(&self, outage: &Outage<'_>) -> bool {
+        outage.by_pod.values().filter_map(|requests| requests.last()).any(|last| (self.later.has)(last.line))
     }
 
     pub(super) fn is_known(&self, alarm: &Candidate) -> bool {

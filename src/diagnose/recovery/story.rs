@@ -62,7 +62,7 @@ fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut 
         && !is_troubled
         && (has_remark || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy)
     {
-        note.title = say!(resolved, what = incident.earlier.incident.headline.clone()).phrase();
+        note.title = say!(resolved, what = note.past_incident().map(|past| past.headline.clone()).unwrap_or_default()).phrase();
     } else {
         return;
     }
@@ -164,7 +164,8 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
 
 fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Finding> {
     let earlier = &reviewed.earlier;
-    let (root, what) = (earlier.members().next()?, &earlier.incident.headline);
+    let root = earlier.members().next()?;
+    let what = &root.title;
     let (mut proofs, mut lines) = (Vec::new(), Vec::new());
     for (_, outcome) in reviewed.tests() {
         let (span, sentence) = match outcome {

@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::catalogue::schema::Tag;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::commands::Completer;
 use crate::diagnose::depth::Depth;
+use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;
@@ -14,7 +16,7 @@ use crate::diagnose::rank::Rank;
 use crate::diagnose::render::released;
 use crate::diagnose::render::{Reasoned, impact};
 use crate::model::cluster::Cluster;
-use crate::model::identity::Basis;
+use crate::model::identity::{Basis, WorkloadId};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
@@ -67,7 +69,7 @@ pub(super) fn incident(
     }
     let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
     let caller = first_caller.filter(|(sentence, _)| story.hit.first() == Some(sentence)).map(|(_, caller)| caller);
-    let incident = Incident {
+    let mut incident = Incident {
         root: cascade.root,
         effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
         severity: rank.severity,
@@ -80,7 +82,37 @@ pub(super) fn incident(
         alternatives: story.alternatives,
         settle: if settle.is_empty() { root.next.clone() } else { completer.steps(&settle) },
     };
+    let possible: Vec<&Effect> =
+        incident.effects.iter().filter(|effect| findings.get(effect.finding).is_some_and(Finding::is_possible_effect)).collect();
+    if let Some(because) = possible.first().map(|effect| effect.because.clone()) {
+        let victims: Vec<&Finding> = possible.iter().filter_map(|effect| findings.get(effect.finding)).collect();
+        add_possible_victims(&mut incident, root, &victims, &because);
+    }
     Some((incident, caller))
+}
+
+/// Says that the link to these effects is only usual, and adds the command that decides it.
+fn add_possible_victims(incident: &mut Incident, root: &Finding, victims: &[&Finding], because: &Phrase) {
+    let pods = victims.iter().flat_map(|victim| victim.objects()).filter(|id| id.kind == Kind::Pod);
+    let workloads: BTreeSet<WorkloadId<'_>> = pods.map(WorkloadId::of).collect();
+    let (n, names) = (workloads.len(), name_list(workloads.iter().map(|workload| workload.name())).phrase());
+    incident.confidence = Confidence::Possible;
+    incident.headline = phrase!(
+        "{title}; {n} other ‹workload fails|workloads fail› too",
+        "{title}；另有 {n} 个工作负载也出现故障",
+        title = root.title,
+        n = n
+    );
+    incident.hit.insert(
+        0,
+        phrase!("{names} may fail as a result: {because}.", "{names} 的故障可能由此引起：{because}。", names = names, because = because),
+    );
+    // A log shows the victim's own reason sooner than its description.
+    let steps = || victims.iter().flat_map(|victim| &victim.next).filter(|step| step.safe);
+    if let Some(step) = steps().find(|step| step.as_typed().verb == "logs").or_else(|| steps().next()) {
+        let place = if root.evidence.is_conclusive() { 0 } else { incident.settle.len().min(1) };
+        incident.settle.insert(place, step.clone());
+    }
 }
 
 /// An alert or a failed request as a sentence of the impact.
@@ -94,7 +126,7 @@ pub(super) fn has_unproved_link(reasoned: &Reasoned<'_>, cascade: &Cascade) -> b
     let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
     let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));
     let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.confidence < Confidence::Certain);
-    is_unproved || cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at)).any(|edge| edge.basis == Basis::Guessed)
+    is_unproved || cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at)).any(|edge| edge.basis != Basis::Proved)
 }
 
 /// The member that counts the requests of users: no other member with failing requests calls it.

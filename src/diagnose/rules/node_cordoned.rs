@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::families::pending::blocking_cordons;
+use crate::diagnose::families::pending::{blocking_cordons, closed_home};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Situation, refusal};
 use crate::diagnose::texts::rules_node_cordoned as texts;
+use crate::model::identity::Basis;
 use crate::model::node::Node;
 use crate::model::query::demands::Demands;
 use crate::model::query::pods::list_names;
@@ -41,7 +42,12 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         }
     }
     blocking.order_by_key(|node| &node.id);
-    finding(&blocking, &waiting).into_iter().chain(finding(&others, &[])).collect()
+    let mut found = finding(&blocking, &waiting);
+    let is_guessed = |pod: &&Pod| closed_home(input, pod).is_some_and(|(_, basis)| basis == Basis::Guessed);
+    if let Some(alarm) = found.as_mut().filter(|_| waiting.iter().all(is_guessed)) {
+        alarm.confidence = Confidence::Likely;
+    }
+    found.into_iter().chain(finding(&others, &[])).collect()
 }
 
 fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Candidate> {

@@ -34,7 +34,7 @@ fn is_unknown(pod: &Pod) -> bool {
 
 /// Whether it fails, and the text does not say why.
 fn fails(input: &Input<'_>, pod: &Pod) -> bool {
-    let not_ready = pod.state().has_run() && pod.is_ready() == Some(false);
+    let not_ready = pod.state().has_run() && pod.is_ready() == Some(false) && !pod.has_ended();
     let is_explained = input.events_of(pod).any(|it| it.kind == "Warning" && it.reason != "BackOff")
         || pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some())
         || worst_line(input, &pod.id).is_some();

@@ -32,7 +32,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         slow.order_by_key(|(_, (_, after), _)| *after);
         for (route, (before, after), flow) in slow.into_iter().rev() {
             let (Some(last), Some(quick)) = (flow.requests.back(), flow.quick.last()) else { continue };
-            let (subject, needs) = destination(input, pod, &flow.backend, &routes);
+            let (subject, needs) = destination(input, pod, flow, &routes);
             let whole = whole_of(input, subject);
             if !is_present(input, traffic, last, false) || !reported.insert(whole.clone()) {
                 continue;

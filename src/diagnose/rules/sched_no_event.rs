@@ -30,6 +30,10 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
     }
+    for pods in by_namespace.values_mut() {
+        // The others may be waiting for it.
+        pods.order_by_key(|pod| !pod.is_data_store());
+    }
     by_namespace.into_values().filter_map(|pods| finding(input, &pods)).collect()
 }
 

@@ -17,7 +17,11 @@ en:
   fix_uncordon: If a cordoned node can use the volume, uncordon it when its maintenance is finished.
   fix_check_node: Check that a node that can use the volume exists, and that the pod's selector and tolerations allow it.
   fix_other_node: For a cloud disk, you can also add a node in its zone. If a local volume's node is permanently lost, restore a backup to a new PVC.
+  shows_closed_node: which node is cordoned or tainted
+  fix_taint: If a tainted node can use the volume, remove the taint when it is no longer needed.
 zh:
+  shows_closed_node: 哪个节点不可调度或带有污点
+  fix_taint: 如果带有污点的节点可以使用该卷，请在不再需要该污点时将其移除。
   summary: 卷只能在某些节点使用，而这些节点无法接收该 Pod。
   shows_volume_pod: 它的 PVC 绑定到哪个卷
   shows_node_zone: '`Node Affinity` 写明每个卷所属的节点或可用区'

@@ -76,7 +76,13 @@ impl Composer<'_> {
     /// Who notices, and the steps that lead there.
     fn impact(&mut self, diagnosis: &Diagnosis, answer: &ShortAnswer<'_>) {
         let titles = answer.effects(diagnosis, 0).into_iter().map(|(effect, is_inferred)| {
-            if is_inferred { phrase!("{title} (inferred)", "{title}（推断）", title = effect.title) } else { effect.title.clone() }
+            if effect.is_possible_effect() {
+                phrase!("{title} (possible)", "{title}（有可能）", title = effect.title)
+            } else if is_inferred {
+                phrase!("{title} (inferred)", "{title}（推断）", title = effect.title)
+            } else {
+                effect.title.clone()
+            }
         });
         let mut lines = answer.impact.iter().cloned().chain(titles);
         if let Some(impact) = lines.next() {

@@ -85,6 +85,7 @@ impl Requests {
             request.millis.map(|millis| format!("{millis}ms")),
             (!request.bare_duration.is_empty()).then(|| format!("duration={}", request.bare_duration)),
             (!request.backend.is_empty()).then(|| format!("[{}]", request.backend)),
+            Some(request.upstream.to_owned()).filter(|_| !request.backend.is_empty()),
         ];
         Some((joined(words), message))
     }
@@ -100,6 +101,7 @@ impl Requests {
             ("status", &request.status.to_string()),
             ("duration", &duration),
             ("backend", request.backend),
+            ("upstream", if request.backend.is_empty() { "" } else { request.upstream }),
         ];
         joined(fields.map(|(key, value)| (!value.is_empty()).then(|| format!("{key}={value}"))))
     }

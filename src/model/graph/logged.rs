@@ -8,8 +8,8 @@ use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
-use crate::model::graph::backend_named;
 use crate::model::graph::link::{LOG, Link, Relation, State};
+use crate::model::graph::{backend_named, upstream_pod};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node};
 
@@ -111,7 +111,9 @@ fn proxied(cluster: &Cluster, graph: &Graph, known: &[Link]) -> Vec<Link> {
         let Some(proxy) = cluster.pod_named(log.pod.namespace.as_deref(), &log.pod.name).map(|pod| &pod.id) else { continue };
         let from = graph.workload_of(cluster, proxy).map_or(proxy, |workload| &workload.id);
         for flow in log.backends() {
-            let target = backend_named(cluster, &flow.backend).filter(|target| *target != proxy && !routed.contains(target));
+            let target = backend_named(cluster, &flow.backend)
+                .or_else(|| upstream_pod(cluster, flow).filter(|_| routed.is_empty()))
+                .filter(|target| *target != proxy && !routed.contains(target));
             let Some((target, request)) = target.zip(flow.requests.back()) else { continue };
             let field = Node::new(LOG, request.line, Content::Plain(target.name.clone()));
             let link = Link::new(from, Relation::Connects, &field, target.clone());

@@ -1,5 +1,6 @@
 //! Which route a line of an ingress controller is about.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
@@ -7,6 +8,7 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::{Graph, Link, Relation};
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
+use crate::model::traffic::Flow;
 
 /// Longer words are no names.
 const MAX_NAME_LEN: usize = 400;
@@ -37,6 +39,7 @@ impl<'a> RouteNames<'a> {
 
     /// The links of the first name in a text. A port, a host or a domain may follow the name.
     pub(crate) fn find(&self, text: &str) -> &[&'a Link] {
+        let text = plain_name(text);
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '/' | '.'));
         let beginnings = |word| std::iter::successors(Some(word), |word: &&str| Some(word.rsplit_once(['-', '.', '/'])?.0));
         words.filter(|word| word.len() <= MAX_NAME_LEN).flat_map(beginnings).find_map(|name| self.0.get(name)).map_or(&[], Vec::as_slice)
@@ -48,6 +51,7 @@ impl<'a> RouteNames<'a> {
 /// The name is `shop-cart-80`, `shop/cart` or `cart.shop.svc`. Traefik may put its entry point first, and ends with the host.
 pub(crate) fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&'a ObjectRef> {
     const MAX_PARTS: usize = 12;
+    let backend = plain_name(backend);
     let name = backend.split('@').next()?.rsplit('|').next().filter(|name| name.len() <= MAX_NAME_LEN)?;
     let mut gaps: Vec<usize> = name.match_indices(['-', '/', '.', '_']).map(|(at, _)| at).take(MAX_PARTS).collect();
     gaps.push(name.len());
@@ -66,4 +70,21 @@ pub(crate) fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&
         Some(&cluster.pods_starting(Some(namespace), name).find(|pod| WorkloadId::around(pod).name() == name)?.id)
     };
     readings.iter().find_map(service).or_else(|| readings.iter().find_map(pod))
+}
+
+/// `shop/cart` for the backend `be_edge_http:shop:cart` of `OpenShift`, and `shop/cart/http` for `shop_svc_cart_http` of `HAProxy`.
+fn plain_name(backend: &str) -> Cow<'_, str> {
+    match backend.split_once(':') {
+        Some((kind, name)) if kind.starts_with("be_") => name.replace(':', "/").into(),
+        _ if backend.contains("_svc_") && !backend.contains(' ') => backend.replacen("_svc_", "_", 1).replace('_', "/").into(),
+        _ => backend.into(),
+    }
+}
+
+/// The pod at the address to which a proxy passes the requests of a backend. A new pod of another namespace may have got that address.
+pub(crate) fn upstream_pod<'a>(cluster: &'a Cluster, flow: &Flow) -> Option<&'a ObjectRef> {
+    let ip = flow.upstream.rsplit_once(':')?.0.trim_matches(['[', ']']);
+    let mut pods = cluster.pods_with_ip(ip).filter(|pod| !pod.has_finished()).map(|pod| &pod.id);
+    // The pods on a node's own network share its address.
+    pods.next().filter(|id| pods.next().is_none() && id.namespace.as_ref().is_none_or(|namespace| flow.backend.contains(namespace)))
 }

@@ -1,5 +1,7 @@
 //! The pods and workloads behind a Service.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::strings::without_ordinal;
 use crate::model::cluster::Cluster;
@@ -38,6 +40,9 @@ pub(crate) fn backends<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Backend
     if pods.is_empty() && workloads.is_empty() && !selects_nothing {
         (pods, workloads, basis) = (pods_by_name(cluster, service), workloads_by_name(cluster, service), Basis::Guessed);
     }
+    if pods.is_empty() && basis == Basis::Guessed {
+        pods = pods_by_address(cluster, service);
+    }
     workloads.extend(pods.iter().map(|pod| whole_of(cluster, &pod.id)));
     workloads.sort_unstable();
     workloads.dedup();
@@ -70,6 +75,14 @@ fn pods_by_name<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
         }
     }
     if namesakes.is_empty() { similar } else { namesakes }
+}
+
+/// The pods at the addresses in a table of endpoints. It lists only some, and only those that are ready.
+fn pods_by_address<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
+    let endpoints = cluster.others.get(&beside(service, Kind::Endpoints, &service.name));
+    let listed = endpoints.and_then(|row| row.column("summary.endpoints")).map_or("", |cell| cell.value.as_str());
+    let addresses: BTreeSet<&str> = listed.split([',', ' ']).filter_map(|address| Some(address.rsplit_once(':')?.0)).collect();
+    addresses.into_iter().flat_map(|ip| cluster.pods_with_ip(ip)).filter(|pod| pod.id.namespace == service.namespace).collect()
 }
 
 fn workloads_by_name(cluster: &Cluster, service: &ObjectRef) -> Vec<ObjectRef> {

@@ -49,6 +49,8 @@ pub struct Request<'a> {
     pub(crate) status: u16,
     /// What a proxy calls the target of the request, or else its address.
     pub(crate) backend: &'a str,
+    /// The address and port to which a proxy has passed it, if it also names the backend.
+    pub(crate) upstream: &'a str,
     pub(crate) client: &'a str,
     pub(crate) millis: Option<u32>,
     /// A duration whose unit the line does not show.
@@ -187,8 +189,15 @@ fn path_of(target: &str) -> Option<&str> {
     rest.get(rest.find('/')?..)
 }
 
+/// Only `OpenShift` writes colons, as in `be_edge_http:shop:cart`.
 fn is_backend(name: &str) -> bool {
-    name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.@|/".contains(c))
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || "-_.@|/".contains(c) || (c == ':' && name.starts_with("be_"));
+    name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.chars().all(is_allowed)
+}
+
+/// `10.0.1.9:8080`, also after a scheme.
+fn upstream(word: &str) -> Option<&str> {
+    Some(word.rsplit('/').next()?).filter(|address| address.contains(':') && address.parse::<core::net::SocketAddr>().is_ok())
 }
 
 /// The address of a client without its port, or its number in a shared line.

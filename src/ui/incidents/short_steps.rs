@@ -6,9 +6,10 @@ use yew::prelude::*;
 
 use crate::base::kind::Kind;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
+use crate::export::words::confidence;
 use crate::model::query::pods::list_names;
 use crate::ui::context::App;
 use crate::ui::incidents::impact::{Rows, impact_list, impact_rows, numbers};
@@ -44,10 +45,11 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: 
         let is_impact = own.is_none() && !has_own_number;
         let words = impact.filter(|_| is_impact).unwrap_or(&finding.title);
         impact_numbers.retain(|other| *other != number);
+        let tag = if finding.is_possible_effect() { confidence(Confidence::Possible) } else { INFERRED };
         let line = html! {
             <>
                 { prose(first_clause(&app.p(words))) }
-                if is_inferred(diagnosis, group) { { " " }<span class="tag">{ app.t(INFERRED) }</span> }
+                if is_inferred(diagnosis, group) { { " " }<span class="tag">{ app.t(tag) }</span> }
                 if group.len() > 1 { { " " }<span class="soft">{ app.p(&incidents::more_notes(group.len() - 1)) }</span> }
             </>
         };

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::families::pending::{blocking_cordons, waits_for_lost_node};
+use crate::diagnose::families::pending::{blocking_cordons, closed_home, waits_for_lost_node};
 use crate::diagnose::link::dependants::cluster_wide::{outage, outage_of_role, waits_for_node};
 use crate::diagnose::link::dependants::{Providers, Shared};
 use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
@@ -65,7 +65,7 @@ pub(super) fn schedulable_node(providers: &Providers<'_>, effect: &Fault<'_>) ->
 
 pub(super) fn uncordoned_node(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
     let input = providers.input;
-    if !waits_for_node(effect) {
+    if !waits_for_node(effect) || effect.site().contains(&Site::Storage) {
         return None;
     }
     // One finding has all nodes that keep a pod waiting, so the first of them decides.
@@ -73,6 +73,20 @@ pub(super) fn uncordoned_node(providers: &Providers<'_>, effect: &Fault<'_>) -> 
     let node = input.nodes.values().find(|node| is_blocking(node))?;
     let causes = providers.find(&Key::Object(node.id.clone()), &|fault| fault.phases == [Phase::Schedule]);
     Explanation::new(causes, say!(cordoned), Basis::Proved)
+}
+
+/// Whatever has closed the node that holds a pod's volume: a cordon, a taint, pressure or an outage.
+pub(super) fn node_of_volume(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
+    if !waits_for_node(effect) {
+        return None;
+    }
+    let (node, basis) = closed_home(providers.input, providers.input.pods.get(&effect.subject)?)?;
+    let has_pressure = node.conditions.iter().any(|(name, seen)| name.ends_with("Pressure") && seen.value.status == "True");
+    let closes = |fault: &Fault<'_>| {
+        fault.subject.kind == Kind::Node
+            && (fault.phases == [Phase::Schedule] || is_node_down(fault) || (has_pressure && fault.rule.is_some()))
+    };
+    Explanation::new(providers.find(&Key::Object(node.id.clone()), &closes), say!(holds_volume), basis)
 }
 
 /// Only the kubelet can report that a pod is ready or has stopped.

@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 
 use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::Standing;
+use crate::diagnose::read::standing::logs::was_starting;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::{Message, Record};
@@ -17,15 +18,14 @@ use crate::model::spec::Node;
 
 /// Shorter values, such as `true`, appear in a message by chance.
 const MIN_VALUE_LEN: usize = 6;
-/// A controller that is starting has not loaded all its configuration yet.
-const STARTUP_SECS: i64 = 15;
 
 pub(in crate::diagnose::read) fn reopen(cluster: &Cluster, messages: &mut [Message<'_>]) {
     let routes = LazyCell::new(|| RouteNames::new(&cluster.graph));
     for message in messages.iter_mut().filter(|message| message.statement.level >= Level::Error) {
         let Record::Log(fact @ LogFact { name: Some(name), .. }) = message.record else { continue };
         let pod = ObjectRef::pod(fact.namespace.as_deref(), name.as_str());
-        if !matches!(role_of(cluster, &pod), Some((Role::Ingress, _))) || was_starting(cluster, &pod, fact) {
+        // A controller that is starting has not loaded all its configuration yet.
+        if !matches!(role_of(cluster, &pod), Some((Role::Ingress, _))) || was_starting(cluster, &pod, fact) == Some(true) {
             continue;
         }
         let Some(link) = routes.find(&fact.message).iter().find(|link| has_quoted_value(cluster, &link.from, &fact.message)) else {
@@ -38,12 +38,6 @@ pub(in crate::diagnose::read) fn reopen(cluster: &Cluster, messages: &mut [Messa
             message.statement.object = Some(link.from.clone());
         }
     }
-}
-
-fn was_starting(cluster: &Cluster, pod: &ObjectRef, fact: &LogFact) -> bool {
-    let containers = cluster.pods.get(pod).into_iter().flat_map(|pod| &pod.containers);
-    let started = containers.filter_map(|container| Some(container.started.as_ref()?.value)).max();
-    started.zip(fact.last).is_some_and(|(started, logged)| logged.0 - started.0 < STARTUP_SECS)
 }
 
 /// Only annotations count. The graph checks the references in the spec against the objects themselves.

@@ -32,6 +32,7 @@ const MIN_LINES_AFTER: u32 = 3;
 const MIN_LASTED_SECS: i64 = 10;
 /// The last lines of a busy program cover only seconds, so this many errors up to their end are no burst.
 const MIN_BUSY_REPEATS: u64 = 30;
+const STARTUP_SECS: i64 = 15;
 /// In a bundle, a message from a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
@@ -228,8 +229,14 @@ pub(super) fn is_installed_after(cluster: &Cluster, line: Span) -> bool {
     cluster.logs_meaning("installer-done").any(|done| done.last_span > line && command(done.last_span) == command(line))
 }
 
+/// Whether a line was last logged just after its pod's containers started; `None` if the text does not date both.
+pub(super) fn was_starting(cluster: &Cluster, pod: &ObjectRef, fact: &LogFact) -> Option<bool> {
+    let started = cluster.pods.get(pod)?.containers.iter().filter_map(|container| Some(container.started.as_ref()?.value)).max()?;
+    Some(fact.last?.0 - started.0 < STARTUP_SECS)
+}
+
 /// Whether the lines are one burst at the start of a log, after which the program continued.
-pub(super) fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
+fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
     let starts_log = || cluster.log_around(fact.last_span).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);
     series.lines_after >= MIN_LINES_AFTER && fact.count >= u64::from(lines) && starts_log()

@@ -50,7 +50,7 @@ impl<'a> Noise<'a> {
                 }
                 // Many rare routes together can be an outage. If they are neither few nor that many, those that recur are noise.
                 let are_few = together * RARE < total;
-                let (subject, _) = destination(cluster, pod, &backend.backend, &names);
+                let (subject, _) = destination(cluster, pod, backend, &names);
                 let pods = pods_behind(cluster, subject);
                 for route in rare.into_iter().filter(|route| are_few || route.total >= TREND) {
                     if is_declared(cluster, subject, route) || pods.iter().any(|pod| has_reason(cluster, &rollouts, pod, route)) {

@@ -11,9 +11,9 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
-use crate::diagnose::read::standing::logs::{fills_end, is_startup_noise, is_steady};
+use crate::diagnose::read::standing::logs::{fills_end, is_steady, was_starting};
 use crate::diagnose::read::standing::requests::{Outage, flows_of, pods_behind, recovered_at, serving};
-use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, Resolution, Standing};
+use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, RECENT_SECS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
@@ -93,11 +93,8 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
             && proxied.get(object).is_some_and(|outage| is_answer_to(cluster, outage, object, fact))
         {
             occasional.push((message, fact, workload, false, true));
-        } else if course != Course::Over && series.last.is_some() && is_known_failure(message) && !is_call(cluster, message) {
-            // A recent known cause prevents the all-clear, however seldom it appears. Calls often fail while their target starts.
-            if message.is_of_application(cluster) && !is_startup_noise(cluster, fact, series) {
-                (message.standing, message.continues) = (Standing::Recurring, true);
-            }
+        } else if course != Course::Over && is_recent_cause(cluster, message, object, fact) {
+            (message.standing, message.continues) = (Standing::Recurring, true);
         }
     }
     let explained: BTreeSet<&ObjectRef> =
@@ -157,9 +154,16 @@ fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeM
     all.into_iter().map(|(key, facts)| (key, facts.iter().map(|fact| &fact.name).collect::<BTreeSet<_>>().len())).collect()
 }
 
-/// Whether an undated call failed many times in a row, work has followed, and all that it may have called is ready and serves.
+/// Such an error prevents the all-clear, however seldom it appears. But programs log errors while they or their targets start.
+fn is_recent_cause(cluster: &Cluster, message: &Message<'_>, pod: &ObjectRef, fact: &LogFact) -> bool {
+    let is_young = || cluster.pods.get(pod).and_then(|pod| pod.age_secs.as_ref()).is_none_or(|age| age.value <= RECENT_SECS);
+    let is_known = fact.last.is_some() && is_known_failure(message) && !message.is_failed_call() && message.is_of_application(cluster);
+    is_known && !was_starting(cluster, pod, fact).unwrap_or_else(is_young)
+}
+
+/// Whether an undated call failed several times in a row, work has followed, and all that it may have called is ready and serves.
 fn has_target_recovered(cluster: &Cluster, outages: &[Outage<'_>], message: &Message<'_>, series: &Series) -> bool {
-    if series.last.is_some() || series.run < TREND || (series.progress_after as usize) < TREND || !is_call(cluster, message) {
+    if series.last.is_some() || series.run < MIN_REPEATS || (series.progress_after as usize) < TREND || !is_call(cluster, message) {
         return false;
     }
     let is_ready =

@@ -13,7 +13,7 @@ use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, cour
 use crate::diagnose::read::standing::noise::Noise;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::graph::{Link, RouteNames, backend_named};
+use crate::model::graph::{Link, RouteNames, backend_named, upstream_pod};
 use crate::model::health::Health;
 use crate::model::identity::{backends, role_of, whole_of};
 use crate::model::object_ref::ObjectRef;
@@ -157,7 +157,7 @@ fn current<'a>(cluster: &'a Cluster, select: Select<'_>) -> BTreeMap<ObjectRef, 
         for backend in traffic.backends() {
             let (route, requests) = failing_part(cluster, traffic, backend, select);
             let Some(&last_failure) = requests.iter().rfind(|request| request.has_failed()) else { continue };
-            let (subject, needs) = destination(cluster, pod, &backend.backend, &routes);
+            let (subject, needs) = destination(cluster, pod, backend, &routes);
             let outage = all.entry(whole_of(cluster, subject)).or_insert_with(|| Outage {
                 subject,
                 workload: whole_of(cluster, pod),
@@ -214,11 +214,21 @@ pub(crate) fn is_present(cluster: &Cluster, traffic: &Traffic, request: &Answere
 pub(crate) fn destination<'a>(
     cluster: &'a Cluster,
     pod: &'a ObjectRef,
-    backend: &str,
+    flow: &Flow,
     routes: &RouteNames<'a>,
 ) -> (&'a ObjectRef, Vec<&'a ObjectRef>) {
-    let graph = &cluster.graph;
-    let named: &[&Link] = routes.find(backend);
+    let (graph, backend) = (&cluster.graph, flow.backend.as_str());
+    let mut named: Vec<&Link> = routes.find(backend).to_vec();
+    if let Some(upstream) = upstream_pod(cluster, flow).filter(|id| *id != pod) {
+        let services = graph.services_behind(cluster, upstream);
+        let leads_there = |service: &ObjectRef| services.contains(&service) || pods_behind(cluster, service).contains(&upstream);
+        named.retain(|link| leads_there(&link.wanted));
+        if named.is_empty() {
+            let by_name = backend_named(cluster, backend).filter(|id| id.kind == Kind::Service && leads_there(id));
+            let target = by_name.or(services.first().copied()).unwrap_or(upstream);
+            return (target, vec![target]);
+        }
+    }
     if let Some(first) = named.first() {
         let subject = if named.iter().all(|link| link.wanted == first.wanted) { &first.wanted } else { &first.from };
         return (subject, named.iter().flat_map(|link| [&link.from, &link.wanted]).collect());

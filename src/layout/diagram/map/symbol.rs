@@ -3,15 +3,9 @@
 use crate::base::kind::Kind;
 use crate::layout::scene::Symbol;
 use crate::layout::traffic::routes::is_way_in;
+use crate::model::identity::stores::{DATABASES, QUEUES};
 use crate::model::object_ref::ObjectRef;
 
-/// The names of products, as the last word of an image or a workload has them.
-#[rustfmt::skip]
-const DATABASES: &[&str] = &[
-    "cache", "cassandra", "clickhouse", "cockroach", "cockroachdb", "couchdb", "database", "db", "elasticsearch", "etcd", "influxdb", "mariadb",
-    "memcached", "minio", "mongo", "mongodb", "mssql", "mysql", "neo4j", "opensearch", "postgres", "postgresql", "redis", "valkey",
-];
-const QUEUES: [&str; 8] = ["activemq", "kafka", "mosquitto", "nats", "pulsar", "queue", "rabbitmq", "redpanda"];
 /// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
 const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
 const QUEUE_PORTS: [&str; 3] = ["4222", "5672", "9092"];

@@ -1,6 +1,8 @@
 //! A request in the fields of JSON or logfmt, at any depth. Keys count by their endings, whatever their case and separators.
 
-use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status, words};
+use crate::parse::log::access::{
+    METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status, upstream, words,
+};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::logfmt::Fields;
 
@@ -94,6 +96,7 @@ impl<'a> Found<'a> {
             "reqid" | "requestid" => request.id = value,
             "code" => self.code = status(value),
             _ if is(&BACKEND_KEYS) && is_backend(value) => request.backend = value,
+            "upstream" | "upstreamaddr" | "upstreamhost" | "serviceaddr" => request.upstream = upstream(value).unwrap_or_default(),
             _ if key.starts_with("upstream") || key.starts_with("origin") && !is(&PATH_KEYS) => {}
             _ if is(&STATUS_KEYS) && request.status == 0 => request.status = value.split(' ').next().and_then(status).unwrap_or_default(),
             _ if is(&["method"])

@@ -4,13 +4,14 @@ use core::net::SocketAddr;
 
 use crate::base::strings::contains_word;
 use crate::catalogue::complaint::tells_of_failure;
-use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status};
+use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status, upstream};
 
 const MAX_WORDS: usize = 48;
 /// After one of these, `get` and `delete` are verbs in a sentence.
 const BEFORE_VERBS: [&str; 8] = ["to", "not", "cannot", "can't", "couldn't", "failed", "will", "kubectl"];
 /// A protocol, a client or a duration may come between a request and its status.
 const MAX_WORDS_TO_STATUS: usize = 3;
+const MAX_WORDS_TO_UPSTREAM: usize = 4;
 
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
     let parts = split_at_quotes(line);
@@ -49,8 +50,13 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
         Some((name, total)) => (millis(total, "ms"), if is_backend(name) { name } else { "" }),
         None => (duration(&parts, &unquoted), backend(&parts).unwrap_or_default()),
     };
+    // The upstream follows the name of its backend. The address before that may be a client's.
+    if request.backend.starts_with(char::is_alphabetic) {
+        let rest = line.rsplit_once(request.backend).map_or("", |(_, rest)| rest);
+        request.upstream = rest.split([' ', '"', ',']).take(MAX_WORDS_TO_UPSTREAM).find_map(upstream).unwrap_or_default();
+    }
     let early_words = unquoted.iter().take_while(|(quotes_before, _)| *quotes_before < 2).map(|(_, word)| *word);
-    request.client = early_words.filter(|word| *word != request.backend).find_map(client).unwrap_or_default();
+    request.client = early_words.filter(|word| ![request.backend, request.upstream].contains(word)).find_map(client).unwrap_or_default();
     // Any number may appear beside one of these by chance.
     let follows_verb = at.checked_sub(1).is_some_and(|before| matches!(word(before), "Completed" | "Sent"));
     let is_result = follows_verb && (word(at + 1) == "in" || matches!(word(at + 1).as_bytes(), b"OK" | [b'A'..=b'Z', b'a'..=b'z', ..]));

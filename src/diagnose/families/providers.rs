@@ -1,0 +1,147 @@
+//! What a failing pod usually stands on, although the text shows no reference: the data store beside it, and its node's agents.
+
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::families::leftovers::has_failed_for_long;
+use crate::diagnose::prelude::*;
+use crate::model::component::Role;
+use crate::model::health::Health;
+use crate::model::identity::WorkloadId;
+use crate::model::query::pods::{on_lost_node, pod_status};
+use crate::model::records::record_of_pod;
+use crate::model::statement::Carrier;
+
+/// A dependant needs one cause and a few alternatives.
+const MAX_PROVIDERS: usize = 8;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Provider {
+    DataStore,
+    NetworkAgent,
+    ServiceProxy,
+}
+
+/// The providers that are down.
+pub(crate) struct UsualProviders<'a> {
+    input: &'a Input<'a>,
+    /// By namespace, one pod of each store without a ready pod.
+    stores: BTreeMap<Option<&'a str>, Vec<&'a Pod>>,
+    agents: Agents<'a>,
+    proxies: Agents<'a>,
+    /// The workloads that have a ready pod.
+    serving: OnceCell<BTreeSet<WorkloadId<'a>>>,
+}
+
+/// The pods of a role that are down.
+#[derive(Default)]
+struct Agents<'a> {
+    by_node: BTreeMap<Option<&'a str>, Vec<&'a Pod>>,
+    /// Some of them, if at least half are down. A pod on an unknown node is then likely to have such an agent.
+    of_most_nodes: Vec<&'a Pod>,
+}
+
+impl<'a> Agents<'a> {
+    fn new(cluster: &'a Cluster, role: Role) -> Self {
+        let all: Vec<&Pod> = cluster.pods_of(role).filter(|pod| WorkloadId::of(&pod.id).kind() != Some(&Kind::Deployment)).collect();
+        let down: Vec<&Pod> = all.iter().copied().filter(|pod| is_down(cluster, pod)).collect();
+        let mut agents = Self::default();
+        for pod in &down {
+            agents.by_node.entry(node_of(pod)).or_default().push(pod);
+        }
+        if 2 * down.len() >= all.len() {
+            agents.of_most_nodes = down.into_iter().take(MAX_PROVIDERS).collect();
+        }
+        agents
+    }
+
+    fn of(&self, pod: &'a Pod) -> &[&'a Pod] {
+        match node_of(pod) {
+            Some(node) => self.by_node.get(&Some(node)).map_or(&[], Vec::as_slice),
+            None => &self.of_most_nodes,
+        }
+    }
+}
+
+impl<'a> UsualProviders<'a> {
+    pub(crate) fn new(input: &'a Input<'a>) -> Self {
+        let (agents, proxies) = (Agents::new(input, Role::Cni), Agents::new(input, Role::KubeProxy));
+        let mut providers = Self { input, stores: BTreeMap::new(), agents, proxies, serving: OnceCell::new() };
+        let mut seen = BTreeSet::new();
+        for pod in input.noteworthy_pods().filter(|pod| is_down(input, pod) && pod.is_data_store()) {
+            if seen.insert(WorkloadId::around(pod)) && !providers.has_ready_replica(pod) {
+                providers.stores.entry(pod.id.namespace.as_deref()).or_default().push(pod);
+            }
+        }
+        for stores in providers.stores.values_mut() {
+            // One that crashes may itself depend on one that cannot start.
+            stores.order_by_key(|store| store.state().has_run());
+            stores.truncate(MAX_PROVIDERS);
+        }
+        providers
+    }
+
+    /// The providers that could explain a finding. One is needed for each of its pods, and the text must give no reason of its own.
+    pub(crate) fn of(&self, effect: &Candidate) -> Option<(Provider, Vec<&'a Pod>)> {
+        let is_logged = effect.quotes(self.input).any(|message| message.statement.carrier == Carrier::Log);
+        if !effect.is_alarm() || effect.depth > Depth::State || effect.reading.is_some() || is_logged {
+            return None;
+        }
+        let found = self.of_pod(self.input.pods.get(&effect.subject)?)?;
+        let mut others = effect.also.iter().filter_map(|id| self.input.pods.get(id));
+        others.all(|pod| self.of_pod(pod).is_some()).then_some(found)
+    }
+
+    fn of_pod(&self, pod: &'a Pod) -> Option<(Provider, Vec<&'a Pod>)> {
+        let role = pod.component.as_ref().map(|component| component.role);
+        let is_agent = role == Some(Role::Cni) && WorkloadId::of(&pod.id).kind() != Some(&Kind::Deployment);
+        let needs_network = role.is_none_or(|role| !role.is_core() && role != Role::KubeProxy) && !is_agent;
+        // Cluster DNS is not scheduled before a node has a network.
+        let waits_for_network = pod.state() == PodState::Creating || (role == Some(Role::Dns) && pod.state() == PodState::Pending);
+        let fails = fails_while_running(pod);
+        let kinds = [
+            (Provider::NetworkAgent, needs_network && (fails || waits_for_network), self.agents.of(pod)),
+            (Provider::ServiceProxy, (is_agent || needs_network) && fails, self.proxies.of(pod)),
+            (
+                Provider::DataStore,
+                needs_network && fails && role != Some(Role::Dns),
+                self.stores.get(&pod.id.namespace.as_deref()).map_or(&[][..], Vec::as_slice),
+            ),
+        ];
+        for (kind, _, down) in kinds.into_iter().filter(|(_, is_needed, _)| *is_needed) {
+            let can_explain = |provider: &&Pod| {
+                (has_failed_for_long(provider) || !has_failed_for_long(pod)) && (kind != Provider::DataStore || self.may_use(pod, provider))
+            };
+            let possible: Vec<&Pod> = down.iter().copied().filter(can_explain).collect();
+            if !possible.is_empty() && pod.is_ready() == Some(false) {
+                return Some((kind, possible));
+            }
+        }
+        None
+    }
+
+    /// A replica that works shows that a workload can do without the store. One store uses another only if its product is known to.
+    fn may_use(&self, pod: &'a Pod, store: &Pod) -> bool {
+        let is_peer = || record_of_pod(pod).zip(record_of_pod(store)).is_some_and(|(own, other)| own.talks_to(other.id));
+        WorkloadId::around(pod) != WorkloadId::around(store) && !self.has_ready_replica(pod) && (!pod.is_data_store() || is_peer())
+    }
+
+    fn has_ready_replica(&self, pod: &'a Pod) -> bool {
+        let ready = || self.input.pods.values().filter(|pod| pod.is_ready() == Some(true)).map(WorkloadId::around).collect();
+        self.serving.get_or_init(ready).contains(&WorkloadId::around(pod))
+    }
+}
+
+fn node_of(pod: &Pod) -> Option<&str> {
+    pod.node.as_ref().map(|node| node.value.as_str())
+}
+
+fn is_down(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.is_ready() == Some(false) && !pod.is_over() && cluster.health(&pod.id) == Health::Harmed && !on_lost_node(cluster, pod)
+}
+
+/// Whether its program runs and then exits, stays unready or waits. No provider explains a missing image, setting, memory or node.
+fn fails_while_running(pod: &Pod) -> bool {
+    matches!(pod.state(), PodState::Running | PodState::CrashLooping | PodState::Exited)
+        || (pod.state() == PodState::Creating && pod_status(pod).starts_with("Init:"))
+}
