@@ -83,8 +83,7 @@ impl<'a> UsualProviders<'a> {
 
     /// The providers that could explain a finding. One is needed for each of its pods, and the text must give no reason of its own.
     pub(crate) fn of(&self, effect: &Candidate) -> Option<(Provider, Vec<&'a Pod>)> {
-        let is_logged = effect.quotes(self.input).any(|message| message.statement.carrier == Carrier::Log);
-        if !effect.is_alarm() || effect.depth > Depth::State || effect.reading.is_some() || is_logged {
+        if !effect.is_alarm() || gives_reason(self.input, effect) {
             return None;
         }
         let found = self.of_pod(self.input.pods.get(&effect.subject)?)?;
@@ -130,6 +129,14 @@ impl<'a> UsualProviders<'a> {
         let ready = || self.input.pods.values().filter(|pod| pod.is_ready() == Some(true)).map(WorkloadId::around).collect();
         self.serving.get_or_init(ready).contains(&WorkloadId::around(pod))
     }
+}
+
+/// Whether a finding says more than that a pod fails. A probe that gets no answer or a server error leaves the reason open.
+pub(crate) fn gives_reason(input: &Input<'_>, finding: &Candidate) -> bool {
+    let is_of_probe = finding.lead(input).is_some_and(|message| message.statement.reason == Some("Unhealthy"));
+    let is_open =
+        if is_of_probe { finding.depth <= Depth::Failure || finding.has_tag(Tag::Symptom) } else { finding.depth <= Depth::State };
+    !is_open || finding.quotes(input).any(|message| message.statement.carrier == Carrier::Log)
 }
 
 fn node_of(pod: &Pod) -> Option<&str> {

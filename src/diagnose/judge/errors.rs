@@ -70,7 +70,8 @@ pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let is_error =
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
     let mut groups = by_template(
-        unquoted(ranked).filter(|it| !it.is_open() && it.standing != Standing::Resolved(Resolution::Background) && is_error(it)),
+        unquoted(ranked)
+            .filter(|it| !it.is_open() && !it.continues && it.standing != Standing::Resolved(Resolution::Background) && is_error(it)),
     );
     groups.order_by_key(|(it, count)| (Reverse(*count), it.statement.text));
     groups.into_iter().map(|(message, count)| ErrorGroup { message, count }).collect()

@@ -51,12 +51,14 @@ pub(super) fn edge(faults: &Faults<'_>, effect: &Fault<'_>) -> Option<Edge> {
 /// A proxy that names no backend has passed the requests on to the workload that fails the end of their path with the same status.
 fn same_requests_behind(faults: &Faults<'_>, outer: &Outage<'_>) -> Option<usize> {
     let route = outer.route.filter(|_| !outer.is_logged_by_proxy())?;
-    let is_behind = |inner: &Outage<'_>| {
-        inner.last_failure.status == outer.last_failure.status && inner.route.is_some_and(|end| end != route && route.ends_with(end))
+    let is_behind = |count: &&Fault<'_>| {
+        let Some(inner) = outage_of(&faults.input.outages, &count.subject) else { return false };
+        // With the same path, only an error shows which of the two is the backend.
+        let has_path = |end: &str| route.ends_with(end) && (end != route || !count.messages.is_empty());
+        inner.last_failure.status == outer.last_failure.status && inner.route.is_some_and(has_path)
     };
     let key = Key::Kind(Kind::Pod, outer.subject.namespace.clone());
-    let mut counts = faults.with(&key).filter(|fault| fault.has_tag(Tag::FailsRequests));
-    counts.find(|count| outage_of(&faults.input.outages, &count.subject).is_some_and(is_behind)).map(|count| count.at)
+    faults.with(&key).filter(|fault| fault.has_tag(Tag::FailsRequests)).find(is_behind).map(|count| count.at)
 }
 
 /// Whether a fault leaves a workload without a ready pod, and that workload is no Job and no leftover.

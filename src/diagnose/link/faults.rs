@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::diagnose::families::providers::gives_reason;
 use crate::diagnose::link::{Edge, strength};
 use crate::diagnose::phase;
 use crate::diagnose::prelude::*;
@@ -210,8 +211,8 @@ impl<'a> Faults<'a> {
 
     /// Whether another finding says why the workload of a bare state fails.
     pub(super) fn has_own_reason(&self, state: &Fault<'_>) -> bool {
-        let gives_reason = |other: &Fault<'_>| other.depth > Depth::Failure && other.phases.iter().any(|phase| state.is_in(*phase));
-        state.wholes.iter().take(1).any(|id| self.with(&Key::Object(id.clone())).any(gives_reason))
+        let explains = |other: &Fault<'_>| other.phases.iter().any(|phase| state.is_in(*phase)) && gives_reason(self.input, other);
+        state.wholes.iter().take(1).any(|id| self.with(&Key::Object(id.clone())).any(explains))
     }
 
     /// Whether this pod or one of its replicas serves.

@@ -22,7 +22,10 @@ pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate
         let statement = &message.statement;
         // The order of the files in an archive is arbitrary.
         let collected_subject = message.is_collected().then(|| it.subject.clone());
-        Some((Reverse(it.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), collected_subject, statement.span))
+        // A Deployment repeats the condition of its ReplicaSet. It stays the subject, whichever was printed last.
+        let is_revision = it.subject.kind == Kind::ReplicaSet;
+        let age = statement.age_secs.unwrap_or_default();
+        Some((Reverse(it.severity), Reverse(statement.level), age, is_revision, collected_subject, statement.span))
     };
     candidates.order_by_key(clarity);
     // A summary of a message lacks its values, and adds nothing if the message itself is there.

@@ -6,6 +6,7 @@ use crate::base::span::Span;
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::prelude::*;
+use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::proof::Later;
@@ -107,7 +108,10 @@ impl Outdated {
         let objects = input.pods.keys().chain(input.others.keys());
         self.objects.extend(objects.filter(|id| is_concerned(id) && later.sighting(id).is_none()).cloned());
         for (at, message) in input.messages.iter().enumerate() {
-            if !(later.has)(message.statement.span) && message.statement.object.as_ref().is_some_and(is_concerned) {
+            // A newer log can repeat a line from before the repair.
+            let logged = if let Record::Log(fact) = message.record { fact.last } else { None };
+            let is_reprinted = logged.zip(later.then.now.as_ref()).is_some_and(|(logged, then)| logged <= then.value);
+            if (is_reprinted || !(later.has)(message.statement.span)) && message.statement.object.as_ref().is_some_and(is_concerned) {
                 self.messages.push(at);
             }
         }

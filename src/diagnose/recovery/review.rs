@@ -150,7 +150,11 @@ impl Present<'_> {
             return false;
         }
         let is_sure = case == Case::FailsAgain || (case != Case::Untestable && root.confidence > Confidence::Possible);
-        let has_aged = self.has_same_writer(reviewed, root) && self.same_as(root).next().is_none();
+        // Newer objects can give the same line to a more exact rule.
+        let quotes_root =
+            |alarm: &Candidate| root.evidence.iter().take(1).any(|own| alarm.evidence.iter().any(|line| line.span == own.span));
+        let is_reported = |alarm: &Candidate| alarm.id == root.rule || (!alarm.has_tag(Tag::FailsRequests) && quotes_root(alarm));
+        let has_aged = self.has_same_writer(reviewed, root) && !self.about(root).any(|(_, alarm)| is_reported(alarm));
         reviewed.restart.is_some() || has_aged || (is_sure && self.about(root).next().is_none())
     }
 

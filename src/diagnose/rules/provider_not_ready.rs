@@ -27,7 +27,7 @@ fn check(input: &Input<'_>, others: &[Candidate]) -> Vec<Candidate> {
             needed.entry(WorkloadId::of(&pod.id)).or_default().insert(&pod.id, pod);
         }
     }
-    needed.into_values().filter_map(|pods| finding(&Vec::from_iter(pods.into_values()))).collect()
+    needed.into_values().filter_map(|pods| finding(&pods.into_values().collect::<Vec<_>>())).collect()
 }
 
 fn finding(pods: &[&Pod]) -> Option<Candidate> {

@@ -28,7 +28,8 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     input.graph.of_kind("Service").iter().filter_map(|service| finding(input, service, &mut stopped)).collect()
 }
 
-fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a>) -> Option<Candidate> {
+fn finding<'a>(input: &'a Input<'_>, service: &'a Spec, stopped: &mut Stopped<'a>) -> Option<Candidate> {
+    let cluster = input.cluster;
     let it = mismatch(cluster, service, cluster.graph.selection(&service.id)?)?;
     let other = cluster.others.get(&service.id)?;
     let endpoints = ObjectRef { kind: Kind::Endpoints, ..service.id.clone() };
@@ -47,6 +48,9 @@ fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a
         let labels = command!("kubectl get pods{of} --show-labels", of).suggest(say!(shows_pod_labels));
         return Some(found.why(say!(why_no_leader)).fix(say!(fix_no_leader)).run(labels).proof(Proof::new(role.span, Wording::Empty)));
     }
+    if let Some(found) = emptied_stateful_set(input, service) {
+        return Some(found);
+    }
     let title = say!(title, name, wanted = it.wanted, but = it.but);
     let is_for_scraping = service.is_for_scraping() && it.target.is_none();
     let (why, fix) = if is_for_scraping { (say!(why_scraping), say!(fix_scraping)) } else { (say!(why), say!(fix)) };
@@ -60,6 +64,26 @@ fn finding<'a>(cluster: &'a Cluster, service: &'a Spec, stopped: &mut Stopped<'a
             .run(command!("kubectl get pods{of} --show-labels", of).suggest(say!(shows_pod_labels)))
             .run(command!("kubectl get svc{of} {name} -o jsonpath='{{.spec.selector}}'", of, name).suggest(say!(shows_service_selector)))
             .proof(it.proof),
+    )
+}
+
+/// A dump has no `StatefulSets`, but its events show that the one with the Service's name has deleted its pods.
+fn emptied_stateful_set(input: &Input<'_>, service: &Spec) -> Option<Candidate> {
+    let set = ObjectRef { kind: Kind::StatefulSet, ..service.id.clone() };
+    let last = input.history_of(&set).min_by_key(|event| (event.age_secs, event.reason == "SuccessfulDelete"))?;
+    let has_pod = input.pods.contains_key(&ObjectRef::pod(service.namespace(), format!("{}-0", set.name)));
+    if last.reason != "SuccessfulDelete" || has_pod || input.others.contains_key(&set) {
+        return None;
+    }
+    let (name, of) = (service.name(), namespace_flag(&set));
+    Some(
+        Candidate::warning(say!(title_emptied, name))
+            .likely()
+            .about(&service.id)
+            .why(say!(why_emptied))
+            .fix(say!(fix_emptied, name))
+            .run(command!("kubectl get statefulset{of} {name} -o yaml --show-managed-fields", of, name).suggest(say!(shows_replicas)))
+            .proof(Proof::new(last.span, Wording::Empty)),
     )
 }
 

@@ -2,6 +2,7 @@ short_why:
   why_no_leader: [1, 2]
   why_scraping: [2]
 brief:
+  title_emptied: [Scaled down, 已缩容]
   title: [Labels do not match, 标签不匹配]
   title_no_leader: ['No pod is the {role}', '没有 Pod 是 {role}']
 en:
@@ -16,7 +17,15 @@ en:
   title_no_leader: Service {name} has no pod, because no pod is the {role}
   why_no_leader: The operator gives this label to one pod. None has it during a failover, or if no pod can be promoted.
   fix_no_leader: 'Check the status of the Service''s owner and the operator''s log. Do not change the selector: that would send writes to replicas.'
+  title_emptied: 'Service {name} has no pods: its StatefulSet was scaled down'
+  why_emptied: The StatefulSet has deleted its last pod, and has created none since.
+  fix_emptied: Was {name} stopped on purpose, for example for a restore? Find out who scaled it down before you scale it up.
+  shows_replicas: the number of replicas, and who set it
 zh:
+  title_emptied: Service {name} 没有 Pod：其 StatefulSet 已被缩容
+  why_emptied: 该 StatefulSet 已删除最后一个 Pod，此后没有再创建。
+  fix_emptied: '{name} 是否被有意停止，例如为了恢复数据？扩容之前，请先确认是谁将其缩容的。'
+  shows_replicas: 副本数，以及是谁设置的
   why_scraping: 监控 Chart 会在 kube-system 中添加无头 Service 来采集指标。在 k3s 和托管集群中，控制平面不以 Pod 形式运行。
   fix_scraping: 如果该 Service 用于采集指标，请在 Chart 的 values 中关闭该组件，或在其中列出它的地址。
   summary: Service 的选择算符没有匹配到任何 Pod。

@@ -94,7 +94,7 @@ pub(in crate::diagnose::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>]
         {
             occasional.push((message, fact, workload, false, true));
         } else if course != Course::Over && is_recent_cause(cluster, message, object, fact) {
-            (message.standing, message.continues) = (Standing::Recurring, true);
+            message.continues = true;
         }
     }
     let explained: BTreeSet<&ObjectRef> =
@@ -156,9 +156,11 @@ fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeM
 
 /// Such an error prevents the all-clear, however seldom it appears. But programs log errors while they or their targets start.
 fn is_recent_cause(cluster: &Cluster, message: &Message<'_>, pod: &ObjectRef, fact: &LogFact) -> bool {
-    let is_young = || cluster.pods.get(pod).and_then(|pod| pod.age_secs.as_ref()).is_none_or(|age| age.value <= RECENT_SECS);
+    // An age that was printed after the log does not show how old the pod was then.
+    let age = cluster.pods.get(pod).and_then(|pod| pod.age_secs.as_ref()).filter(|age| age.span < fact.span);
+    let may_be_young = age.is_none_or(|age| age.value <= RECENT_SECS);
     let is_known = fact.last.is_some() && is_known_failure(message) && !message.is_failed_call() && message.is_of_application(cluster);
-    is_known && !was_starting(cluster, pod, fact).unwrap_or_else(is_young)
+    is_known && !was_starting(cluster, pod, fact).unwrap_or(may_be_young)
 }
 
 /// Whether an undated call failed several times in a row, work has followed, and all that it may have called is ready and serves.
