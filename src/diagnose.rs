@@ -17,13 +17,13 @@ use std::rc::Rc;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::read::Input;
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::outdated::review;
 use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
 use crate::model::query::replicas::Replicas;
 
 pub(crate) mod advise;
@@ -117,13 +117,13 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     diagnosis
 }
 
-/// Runs the stages for one state. Also returns the earlier incidents that its own findings do not report, and the object that
-/// prevents its all-clear.
+/// Runs the stages for one state. Also returns the earlier incidents that its own findings do not report, and whom the
+/// doubt about its all-clear concerns.
 fn diagnose_state<'a>(
     cluster: &Cluster,
     dismissals: &[Dismissal],
     earlier: &[EarlierIncident<'a>],
-) -> (Diagnosis, Vec<Reviewed<'a>>, Option<ObjectRef>) {
+) -> (Diagnosis, Vec<Reviewed<'a>>, Option<Doubted>) {
     let mut trace = Trace::default();
     let mut input = Input::read(cluster);
     let candidates = collect::collect(&input, &mut trace);
@@ -160,7 +160,7 @@ fn diagnose_state<'a>(
         outdated: &outdated,
     };
     let judgement = judge::judge(&ranked);
-    let doubted = judgement.doubt.as_ref().and_then(|doubt| doubt.subject(&candidates)).cloned();
+    let doubted = judgement.doubt.as_ref().and_then(|doubt| doubt.subject(&candidates));
     advise::advise(&input, &mut candidates, &causes, &judgement);
     for (candidate, _) in &mut dismissed {
         advise::complete(&input, candidate);

@@ -84,7 +84,9 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
         Doubt::Note(at) => Some(findings.get_mut(*at)?.make_doubt()),
-        Doubt::Own(wording) | Doubt::Object(_, wording) | Doubt::Symptom(_, wording) => Some(subjects.headline(wording).phrase()),
+        Doubt::Own(wording) | Doubt::Requests(wording) | Doubt::Object(_, wording) | Doubt::Event(_, wording) => {
+            Some(subjects.headline(wording).phrase())
+        }
     });
     Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),

@@ -37,15 +37,27 @@ pub(crate) enum Doubt {
     Own(Wording),
     /// An object whose state is not good, and that state in words.
     Object(ObjectRef, Wording),
-    /// An object whose events or requests show a failure, and that failure in words.
-    Symptom(ObjectRef, Wording),
+    /// An object with a Warning event, and that event in words.
+    Event(ObjectRef, Wording),
+    /// The last requests in a log have failed.
+    Requests(Wording),
+}
+
+/// Whom a doubt is about.
+pub(in crate::diagnose) enum Doubted {
+    Users,
+    Object(ObjectRef),
 }
 
 impl Doubt {
-    pub(in crate::diagnose) fn subject<'a>(&'a self, candidates: &'a [Candidate]) -> Option<&'a ObjectRef> {
+    pub(in crate::diagnose) fn subject(&self, candidates: &[Candidate]) -> Option<Doubted> {
         match self {
-            Self::Note(at) => candidates.get(*at).map(|note| &note.subject),
-            Self::Object(id, _) | Self::Symptom(id, _) => Some(id),
+            Self::Note(at) => {
+                let note = candidates.get(*at)?;
+                Some(if note.has_tag(Tag::Alert) { Doubted::Users } else { Doubted::Object(note.subject.clone()) })
+            }
+            Self::Object(id, _) | Self::Event(id, _) => Some(Doubted::Object(id.clone())),
+            Self::Requests(_) => Some(Doubted::Users),
             Self::Own(_) => None,
         }
     }
@@ -124,7 +136,7 @@ fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     let (pod, requests) = failing_ends(ranked.input)
         .find(|(_, requests)| !requests.iter().any(|request| ranked.outdated.requests.contains(&request.line)))
         .filter(|(pod, _)| !is_dismissed && !pod.is_stand_in())?;
-    Some(Doubt::Symptom(pod.clone(), say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
+    Some(Doubt::Requests(say!(last_requests_failed, object = described(pod), status = requests.last()?.status)))
 }
 
 /// A ready pod that has crashed repeatedly within the last hour, and has not clearly outlived its last run.
@@ -261,7 +273,7 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     }
     let quoted = say!(warning_may_temporary, said = truncate(message.statement.text, MAX_MESSAGE_CHARS));
     Some(match &message.statement.object {
-        Some(id) => Doubt::Symptom(id.clone(), quoted),
+        Some(id) => Doubt::Event(id.clone(), quoted),
         None => Doubt::Own(quoted),
     })
 }

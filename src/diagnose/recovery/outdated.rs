@@ -106,7 +106,10 @@ impl Outdated {
         let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
         self.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
         let objects = input.pods.keys().chain(input.others.keys());
-        self.objects.extend(objects.filter(|id| is_concerned(id) && later.sighting(id).is_none()).cloned());
+        // A pod that has been replaced is still listed while it terminates.
+        let is_leaving =
+            |id: &ObjectRef| input.pods.get(id).is_some_and(|pod| pod.state() == PodState::Terminating) && later.has_ready_pods(id).works();
+        self.objects.extend(objects.filter(|id| is_concerned(id) && (later.sighting(id).is_none() || is_leaving(id))).cloned());
         for (at, message) in input.messages.iter().enumerate() {
             // A newer log can repeat a line from before the repair.
             let logged = if let Record::Log(fact) = message.record { fact.last } else { None };

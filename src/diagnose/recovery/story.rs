@@ -8,6 +8,7 @@ use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::glance;
+use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::marks::Marks;
 use crate::diagnose::moments;
 use crate::diagnose::prelude::*;
@@ -23,13 +24,13 @@ use crate::model::identity::{WorkloadId, runs_pods};
 /// An incident can cover thousands of workloads.
 const MAX_SENTENCES: usize = 4;
 
-/// `doubted` is the object that prevents the all-clear for the current outputs.
+/// `doubted` is about the current outputs.
 pub(in crate::diagnose) fn add_earlier(
     cluster: &Cluster,
     diagnosis: &mut Diagnosis,
     reviewed: &[Reviewed<'_>],
     dismissals: &[Dismissal],
-    doubted: Option<&ObjectRef>,
+    doubted: Option<&Doubted>,
 ) {
     let mut notes = Vec::new();
     for incident in reviewed {
@@ -46,11 +47,15 @@ pub(in crate::diagnose) fn add_earlier(
     diagnosis.findings.extend(notes.into_iter().map(|(_, note)| note));
 }
 
-/// Puts an earlier incident above any remark on the rest of the text, unless that shows new trouble of its own objects.
-fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, doubted: Option<&ObjectRef>) {
+/// Puts an earlier incident above any remark on the rest of the text, unless that shows new trouble of its own objects or of users.
+fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, doubted: Option<&Doubted>) {
     let is_read = matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled | Limit::ErrorsContinue));
     let has_remark = diagnosis.doubt.is_some() || !diagnosis.unexplained.is_empty();
-    let is_troubled = doubted.into_iter().chain(diagnosis.unexplained.iter().map(|error| &error.subject)).any(|id| incident.concerns(id));
+    let is_troubled = match doubted {
+        Some(Doubted::Users) => true,
+        Some(Doubted::Object(id)) if incident.concerns(id) => true,
+        _ => diagnosis.unexplained.iter().any(|error| incident.concerns(&error.subject)),
+    };
     let remark = has_remark.then(|| diagnosis.headline().title);
     if !incident.allows_all_clear(note) {
         if !is_read || (is_troubled && !diagnosis.unexplained.is_empty()) {
