@@ -56,8 +56,9 @@ pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的�
 /// Heading: commands to run.
 pub const NEXT: Text = text!("Run next", "下一步执行");
 pub(crate) const EARLIER: Text = text!("Earlier incidents", "先前的故障");
-/// Heading: the commands that show whether a fix has worked.
+/// Heading: the commands of a check that need not be run again.
 pub(crate) const ALREADY_CHECKED: Text = text!("Already checked", "已检查");
+/// Heading: the commands that show whether a fix has worked.
 pub(crate) const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
 /// Heading: the commands beside the next step.
 pub(crate) const MORE_COMMANDS: Text = text!("More commands", "更多命令");

@@ -81,6 +81,10 @@ impl Node {
         self.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"))
     }
 
+    pub(crate) fn has_pressure(&self) -> bool {
+        self.conditions.iter().any(|(name, condition)| name.ends_with("Pressure") && condition.value.status == "True")
+    }
+
     /// Whether its kubelet may still be reporting: true if it gives a reason for not being Ready. Only then is the state of its pods
     /// current.
     pub fn answers(&self) -> bool {

@@ -185,6 +185,10 @@ impl Pod {
         self.status.as_ref().is_some_and(|status| status.value == "Completed")
     }
 
+    pub(crate) fn node_name(&self) -> Option<&str> {
+        self.node.as_ref().map(|node| node.value.as_str())
+    }
+
     /// Whether the pod has terminated permanently. Such a pod needs no resources and serves no requests.
     pub fn has_finished(&self) -> bool {
         match self.status.as_ref().map_or("", |status| status.value.as_str()) {

@@ -7,7 +7,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::texts::families_causal_links as texts;
 use crate::model::component::Role;
-use crate::model::node::Node;
 use crate::model::query::node_fit::{selected, selector, untolerated};
 use crate::model::query::pods::pods_of;
 
@@ -43,8 +42,7 @@ pub fn pressure_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) 
 /// The kubelet of that node evicted the pods because of the pressure.
 pub fn evicts(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     // A table without NODE does not show where a pod was, but then only one node may be under pressure.
-    let under_pressure = |node: &&Node| node.conditions.iter().any(|(name, it)| name.ends_with("Pressure") && it.value.status == "True");
-    let is_only_one = input.nodes.values().filter(under_pressure).all(|node| about_node(cause, &node.id.name));
+    let is_only_one = input.nodes.values().filter(|node| node.has_pressure()).all(|node| about_node(cause, &node.id.name));
     let here = |pod: &Pod| pod.node.as_ref().map_or(is_only_one, |node| about_node(cause, &node.value));
     let pressure = match cause.id {
         "node-disk-pressure" => Pressure::Disk,

@@ -6,6 +6,7 @@ use crate::base::span::Span;
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::read::standing::is_old;
+use crate::model::node::Node;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::query::workload::{workload_of, youngest_sibling};
@@ -48,9 +49,7 @@ pub fn waves<'a>(input: &'a Input<'_>) -> Vec<Wave<'a>> {
 
 /// Whether conditions or a kubelet log name the pressure. Other rules report that.
 fn names_pressure(input: &Input<'_>, node: &str) -> bool {
-    let conditions = input.nodes.get(node).map(|it| &it.conditions);
-    conditions.is_some_and(|it| it.iter().any(|(name, it)| name.ends_with("Pressure") && it.value.status == "True"))
-        || input.logs().any(|it| it.signature.ends_with("-pressure"))
+    input.nodes.get(node).is_some_and(Node::has_pressure) || input.logs().any(|it| it.signature.ends_with("-pressure"))
 }
 
 /// How long ago it was evicted, by its event, else by the age of its replacement.

@@ -43,11 +43,11 @@ struct Agents<'a> {
 
 impl<'a> Agents<'a> {
     fn new(cluster: &'a Cluster, role: Role) -> Self {
-        let all: Vec<&Pod> = cluster.pods_of(role).filter(|pod| WorkloadId::of(&pod.id).kind() != Some(&Kind::Deployment)).collect();
+        let all: Vec<&Pod> = cluster.pods_of(role).filter(|pod| serves_its_node(pod)).collect();
         let down: Vec<&Pod> = all.iter().copied().filter(|pod| is_down(cluster, pod)).collect();
         let mut agents = Self::default();
         for pod in &down {
-            agents.by_node.entry(node_of(pod)).or_default().push(pod);
+            agents.by_node.entry(pod.node_name()).or_default().push(pod);
         }
         if 2 * down.len() >= all.len() {
             agents.of_most_nodes = down.into_iter().take(MAX_PROVIDERS).collect();
@@ -56,7 +56,7 @@ impl<'a> Agents<'a> {
     }
 
     fn of(&self, pod: &'a Pod) -> &[&'a Pod] {
-        match node_of(pod) {
+        match pod.node_name() {
             Some(node) => self.by_node.get(&Some(node)).map_or(&[], Vec::as_slice),
             None => &self.of_most_nodes,
         }
@@ -92,8 +92,11 @@ impl<'a> UsualProviders<'a> {
     }
 
     fn of_pod(&self, pod: &'a Pod) -> Option<(Provider, Vec<&'a Pod>)> {
+        if pod.is_ready() != Some(false) {
+            return None;
+        }
         let role = pod.component.as_ref().map(|component| component.role);
-        let is_agent = role == Some(Role::Cni) && WorkloadId::of(&pod.id).kind() != Some(&Kind::Deployment);
+        let is_agent = role == Some(Role::Cni) && serves_its_node(pod);
         let needs_network = role.is_none_or(|role| !role.is_core() && role != Role::KubeProxy) && !is_agent;
         // Cluster DNS is not scheduled before a node has a network.
         let waits_for_network = pod.state() == PodState::Creating || (role == Some(Role::Dns) && pod.state() == PodState::Pending);
@@ -112,7 +115,7 @@ impl<'a> UsualProviders<'a> {
                 (has_failed_for_long(provider) || !has_failed_for_long(pod)) && (kind != Provider::DataStore || self.may_use(pod, provider))
             };
             let possible: Vec<&Pod> = down.iter().copied().filter(can_explain).collect();
-            if !possible.is_empty() && pod.is_ready() == Some(false) {
+            if !possible.is_empty() {
                 return Some((kind, possible));
             }
         }
@@ -139,8 +142,9 @@ pub(crate) fn gives_reason(input: &Input<'_>, finding: &Candidate) -> bool {
     !is_open || finding.quotes(input).any(|message| message.statement.carrier == Carrier::Log)
 }
 
-fn node_of(pod: &Pod) -> Option<&str> {
-    pod.node.as_ref().map(|node| node.value.as_str())
+/// The Deployment of a network plugin is its controller, which no single node needs.
+fn serves_its_node(pod: &Pod) -> bool {
+    WorkloadId::of(&pod.id).kind() != Some(&Kind::Deployment)
 }
 
 fn is_down(cluster: &Cluster, pod: &Pod) -> bool {

@@ -28,10 +28,6 @@ const AFTER_SECS: i64 = 600;
 /// When this many workloads restart together, the cause is outside them.
 const MIN_WORKLOADS: usize = 3;
 
-fn node_of(pod: &Pod) -> Option<&str> {
-    pod.node.as_ref().map(|it| it.value.as_str())
-}
-
 /// The age in days of a pod that restarted at least hourly on average. Tables of old releases do not show the last restart.
 fn always(pod: &Pod) -> Option<i64> {
     let age = pod.age_secs.as_ref()?.value;
@@ -80,15 +76,15 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let self_stopping: BTreeSet<&ObjectRef> = restarting_holders(input).map(|pod| &pod.id).collect();
     // A pod that restarts with others or shortly after them, on the same node if that is known, was stopped from outside.
     let alone = |ago: i64, node: Option<&str>| {
-        let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b) && !self_stopping.contains(&pod.id);
+        let there = |pod: &Pod| pod.node_name().zip(node).is_none_or(|(a, b)| a == b) && !self_stopping.contains(&pod.id);
         let from = restarted.partition_point(|(at, _)| *at < ago - MOMENT_SECS);
         let mut together = restarted.iter().skip(from).take_while(|(at, _)| *at <= ago + AFTER_SECS).filter(|(_, pod)| there(pod));
         let mut workloads = BTreeSet::new();
         !together.any(|(_, pod)| workloads.insert(workload_name(pod)) && workloads.len() >= MIN_WORKLOADS)
     };
-    let rebooted = explained_by_reboots(input, &restarted.iter().filter_map(|(_, pod)| node_of(pod)).collect());
+    let rebooted = explained_by_reboots(input, &restarted.iter().filter_map(|(_, pod)| pod.node_name()).collect());
     let often = |pod: &&Pod| {
-        !rebooted.contains(&pod.id) && recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)))
+        !rebooted.contains(&pod.id) && recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, pod.node_name()))
     };
     let by_rate = groups_by(input.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
     let mut found: Vec<Candidate> =
@@ -102,7 +98,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         Some(restart_finding(group, title))
     }));
     let shared =
-        restarted.iter().filter(|(ago, pod)| !rebooted.contains(&pod.id) && restarts_daily(input, pod) && !alone(*ago, node_of(pod)));
+        restarted.iter().filter(|(ago, pod)| !rebooted.contains(&pod.id) && restarts_daily(input, pod) && !alone(*ago, pod.node_name()));
     found.extend(together(&shared.map(|(_, pod)| *pod).collect::<Vec<_>>()));
     if found.is_empty() {
         found.extend(asked_about(input));

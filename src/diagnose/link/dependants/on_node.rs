@@ -81,10 +81,9 @@ pub(super) fn node_of_volume(providers: &Providers<'_>, effect: &Fault<'_>) -> O
         return None;
     }
     let (node, basis) = closed_home(providers.input, providers.input.pods.get(&effect.subject)?)?;
-    let has_pressure = node.conditions.iter().any(|(name, seen)| name.ends_with("Pressure") && seen.value.status == "True");
     let closes = |fault: &Fault<'_>| {
         fault.subject.kind == Kind::Node
-            && (fault.phases == [Phase::Schedule] || is_node_down(fault) || (has_pressure && fault.rule.is_some()))
+            && (fault.phases == [Phase::Schedule] || is_node_down(fault) || (node.has_pressure() && fault.rule.is_some()))
     };
     Explanation::new(providers.find(&Key::Object(node.id.clone()), &closes), say!(holds_volume), basis)
 }

@@ -168,10 +168,13 @@ fn has_target_recovered(cluster: &Cluster, outages: &[Outage<'_>], message: &Mes
     if series.last.is_some() || series.run < MIN_REPEATS || (series.progress_after as usize) < TREND || !is_call(cluster, message) {
         return false;
     }
-    let is_ready =
-        |service: &ObjectRef| pods_behind(cluster, service).iter().map(|pod| cluster.health(pod) == Health::Healthy).min() == Some(true);
-    let serves = |service: &ObjectRef| is_ready(service) && outages.iter().all(|outage| outage.subject.namespace != service.namespace);
-    targets(cluster, message).into_iter().map(serves).min() == Some(true)
+    let serves = |service: &ObjectRef| {
+        let pods = pods_behind(cluster, service);
+        let is_ready = !pods.is_empty() && pods.iter().all(|pod| cluster.health(pod) == Health::Healthy);
+        is_ready && outages.iter().all(|outage| outage.subject.namespace != service.namespace)
+    };
+    let services = targets(cluster, message);
+    !services.is_empty() && services.into_iter().all(serves)
 }
 
 /// The most frequent error of each pod.
