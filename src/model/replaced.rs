@@ -1,34 +1,20 @@
 //! Pods that failed and were replaced. Their objects remain until someone deletes them, but they are not a current fault.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
-use crate::base::strings::{scheduled_run, split_last_part};
 use crate::base::time::HOUR_SECS;
-use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
-use crate::model::cluster::Other;
 use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_reason, pod_status};
 use crate::model::query::workload::replica_set;
-use crate::model::workload::Outcome;
 
 /// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
-/// Fields that the runs of one series share.
-const SERIES_FIELDS: [&str; 5] = [
-    "metadata.labels.tekton.dev/pipeline",
-    "spec.pipelineRef.name",
-    "spec.workflowTemplateRef.name",
-    "metadata.ownerReferences.0.name",
-    "metadata.generateName",
-];
-/// A number with this many digits at the end of a name is a date or a time. A shorter one may tell two tasks apart.
-const MIN_STAMP_DIGITS: usize = 8;
 
 /// A namespace and a name.
 type Key = (Option<String>, String);
@@ -69,54 +55,6 @@ impl Cluster {
         let silent_secs =
             pod.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs).or(pod.age_secs.as_ref().map(|age| age.value));
         pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
-    }
-
-    /// The Jobs and custom resources that ran once, before a run of the same owner, pipeline or schedule succeeded.
-    pub(crate) fn superseded_runs(&self) -> BTreeSet<&ObjectRef> {
-        let mut series: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for run in self.others.values().filter(|object| object.id.kind.is_custom()) {
-            if let Some((has_succeeded, created)) = outcome_of_run(run).zip(Stamp::parse(run.text_at("metadata.creationTimestamp")))
-                && let Some(parent) = series_of(run)
-            {
-                let task = run.text_at("metadata.labels.tekton.dev/pipelineTask");
-                series.entry((&run.id.kind, &run.id.namespace, parent, task)).or_default().push((created, has_succeeded, &run.id));
-            }
-        }
-        let mut superseded = self.superseded_jobs();
-        for runs in series.values() {
-            let last_success = runs.iter().filter(|(_, has_succeeded, _)| *has_succeeded).map(|(created, ..)| created).max();
-            superseded.extend(runs.iter().filter(|(created, ..)| Some(created) < last_success).map(|(.., id)| *id));
-        }
-        superseded
-    }
-
-    /// The runs of `CronJob`s that events are about, if an object, an event or a pod shows that a later run has completed.
-    fn superseded_jobs(&self) -> BTreeSet<&ObjectRef> {
-        let mut reported = BTreeMap::new();
-        let mut completed: Vec<&ObjectRef> = Vec::new();
-        for event in &self.events {
-            let Some(job) = event.object.as_ref().filter(|id| id.kind == Kind::Job) else { continue };
-            if event.reason == "Completed" {
-                completed.push(job);
-            } else if event.kind == "Warning" {
-                reported.extend(scheduled_run(&job.name).map(|run| (job, run)));
-            }
-        }
-        if reported.is_empty() {
-            return BTreeSet::new();
-        }
-        completed.extend(self.others_of(&Kind::Job).filter(|job| job.outcome() == Some(Outcome::Complete)).map(|job| &job.id));
-        completed.extend(self.pods.values().filter(|pod| pod.is_completed() && pod.has_finished()).map(|pod| &pod.id));
-        let mut latest = BTreeMap::new();
-        for id in completed {
-            let job = if id.kind == Kind::Pod { split_last_part(&id.name).map_or("", |(job, _)| job) } else { &id.name };
-            if let Some((cron_job, minute)) = scheduled_run(job) {
-                let known = latest.entry((&id.namespace, cron_job)).or_insert(minute);
-                *known = minute.max(*known);
-            }
-        }
-        reported.retain(|job, (cron_job, minute)| latest.get(&(&job.namespace, *cron_job)).is_some_and(|last| last > minute));
-        reported.into_keys().collect()
     }
 
     /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
@@ -169,22 +107,4 @@ impl Cluster {
 
 pub(super) fn age_of(pod: &Pod) -> Option<i64> {
     pod.age_secs.as_ref().map(|age| age.value)
-}
-
-/// What the runs of one pipeline or schedule have in common.
-fn series_of(run: &Other) -> Option<&str> {
-    if let Some(field) = SERIES_FIELDS.iter().find_map(|path| run.at(path)) {
-        return Some(&field.value);
-    }
-    let (stem, stamp) = run.id.name.rsplit_once('-')?;
-    (stamp.len() >= MIN_STAMP_DIGITS && stamp.bytes().all(|byte| byte.is_ascii_digit())).then_some(stem)
-}
-
-/// Whether a resource that runs once has succeeded; `None` if it still runs, or is of another sort.
-fn outcome_of_run(run: &Other) -> Option<bool> {
-    match run.condition("Succeeded").map_or_else(|| run.text_at("status.phase"), |condition| condition.status) {
-        "True" | "Succeeded" | "Successful" | "Completed" | "Complete" => Some(true),
-        "False" | "Failed" | "PartiallyFailed" | "Error" => Some(false),
-        _ => None,
-    }
 }

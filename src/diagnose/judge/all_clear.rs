@@ -19,6 +19,8 @@ use crate::diagnose::read::standing::is_old;
 use crate::diagnose::read::standing::requests::failing_ends;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Record};
+use crate::diagnose::recovery::decision::end_of_run;
+use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::texts::judge_all_clear as texts;
 use crate::model::health::Health;
 use crate::model::identity::{runs_pods, whole_of};
@@ -169,15 +171,16 @@ fn note_on(ranked: &Ranked<'_, '_>, lines: impl Iterator<Item = Span>) -> Option
 
 /// The custom resources whose status is not plainly good or idle, and the built-in objects whose conditions name a failure.
 pub(super) fn unconfirmed(cluster: &Cluster) -> impl Iterator<Item = &Other> {
-    let history = cluster.superseded_runs();
-    cluster.others.values().filter(move |object| !history.contains(&object.id)).filter(|object| {
+    let within = Later::within(cluster);
+    let is_unconfirmed = |object: &&Other| {
         if !object.id.kind.is_custom() {
             return has_failed_condition(object);
         }
         let status = object.status();
         let is_settled = matches!(status.state, State::Good | State::Idle) && status.remarks.is_empty();
         !is_settled && (!status.signs.is_empty() || object.at("status").is_some())
-    })
+    };
+    cluster.others.values().filter(is_unconfirmed).filter(move |object| end_of_run(&object.id, &within).is_none())
 }
 
 /// Workloads are judged by their pods instead.

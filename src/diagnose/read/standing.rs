@@ -1,4 +1,4 @@
-//! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
+//! Whether a message is still true, for rules and catalogue entries alike. Whether an incident is over is decided in `recovery`.
 
 pub(super) mod api_server;
 pub(super) mod attempts;
@@ -28,6 +28,8 @@ use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Role;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::recency::{ended_ago, is_deletion_recent, recovered_secs};
+use crate::diagnose::recovery::decision::end_of_run;
+use crate::diagnose::recovery::proof::Later;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::failed_read::pod_not_found;
@@ -106,7 +108,7 @@ pub(super) struct Timeline<'a> {
     log_ranges: Vec<(SourceId, u32, u32)>,
     drains: drains::Drains<'a>,
     rollouts: rollouts::Rollouts<'a>,
-    superseded_runs: BTreeSet<&'a ObjectRef>,
+    within: Later<'a>,
     repaired_evictions: BTreeSet<&'a ObjectRef>,
 }
 
@@ -132,7 +134,7 @@ impl<'a> Timeline<'a> {
             log_ranges: log_ranges(cluster),
             drains: drains::Drains::new(cluster),
             rollouts: rollouts::Rollouts::new(cluster),
-            superseded_runs: cluster.superseded_runs(),
+            within: Later::within(cluster),
             repaired_evictions: evictions::repaired(cluster),
         }
     }
@@ -150,7 +152,7 @@ impl<'a> Timeline<'a> {
                 Standing::Resolved(Resolution::Rollout)
             }
             (_, Some(id)) if self.repaired_evictions.contains(id) => Standing::Resolved(Resolution::Healthy),
-            (_, Some(id)) if self.superseded_runs.contains(id) => Standing::Resolved(Resolution::Superseded),
+            (_, Some(id)) if end_of_run(id, &self.within).is_some() => Standing::Resolved(Resolution::Superseded),
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
             (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, self.shows_state),

@@ -1,9 +1,12 @@
 //! The one decision whether a fault is over. The verdict, the receipts, the drills and `diff` all get it from here.
 
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::failure::{Failure, Needs};
 use crate::diagnose::recovery::proof::{Later, Outcome};
+use crate::model::object_ref::ObjectRef;
 
 pub(super) type Tested<'a> = (Failure<'a>, Outcome);
 
@@ -65,6 +68,18 @@ pub(super) fn decide(cause: &[Tested<'_>], signs: &Signs) -> Case {
 /// For a finding that a separate, newer text does not have.
 pub(crate) fn decide_alone(finding: &Finding, later: &Later<'_>) -> Case {
     decide(&test(Needs::new(later.then, std::iter::once(finding), usize::MAX).cause, later), &Signs::default())
+}
+
+/// The line that shows that a run's failure had ended before the first output.
+pub(crate) fn end_of_run(run: &ObjectRef, within: &Later<'_>) -> Option<Span> {
+    if run.kind != Kind::Job && !run.kind.is_custom() {
+        return None;
+    }
+    let cause = test(vec![Failure::Run(run.clone())], within);
+    match (decide(&cause, &Signs::default()), &cause[..]) {
+        (Case::Proved, [(_, Outcome::Works(line, _))]) => Some(*line),
+        _ => None,
+    }
 }
 
 pub(super) fn test<'a>(failures: Vec<Failure<'a>>, later: &Later<'_>) -> Vec<Tested<'a>> {

@@ -10,6 +10,7 @@ use crate::diagnose::read::recency::{ended_ago, secs_to_outlive};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::check::Output;
+use crate::diagnose::recovery::proof::runs::has_succeeded;
 use crate::diagnose::recovery::proof::{Later, Outcome};
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, runs_pods, whole_of};
@@ -37,6 +38,8 @@ pub(super) enum Failure<'a> {
     Requests(ObjectRef, &'a Flow),
     /// This pod logged an error on this line.
     Logged(ObjectRef, &'a LogText, Span),
+    /// A Job, or a custom resource that runs once.
+    Run(ObjectRef),
     /// A reference, a setting or a condition.
     Object(ObjectRef),
     /// The user's command.
@@ -54,6 +57,8 @@ impl Failure<'_> {
             Self::Crash(pod) => (vec![Pods(&pod.id)], Box::new(|later| later.has_longer_run(pod))),
             Self::Requests(pod, route) => (vec![Pods(pod), Log(pod)], Box::new(|later| later.has_successes(pod, route))),
             Self::Logged(pod, log, line) => (vec![Pods(pod), Log(pod)], Box::new(|later| later.has_clean_log(pod, log, *line))),
+            Self::Run(id) if id.kind == Kind::Job => (vec![Pods(id), Object(id)], Box::new(|later| later.has_later_run(id))),
+            Self::Run(id) => (vec![Object(id)], Box::new(|later| later.has_later_run(id))),
             Self::Object(id) if runs_pods(&id.kind) => (vec![Pods(id), Object(id)], Box::new(|later| later.has_sound_object(id))),
             Self::Object(id) => (vec![Object(id)], Box::new(|later| later.has_sound_object(id))),
             Self::Command(origin) => (vec![Rerun(origin)], Box::new(|later| later.has_successful_run(origin, true))),
@@ -159,6 +164,9 @@ fn failing_requests<'a>(cluster: &'a Cluster, finding: &Finding) -> Option<Failu
 fn of_state<'a>(cluster: &'a Cluster, id: &ObjectRef, is_of_run: bool) -> Option<Failure<'a>> {
     let is_harmed = cluster.health(id) == Health::Harmed;
     let Some(pod) = cluster.pods.get(id).filter(|_| !id.is_stand_in()) else {
+        if cluster.others.get(id).and_then(has_succeeded) == Some(false) && is_harmed && !id.is_stand_in() {
+            return Some(Failure::Run(id.clone()));
+        }
         // A repair replaces a revision.
         let whole = if id.kind == Kind::ReplicaSet { whole_of(cluster, id) } else { id.clone() };
         return (is_harmed && !id.is_stand_in()).then_some(Failure::Object(whole));

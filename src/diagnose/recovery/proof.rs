@@ -2,6 +2,7 @@
 
 mod commands;
 mod logs;
+pub(super) mod runs;
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -48,12 +49,26 @@ pub(crate) struct Later<'a> {
     logs: OnceCell<BTreeMap<String, Vec<(ObjectRef, &'a LogText)>>>,
     /// The runs of each command, and under `None` those of any kubectl command.
     runs: OnceCell<BTreeMap<Option<String>, Vec<commands::Run<'a>>>>,
+    completed: OnceCell<runs::Completed>,
     restarts: OnceCell<Restarts<'a>>,
 }
 
 impl<'a> Later<'a> {
     pub(crate) fn new(then: &'a Cluster, now: &'a Cluster, has: impl Fn(Span) -> bool + 'a) -> Self {
-        Self { then, now, has: Box::new(has), logs: OnceCell::new(), runs: OnceCell::new(), restarts: OnceCell::new() }
+        Self {
+            then,
+            now,
+            has: Box::new(has),
+            logs: OnceCell::new(),
+            runs: OnceCell::new(),
+            completed: OnceCell::new(),
+            restarts: OnceCell::new(),
+        }
+    }
+
+    /// For a fault that had ended before the first output, which then has both the failure and the proof.
+    pub(crate) fn within(cluster: &'a Cluster) -> Self {
+        Self::new(cluster, cluster, |_| true)
     }
 
     pub(super) fn restarts(&self) -> &Restarts<'a> {

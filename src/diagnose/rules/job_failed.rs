@@ -1,14 +1,15 @@
 //! A Job has failed and is not retried.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::base::strings::scheduled_run;
-use crate::diagnose::families::jobs::{is_complete, job_failure};
+use crate::diagnose::families::jobs::job_failure;
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
 use crate::diagnose::prelude::*;
+use crate::diagnose::recovery::decision::end_of_run;
+use crate::diagnose::recovery::proof::Later;
 use crate::diagnose::texts::rules_job_failed as texts;
-use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::replica_set;
 
@@ -21,61 +22,17 @@ const OLD_DAYS: i64 = 30;
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let jobs = input.others.keys().chain(input.events().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
     let found: BTreeSet<_> = jobs.cloned().collect();
-    let mut by_family = BTreeMap::new();
+    let within = Later::within(input);
     let mut findings = Vec::new();
     for job in &found {
         let Some((reason, span)) = job_failure(input, job, input.others.get(job)) else { continue };
-        let successes = by_family.entry(WorkloadId::of_task(job)).or_insert_with(|| Successes::new(input, job));
-        findings.push(finding(input, job, &reason, span, successes.after(input, job)));
+        findings.push(finding(input, job, &reason, span, end_of_run(job, &within)));
     }
     findings
 }
 
-/// The completed Jobs of one family, by name. Each is later than all before it in its list, so that a binary search finds the first
-/// success after a failure.
-#[derive(Default)]
-struct Successes<'a> {
-    /// The runs of a `CronJob`, with the minute of their schedule.
-    scheduled: Vec<(u64, &'a Other)>,
-    /// The same task with another generated suffix, or a run of the `CronJob` that was started by hand, with its age.
-    reruns: Vec<(i64, &'a Other)>,
-}
-
-impl<'a> Successes<'a> {
-    fn new(cluster: &'a Cluster, member: &ObjectRef) -> Self {
-        let family = WorkloadId::of_task(member).name();
-        let mut successes = Self::default();
-        for job in cluster.others_starting(&Kind::Job, member.namespace.as_deref(), family).filter(|job| is_complete(job)) {
-            if let Some((cron, minute)) = scheduled_run(&job.id.name)
-                && cron == family
-                && successes.scheduled.last().is_none_or(|(latest, _)| minute > *latest)
-            {
-                successes.scheduled.push((minute, job));
-            }
-            let is_manual = job.id.name.strip_prefix(family).is_some_and(|rest| rest.starts_with("-manual"));
-            if (is_manual || WorkloadId::of_task(&job.id).name() == family)
-                && let Some(age) = cluster.age_of(job)
-                && successes.reruns.last().is_none_or(|(youngest, _)| age < *youngest)
-            {
-                successes.reruns.push((age, job));
-            }
-        }
-        successes
-    }
-
-    /// The first by name that ran after a failed Job.
-    fn after(&self, cluster: &Cluster, failed: &ObjectRef) -> Option<&'a Other> {
-        let scheduled = scheduled_run(&failed.name)
-            .and_then(|(_, failed_at)| self.scheduled.get(self.scheduled.partition_point(|(minute, _)| *minute <= failed_at)));
-        let failed_age =
-            cluster.others.get(failed).filter(|_| WorkloadId::of_task(failed).name() != failed.name).and_then(|job| cluster.age_of(job));
-        let rerun = failed_age.and_then(|old| self.reruns.get(self.reruns.partition_point(|(age, _)| *age >= old)));
-        [scheduled.map(|(_, job)| *job), rerun.map(|(_, job)| *job)].into_iter().flatten().min_by_key(|job| &job.id.name)
-    }
-}
-
 /// With a `later` run that has succeeded, the failure is only a note.
-fn finding(input: &Input<'_>, job: &ObjectRef, reason: &str, span: Span, later: Option<&Other>) -> Candidate {
+fn finding(input: &Input<'_>, job: &ObjectRef, reason: &str, span: Span, later: Option<Span>) -> Candidate {
     let cluster = input.cluster;
     let name = job.name.as_str();
     let of = namespace_flag(job);
@@ -90,8 +47,8 @@ fn finding(input: &Input<'_>, job: &ObjectRef, reason: &str, span: Span, later: 
     for pod in pods.iter().take(3) {
         evidence = evidence.and(pod_line(pod), say!(note_one_attempts));
     }
-    if let Some(it) = later.and_then(|it| it.sightings.first()) {
-        evidence = evidence.and(*it, say!(note_later_run));
+    if let Some(line) = later {
+        evidence = evidence.and(line, say!(note_later_run));
     }
     // Source: k8s.io/api batch/v1/types.go, `backoffLimit`.
     let mut why = match reason {
