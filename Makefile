@@ -16,7 +16,7 @@ TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
 RUST_TESTS := cargo test --quiet --no-fail-fast
 # Tests that are slow without optimisation; most try variations of every input. Only `make test-all` runs them.
-SLOW_TESTS := diagnosis::laws:: input::truncated_input:: released::calls:: terminal::collect:: terminal::pastes:: \
+SLOW_TESTS := diagnosis::laws:: diagrams::map_rules::the_rules_hold_for_every_ input::truncated_input:: released::calls:: terminal::collect:: terminal::pastes:: \
 	a_link_gives_the_same_report a_text_does_not_differ_from_itself aliases_do_not_change_the_findings \
 	binary_input_is_not_stored_and_oversized_input_is_refused every_incident_has_a_view every_question_has_one_answer_in_every_cluster \
 	kubectl_accepts_every_suggested_command long_repetitive_inputs_are_parsed texts_survive_a_round_trip \

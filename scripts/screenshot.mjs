@@ -33,7 +33,7 @@ async function take(page, selector, name) {
 
 try {
   const sender = await open('en-US');
-  await sender.locator('[data-example=bookshop]').click();
+  await sender.locator('.start-preview').click();
   await take(sender, '.dg-step.is-cause', 'map');
   await sender.getByText('Share', { exact: true }).click();
   await sender.getByRole('button', { name: 'Share a file' }).click();

@@ -11,6 +11,7 @@ pub(crate) mod explains;
 pub(crate) mod f09e732;
 pub mod fields;
 mod machine;
+pub(crate) mod nodes;
 pub(crate) mod order;
 pub(crate) mod owner_sets;
 #[cfg(feature = "web")]

@@ -1,6 +1,6 @@
 //! [`Report`](crate::report::Report) → [`Scene`](scene::Scene): geometry only. The same report and request always give the same picture.
 //!
-//! All pictures (Architecture, Nodes, Timeline) are a [`Scene`](scene::Scene): parts with an identity, a health,
+//! The diagram and the timeline are each a [`Scene`](scene::Scene): parts with an identity, a health,
 //! and typed captions that the painter translates. Captions are measured in the longer of the two languages, so that switching the language
 //! moves nothing. `Cells` are squares, one for each object, because 150,000 pods as separate parts would be too many.
 
@@ -19,7 +19,7 @@ pub mod nodes;
 pub mod objects;
 pub mod request;
 pub mod scene;
-mod site;
+pub(crate) mod site;
 pub mod table;
 pub mod timeline;
 pub mod traffic;
@@ -38,8 +38,7 @@ pub use crate::compat::{spaces, squares};
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
-        Picture::Architecture | Picture::Traffic | Picture::Workloads => diagram::layout(report, request),
-        Picture::Nodes => counts::without_partial_counts(report, nodes::layout(report, request)),
+        Picture::Architecture | Picture::Nodes | Picture::Traffic | Picture::Workloads => diagram::layout(report, request),
         Picture::Timeline => timeline::layout(report, request),
     }
 }

@@ -4,12 +4,18 @@
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod bands;
 #[deprecated(note = "use `layout::diagram::draw`")]
+pub mod cards;
+#[deprecated(note = "use `layout::diagram::draw`")]
 pub mod columns;
 pub(crate) mod content;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod flow;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod grid;
+#[deprecated(note = "use `layout::diagram::draw`")]
+pub mod nodes;
+#[deprecated(note = "use `layout::diagram::draw`")]
+pub mod placement;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod pools;
 #[deprecated(note = "use `layout::diagram::draw`")]
@@ -21,9 +27,8 @@ use crate::base::order::SharedSort;
 use crate::base::order::{self, Map, Set};
 use crate::layout::architecture::flow::two_line_width;
 use crate::layout::architecture::gather::{PARTS_CAP, entry, etcd_address, notes, quorum};
-use crate::layout::architecture::placement::{self, Placed};
+use crate::layout::architecture::placement::Placed;
 use crate::layout::architecture::plan::Plan;
-use crate::layout::architecture::{cards, nodes};
 use crate::layout::card::Card;
 use crate::layout::health::Ranked;
 use crate::layout::natural::compare_names;

@@ -104,3 +104,7 @@ pub const NOTHING: Text = text!("no new findings", "已读取，没有新的结�
 #[doc(hidden)]
 #[deprecated(note = "the page no longer shows it")]
 pub const LONG: Text = text!("(too large for a link: ask for the file)", "（内容太多，无法放进链接：请索取文件）");
+
+#[doc(hidden)]
+#[deprecated(note = "the page no longer shows it")]
+pub const CURRENT_VIEW: Text = text!("Current view", "当前可见部分");

@@ -27,6 +27,8 @@ pub(crate) struct Rule {
     /// The phases that it stops, if they do not follow from its site, its messages or the state of its pod.
     pub phases: &'static [Phase],
     pub tags: &'static [Tag],
+    /// The id of the article about the part of the cluster whose absence it reports. The diagram draws that part as an outline.
+    pub absent_part: Option<&'static str>,
     /// Whether the catalogue's entry with the same id supplies its candidates, their site and their tags.
     pub is_entry: bool,
     /// All its candidates. [`Rule::candidates`] adds the id and the depth.
@@ -56,6 +58,7 @@ impl Rule {
         site: &[],
         phases: &[],
         tags: &[],
+        absent_part: None,
         is_entry: false,
         check: |_| Vec::new(),
         for_effects: None,

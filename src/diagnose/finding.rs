@@ -213,6 +213,11 @@ impl Finding {
         self.evidence.marks.as_mut()?.essentials.as_mut()
     }
 
+    /// The id of the article about the part of the cluster whose absence it reports.
+    pub(crate) fn absent_part(&self) -> Option<&str> {
+        self.evidence.marks.as_ref()?.absent_part.as_deref()
+    }
+
     /// For the root of an incident, its cause in a few words.
     pub(crate) fn brief(&self) -> Option<&Phrase> {
         self.essentials()?.brief.as_ref()
@@ -246,7 +251,6 @@ impl Finding {
         rule_with_id(&self.rule).is_some_and(|rule| rule.tags.contains(&tag)) || entry(&self.rule).is_some_and(|entry| entry.has_tag(tag))
     }
 
-    #[cfg(feature = "web")]
     pub(crate) fn log_line(&self) -> Option<Span> {
         self.evidence.marks.as_ref()?.log_line
     }

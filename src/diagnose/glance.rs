@@ -45,6 +45,7 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     }
     let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding)).filter(|it| it.severity > Severity::Info);
     let pods = effects
+        .filter(|it| it.evidence.marks.as_ref().is_none_or(|marks| !marks.has_ready_replica))
         .map(|it| &it.subject)
         .filter(|it| it.kind == Kind::Pod && !it.is_stand_in() && !WorkloadId::of(it).is_same(WorkloadId::of(&root.subject)));
     let names: Vec<&str> = pods.map(|it| it.workload().1).collect::<BTreeSet<_>>().into_iter().collect();

@@ -30,8 +30,14 @@ pub(crate) struct Marks {
     pub is_inferred: bool,
     /// Whether its link to its cause is merely usual.
     pub is_possible_effect: bool,
+    /// What happens in a few words, if it follows from another finding.
+    pub effect_brief: Option<Phrase>,
+    /// The id of the article about the part of the cluster whose absence it reports.
+    pub absent_part: Option<String>,
     /// Only an alert or the user's failed request has one.
     pub reported: Option<Reported>,
+    /// For an effect on a pod, whether another pod of its workload is ready.
+    pub has_ready_replica: bool,
     /// Whether it is about a part that every namespace needs.
     pub is_of_platform: bool,
     /// Only a finding that follows from no other has it.

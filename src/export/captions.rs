@@ -59,14 +59,13 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::Port(ports) => Phrase::untranslated(format!(":{ports}")),
         Caption::Refused => text!("refused", "拒绝连接").phrase(),
         Caption::More(n) => phrase!("+{n} more", "另有 {n} 个", n = n),
-        Caption::OnlyNamespaces(names) if names.is_empty() => text!(
-            "Only one namespace's pods were pasted. Nothing outside it is reported as missing.",
-            "只粘贴了一个命名空间的 Pod；此外的内容一概不判为缺失。"
-        )
-        .phrase(),
+        Caption::OnlyNamespaces(names) if names.is_empty() => {
+            text!("Only one namespace's pods were pasted. Nothing outside it is reported as missing.", "只粘贴了一个命名空间的 Pod。")
+                .phrase()
+        }
         Caption::OnlyNamespaces(names) => Phrase {
-            en: format!("Only the pods of {} were pasted. Nothing else is reported as missing.", names.join(", ")),
-            zh: format!("只粘贴了 {} 的 Pod；此外的内容一概不判为缺失。", names.join("、")),
+            en: format!("Only the pods of {} were pasted.", names.join(", ")),
+            zh: format!("只粘贴了 {} 的 Pod。", names.join("、")),
         },
         Caption::NotPasted(Kind::Pod) => {
             text!("No pod list was pasted, so pods are not shown.", "没有粘贴 Pod 列表，因此未显示 Pod。").phrase()

@@ -30,6 +30,10 @@ fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
     if part.id == PartId::Quorum {
         return text!("the other members", "其他成员").get(lang).to_owned();
     }
+    // The band around the namespaces can lack a title.
+    if part.captions.is_empty() {
+        return text!("the namespaces", "各命名空间").get(lang).to_owned();
+    }
     let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
     node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
 }

@@ -62,9 +62,10 @@ pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
         .map(words)
         .filter(|it| !it.is_empty())
         .collect();
-    if let Some(cells) = &part.cells {
-        let broken = cells.of.iter().filter(|(_, health)| *health == Health::Broken).count();
-        let counts = phrase!("{all} total, {broken} failing", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
+    // The dots of a card say no more than its state and its count.
+    if let Some(cells) = part.cells.as_ref().filter(|_| !matches!(part.shape, Shape::App(_)) && !part.is_tile()) {
+        let broken = cells.of.iter().filter(|(_, health)| *health >= Health::Look).count();
+        let counts = phrase!("{all} total, {broken} with a fault", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
         lines.push(counts.get(lang).to_owned());
     }
     lines

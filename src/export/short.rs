@@ -89,7 +89,7 @@ impl<'a> ShortAnswer<'a> {
     }
 }
 
-fn says_impact(finding: &Finding, impact: &Phrase) -> bool {
+pub(crate) fn says_impact(finding: &Finding, impact: &Phrase) -> bool {
     finding.evidence.marks.as_ref().is_some_and(|marks| marks.as_impact.as_ref() == Some(impact))
 }
 

@@ -16,6 +16,11 @@ pub struct Canvas {
 }
 
 impl Canvas {
+    #[cfg(feature = "web")]
+    pub(crate) fn of_parts(parts: Vec<Part>) -> Self {
+        Self { parts, edges: Vec::new() }
+    }
+
     /// Adds a part; returns its index.
     pub fn add(&mut self, parent: Option<usize>, rect: Rect, shape: Shape, card: &Card) -> usize {
         let focusable = !matches!(shape, Shape::Section | Shape::Meter { .. } | Shape::Tick | Shape::Callout);

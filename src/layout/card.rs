@@ -19,11 +19,4 @@ impl Card {
     pub fn new(id: PartId, captions: Vec<Caption>) -> Self {
         Self { id, captions, health: Health::Ok, presence: Drawn::Seen, objects: Vec::new() }
     }
-
-    /// Moves a status other than Running before the count. It says more, and a narrow chip shows only the first detail.
-    pub(crate) fn put_status_first(&mut self) {
-        if matches!(self.captions.get(2), Some(Caption::StatusRestarts(status, _) | Caption::Verbatim(status)) if status != "Running") {
-            self.captions.swap(1, 2);
-        }
-    }
 }

@@ -2,11 +2,12 @@
 //! rest are folded into chips that still show their health.
 //!
 //! Only one `level` is laid out: the cluster by `overview`, the nodes by `hosts`, a namespace or product by `map`, and a workload by
-//! `application`. All take their cards from one inventory. `opening` chooses the level if the request does not.
+//! `application`. All draw the cards of `card`, most of which are in one inventory. `opening` chooses the level if the request does not.
 
 mod application;
 pub(crate) mod arrivals;
 mod backends;
+mod card;
 pub(crate) mod chips;
 #[cfg(any(feature = "internal", test))]
 pub(crate) mod connections;
@@ -14,14 +15,17 @@ mod control;
 mod fit;
 mod focus;
 mod generic;
+mod ghost;
 mod hosts;
 mod incident_lines;
 #[cfg(feature = "web")]
 pub(crate) mod journey;
 pub(crate) mod level;
-mod machines;
+pub(crate) mod machines;
 mod map;
 mod next_output;
+pub(crate) mod node_groups;
+pub(crate) mod on_nodes;
 mod opening;
 mod overview;
 mod router;
@@ -31,18 +35,19 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::order::Set;
-use crate::layout::architecture::nodes::names;
+use crate::base::order::{Set, SharedSort};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::counts::without_partial_counts;
-use crate::layout::diagram::chips::{LOW, folded, group, words};
+use crate::layout::diagram::card::{ObjectCard, nodes};
+use crate::layout::diagram::chips::{LOW, group, words};
 use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::{Ranked, StateCache};
+use crate::layout::natural::compare_names;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
@@ -84,6 +89,20 @@ pub fn close_chip() -> PartId {
     group("close", "")
 }
 
+/// Among the opened chips of a request, it folds everything without a fault.
+pub(crate) fn faults_only() -> PartId {
+    healthy_fold("")
+}
+
+/// The card for what [`faults_only`] has folded in one area.
+fn healthy_fold(area: &str) -> PartId {
+    group("healthy", area)
+}
+
+pub(crate) fn is_healthy_fold(chip: &PartId) -> bool {
+    matches!(chip, PartId::Group { by, .. } if by == "healthy")
+}
+
 /// Among the parts of a request, it leaves out everything but the applications.
 fn only_map() -> PartId {
     group("applications", "")
@@ -96,8 +115,12 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
 
 /// The request that [`layout`] draws.
 pub(crate) fn detailed_request(report: &Report, request: &LayoutRequest) -> DiagramRequest {
-    let is_of_nodes = request.picture == Picture::Architecture && request.namespace().is_none() && opening::has_nodes(&report.cluster);
-    DiagramRequest { opened: is_of_nodes.then(|| Level::Nodes.chip()).into_iter().collect(), ..diagram_request(request) }
+    let opened = match request.picture {
+        Picture::Nodes => vec![Level::Nodes.chip(), machines::all_nodes(), node_groups::chip(request.grouping)],
+        Picture::Architecture if request.namespace().is_none() && opening::has_nodes(&report.cluster) => vec![Level::Nodes.chip()],
+        _ => Vec::new(),
+    };
+    DiagramRequest { opened, ..diagram_request(request) }
 }
 
 /// The picture for a file. The architecture is drawn at the level on which the page opens.
@@ -105,7 +128,6 @@ pub(crate) fn detailed_request(report: &Report, request: &LayoutRequest) -> Diag
 pub(crate) fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
         Picture::Architecture => draw(report, &diagram_request(request)),
-        Picture::Nodes if (1..=machines::MAX_FILE_NODES).contains(&names(report).len()) => layout(report, &LayoutRequest::default()),
         _ => crate::layout::layout(report, request),
     }
 }
@@ -113,7 +135,7 @@ pub(crate) fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
 /// The request for a diagram without a height limit.
 pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
     let (width, namespace) = (if request.narrow { PHONE_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
-    let parts = if request.picture == Picture::Architecture { Vec::new() } else { vec![only_map()] };
+    let parts = if matches!(request.picture, Picture::Architecture | Picture::Nodes) { Vec::new() } else { vec![only_map()] };
     DiagramRequest { width, incident: Some(0), namespace, parts, ..DiagramRequest::default() }
 }
 
@@ -136,7 +158,9 @@ pub(crate) struct DiagramCache {
 /// What takes a pass over all pods or nodes, and does not depend on the request.
 struct Survey {
     node_names: Set<String>,
-    workers: Vec<(String, Card)>,
+    /// The nodes of the control plane and the others, each in natural order.
+    members: Vec<ObjectCard>,
+    workers: Vec<ObjectCard>,
     /// The positions of the pods for which the text names no node.
     unplaced: Vec<usize>,
     inventory: map::Inventory,
@@ -144,9 +168,13 @@ struct Survey {
 
 impl Survey {
     fn new(report: &Ranked<'_>) -> Self {
-        let node_names = names(report);
-        let unplaced = report.cluster.pods.values().enumerate().filter(|(_, pod)| machines::lacks_node(pod)).map(|(at, _)| at).collect();
-        Self { workers: machines::workers(report, &node_names), unplaced, inventory: map::Inventory::new(report), node_names }
+        let node_names = nodes::names(report);
+        let unplaced = report.cluster.pods.values().enumerate().filter(|(_, pod)| on_nodes::lacks_node(pod)).map(|(at, _)| at).collect();
+        let mut cards: Vec<ObjectCard> = node_names.iter().map(|name| nodes::node(report, name)).collect();
+        cards.order_by(|one, other| compare_names(one.title(), other.title()));
+        let is_member = |card: &ObjectCard| report.cluster.topology.control_plane.iter().any(|member| member.node == card.title());
+        let (members, workers) = cards.into_iter().partition(is_member);
+        Self { members, workers, unplaced, inventory: map::Inventory::new(report), node_names }
     }
 }
 
@@ -164,6 +192,7 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
         incident: request.incident,
         objects: request.objects.clone(),
         parts: request.parts.clone(),
+        opened: request.opened.iter().filter(|chip| level::found_object(chip).is_some()).cloned().collect(),
         ..DiagramRequest::default()
     };
     cache.focused.take_if(|(built_for, _)| *built_for != marked);
@@ -176,11 +205,12 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
     let is_only_map = request.parts.contains(&only_map());
     let mut draw = |level: &Level| match level {
         Level::Workload(id) => application::draw(report, &survey.inventory, focus, id, room),
-        _ if generic::applies(report) => None,
+        _ if generic::applies(report, focus) => None,
         Level::Cluster => {
             let content = DiagramRequest { width: 0, height: request.height.min(1), ..request.clone() };
             cache.overview.take_if(|(built_for, _)| *built_for != content);
-            let (_, overview) = cache.overview.get_or_insert_with(|| (content, overview::Overview::new(report, survey, inventory, focus)));
+            let (_, overview) =
+                cache.overview.get_or_insert_with(|| (content, overview::Overview::new(report, survey, &with_reason(), focus)));
             Some(overview.draw(report, focus, room))
         }
         Level::Nodes => Some(hosts::draw(report, survey, inventory, focus, room)),
@@ -200,7 +230,7 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
     for level in opening::levels(report, inventory, focus) {
         let Some(drawn) = level.as_ref().map_or_else(|| Some(generic::draw(report, focus, room)), &mut draw) else { continue };
         scene = drawn;
-        let fits = scene.size.h * room.w / scene.size.w <= room.h + 0.5 || !request.opened.is_empty();
+        let fits = scene.size.h * room.w / scene.size.w <= room.h + 0.5 || Line::close(request).0.is_some();
         if fits && opening::shows_steps(&scene, focus) {
             break;
         }
@@ -230,15 +260,18 @@ struct Line(Option<Card>);
 impl Line {
     fn close(request: &DiagramRequest) -> Self {
         let captions = vec![words(phrase!("Show less", "收起")), Caption::Fold(false)];
-        Self(request.opened.iter().any(|chip| Level::of_fold(chip).is_some()).then(|| Card::new(close_chip(), captions)))
+        Self(
+            (request.height > 0 && request.opened.iter().any(|chip| Level::of_fold(chip).is_some()))
+                .then(|| Card::new(close_chip(), captions)),
+        )
     }
 
     /// Counts the workloads that a level leaves out, and leads to the level `above` it.
     fn other_workloads<'a>(items: impl Iterator<Item = &'a Item>, above: &Level) -> Self {
-        let items: Vec<&Item> = items.filter(|item| item.symbol.is_workload()).collect();
+        let items: Vec<&Item> = items.filter(|item| item.card.symbol.is_workload()).collect();
         let n: usize = items.iter().map(|item| item.workloads()).sum();
         let title = phrase!("{n} other ‹workload|workloads›", "另有 {n} 个工作负载", n = n);
-        Self((n > 0).then(|| folded(above.chip(), title, items.into_iter().map(|item| &item.card))))
+        Self((n > 0).then(|| ObjectCard::fold(above.chip(), title, items.into_iter().map(|item| &item.card)).card()))
     }
 
     /// The note about missing input. For manifests, the answer says that nothing shows what runs.

@@ -183,6 +183,16 @@ impl Readiness {
         count
     }
 
+    pub(crate) fn plus(self, other: Self) -> Self {
+        Self {
+            ready: self.ready.saturating_add(other.ready),
+            unreachable: self.unreachable.saturating_add(other.unreachable),
+            unknown: self.unknown.saturating_add(other.unknown),
+            all: self.all.saturating_add(other.all),
+            is_of_excerpt: self.is_of_excerpt || other.is_of_excerpt,
+        }
+    }
+
     /// The count that a controller reports. It lags behind a lost node, so the pods correct it.
     pub(crate) fn against(self, ready: u32, wanted: u32) -> Self {
         Self { ready: if self.unreachable > 0 { ready.min(self.ready) } else { ready }, all: wanted, unknown: 0, ..self }

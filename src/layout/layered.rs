@@ -59,8 +59,6 @@ pub(crate) struct Spacing {
     pub apart: f32,
     /// What the frame adds to the distances before and after its layers.
     pub frame: (f32, f32),
-    /// Nodes without edges get further layers until none has more cards than this, or the width is used up.
-    pub rows: usize,
 }
 
 /// The result, with its upper left corner at the origin.
@@ -71,17 +69,15 @@ pub(crate) struct Drawing {
     pub cards: Vec<Rect>,
     /// For each edge, from the border of one card to that of the other. A slanted stretch lies between two layers.
     pub lines: Vec<Vec<Point>>,
-    /// The number of cards in the fullest layer.
-    pub rows: usize,
 }
 
 /// Layers from left to right; `None` if they do not fit.
 pub(crate) fn rightwards(nodes: &[Node], edges: &[Edge], spacing: Spacing) -> Option<Drawing> {
     let sizes: Vec<Size> = nodes.iter().map(|it| it.size).collect();
     let mut layering = Layering::new(nodes, edges);
-    layering.share_singles(nodes, spacing.rows);
+    layering.share_singles(nodes);
     let mut gaps = Gaps::across(&layering, &sizes, edges, spacing)?;
-    while let Some(wider) = layering.widened(nodes, spacing.rows)
+    while let Some(wider) = layering.widened(nodes)
         && let Some(its_gaps) = Gaps::across(&wider, &sizes, edges, spacing)
     {
         (layering, gaps) = (wider, its_gaps);

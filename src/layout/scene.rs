@@ -85,6 +85,12 @@ impl Part {
         self.captions.iter().find(|caption| matches!(caption, Caption::Reason(_)))
     }
 
+    /// Whether a click unfolds or folds it.
+    #[cfg(feature = "web")]
+    pub(crate) fn is_fold(&self) -> bool {
+        matches!(self.captions.last(), Some(Caption::Fold(_)))
+    }
+
     /// Whether it is a namespace on the cluster level.
     pub(crate) fn is_tile(&self) -> bool {
         self.shape == Shape::Band && self.parent.is_some() && matches!(&self.id, PartId::Group { by, .. } if by == "namespace")

@@ -4,6 +4,7 @@
 
 mod backends;
 mod hosts;
+mod ids;
 mod parent;
 mod providers;
 pub(crate) mod stores;
@@ -14,6 +15,7 @@ use std::sync::OnceLock;
 
 pub(crate) use self::backends::{Backends, backends, serves};
 pub(crate) use self::hosts::{is_same_host, node_of_host};
+pub(crate) use self::ids::without_ids;
 use self::parent::parent_by_name;
 pub(crate) use self::parent::{KnownBy, Parent, are_siblings, parent_of};
 pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
@@ -27,6 +29,9 @@ use crate::model::query::workload::makes_equal;
 
 /// The kinds whose pods have the name of their controller and five random characters.
 const DIRECT_CONTROLLERS: [Kind; 5] = [Kind::DaemonSet, Kind::Job, Kind::ReplicaSet, Kind::ReplicationController, Kind::Deployment];
+
+/// Stands for the kind of a workload whose pods do not show their owner.
+pub(crate) const UNKNOWN_KIND: &str = "Workload";
 
 /// How an answer is known. A guess never supports "certain".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

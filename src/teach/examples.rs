@@ -18,11 +18,7 @@ pub struct Example {
     pub earlier: &'static [(&'static str, &'static str)],
 }
 
-/// File name and content of the output that the start page draws.
-#[cfg(feature = "web")]
-pub(crate) const POD_LIST: (&str, &str) = ("pods.txt", include_str!("examples/pod-list.txt"));
-
-/// File name and content of a bookshop whose cache runs out of memory.
+/// File name and content of a bookshop whose cache runs out of memory. The start page draws it.
 pub const PREVIEW: (&str, &str) = ("bookshop.txt", include_str!("examples/bookshop.txt"));
 
 const LESSON: &[(&str, &str)] = &[

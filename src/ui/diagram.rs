@@ -34,6 +34,8 @@ pub mod follow;
 #[cfg(feature = "web")]
 mod glide;
 #[cfg(feature = "web")]
+mod keys;
+#[cfg(feature = "web")]
 pub mod legend;
 #[cfg(feature = "web")]
 pub mod minimap;
@@ -106,6 +108,8 @@ pub struct ViewProps {
     pub theme: Theme,
     /// Called with the chosen part, or with `None` after Escape or a click on the background.
     pub on_select: Callback<Option<PartId>>,
+    /// Called with a part after a double click or Enter.
+    pub on_enter: Callback<PartId>,
     /// Opens the level below the selected part, if it has one.
     pub on_open: Option<Callback<()>>,
 }

@@ -8,6 +8,8 @@ pub(crate) mod background;
 #[cfg(feature = "web")]
 pub mod card;
 #[cfg(feature = "web")]
+mod cause_card;
+#[cfg(feature = "web")]
 pub mod dismissal;
 pub mod dismissal_strings;
 #[cfg(feature = "web")]

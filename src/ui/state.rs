@@ -29,6 +29,7 @@ use crate::base::i18n::{Lang, Phrase};
 use crate::base::span::Span;
 use crate::explain::journey::Subject;
 use crate::layout::request::Grouping;
+use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
@@ -95,6 +96,10 @@ pub struct AppState {
     pub grouping: Grouping,
     /// The search query.
     pub find: String,
+    /// The match that the user chose. The diagram keeps it unfolded.
+    pub revealed: Option<ObjectRef>,
+    /// Whether the diagram folds everything without a fault.
+    pub shows_only_faults: bool,
     /// The camera position, if the user has moved it.
     pub look: Option<Look>,
     /// The width and height available to the architecture, in CSS pixels, once measured.
@@ -266,6 +271,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
             next.toggled.clear();
         }
         Msg::Toggle(group) => next.toggle(group),
+        Msg::Up => next.go_up(),
         Msg::Room(width, height) => next.room = Some((width, height)),
         Msg::Namespace(name) => next.choose_namespace(name),
         Msg::Table(msg) => next.table.apply(msg),
@@ -318,6 +324,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         next.reference = None;
         next.offered_link = None;
         next.journey = None;
+        (next.revealed, next.shows_only_faults) = (None, false);
         #[cfg(feature = "web")]
         {
             next.has_pasted_command = false;

@@ -62,7 +62,7 @@ test('a link with a selected card shows the verdict and the note above the inspe
   await sender.getByLabel('Your note').fill('Look at this one');
   const { page } = await openPage(t, { url: await linkWith(sender, 'Look at this one') });
   await details(page).getByText('Look at this one').waitFor();
-  assert.match(await details(page).locator('.shared-headline').innerText(), /crane-0/);
+  assert.match(await details(page).locator('.details-headline').innerText(), /crane-0/);
 });
 
 test('while half of the page has arrived, it shows the headline and its progress, but no headline for homework', async (t) => {

@@ -87,7 +87,7 @@ tides-6c9d7f5b84-m4w8z    1/1     Running            0             2d
     ));
     for name in ["berths", "cranes"] {
         let part = card(&scene, name);
-        assert!(part.health == Health::Broken && matches!(part.shape, Shape::App(face) if !face.is_muted), "{name}");
+        assert!(part.health == Health::Broken && matches!(part.shape, Shape::App(_)), "{name}");
     }
 }
 

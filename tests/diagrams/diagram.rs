@@ -100,7 +100,7 @@ fn the_first_input_of_every_rule_fits_every_viewport() {
 
 #[test]
 fn the_lines_of_an_incident_are_drawn() {
-    for (cluster, line) in [("04-node-notready", "kubelet > kube-apiserver"), ("06-coredns-loop", "Pod payments > coredns")] {
+    for (cluster, line) in [("04-node-notready", "kubelet > kube-apiserver"), ("06-coredns-loop", "Deployment payments > coredns")] {
         let broken = lines(&on_a_laptop(&real(cluster)), Health::Broken);
         assert!(broken.iter().any(|it| it == line), "{cluster}: {broken:?}");
     }
@@ -204,7 +204,7 @@ fn a_long_image_name_is_wrapped() {
 }
 
 #[test]
-fn events_give_their_names_to_the_generic_picture() {
+fn a_pod_that_only_events_name_is_drawn_itself() {
     let report = read(
         "$ kubectl get events -n shop
 LAST SEEN   TYPE      REASON                OBJECT      MESSAGE
@@ -214,11 +214,9 @@ LAST SEEN   TYPE      REASON                OBJECT      MESSAGE
     );
     assert_eq!(faults("events", &report), [""; 0]);
     let scene = on_a_laptop(&report);
-    assert_eq!(texts(&scene.parts[0])[0], "Generic diagram");
-    let pod = part(&scene, "pod");
-    assert_eq!(texts(pod), ["web-0", "Pod", "in this incident"]);
-    assert!(pod.health >= Health::Look && pod.objects.iter().any(|it| it.name == "web-0"));
-    assert!(scene.parts.iter().any(|it| texts(it).first() == Some(&"Node worker-2")));
+    let drawn = super::application::words(&scene);
+    assert!(!drawn.contains("Generic diagram") && drawn.contains("Pod web-0"), "{drawn}");
+    assert!(scene.parts.iter().any(|part| part.health >= Health::Look && part.objects.iter().any(|id| id.name == "web-0")));
 }
 
 fn pasted(folder: &str, files: &[&str], answer: &str) -> Report {
@@ -263,6 +261,6 @@ fn an_indirect_effect_has_a_line_to_its_cause() {
 [FATAL] plugin/loop: Loop (127.0.0.1:55953 -> :53) detected for zone \".\", see https://coredns.io/plugins/loop#troubleshooting.
 ";
     let scene = on_a_laptop(&pasted("06-coredns-loop", &["pods_A.txt"], log));
-    let line = scene.edges.iter().find(|it| name(&it.from) == "Pod payments" && name(&it.to) == "coredns").expect("the line");
+    let line = scene.edges.iter().find(|it| name(&it.from) == "Deployment payments" && name(&it.to) == "coredns").expect("the line");
     assert!(line.label.as_ref().is_some_and(|it| says(it, "lookup likely fails")));
 }

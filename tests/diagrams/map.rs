@@ -215,7 +215,7 @@ NAMESPACE   NAME                 READY   STATUS    RESTARTS   AGE   IP         N
     assert_eq!(cards(&opened).into_iter().map(title).collect::<Vec<_>>(), ["app1", "app4", "app7"]);
     let all_applications = PartId::Group { by: "applications".to_owned(), name: String::new() };
     let scene = draw(&report, &DiagramRequest { parts: vec![all_applications], ..laptop() });
-    assert_eq!(caption_text(&card(&scene, "9 workloads").captions[1], Lang::En), "in 3 namespaces");
+    assert_eq!(caption_text(&card(&scene, "9 workloads").captions[2], Lang::En), "in 3 namespaces");
 }
 
 #[test]

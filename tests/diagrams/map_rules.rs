@@ -1,4 +1,5 @@
-//! The map never lies. Five rules hold for the gallery, the test corpus, an input of every rule, and every single failure in what-if.
+//! The map never lies. Five rules hold on every level, for the gallery, the test corpus, every fixture of a rule and every recording of the
+//! lab, and for every single failure in what-if.
 
 use std::collections::BTreeSet;
 
@@ -81,7 +82,14 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
         _ if edge.health >= Health::Look && is_reported_call() => true,
         _ if !is_card(from) && !is_card(to) => true,
         _ if matches!(&edge.purpose, Some(Caption::Words(words)) if words.en == "typical connection") => edge.health == Health::Unknown,
-        (PartId::Component { product, .. }, _) if product == "kube-apiserver" => has_kind(to, "Webhook"),
+        (PartId::Component { product, .. } | PartId::Product(product), _)
+            if product == "kube-apiserver" && edge.health == Health::Broken =>
+        {
+            has_kind(to, "Webhook")
+        }
+        // What holds for every cluster is dotted.
+        (PartId::Product(_), PartId::Product(_) | PartId::Group { .. }) if edge.health == Health::Unknown => true,
+        (PartId::Node(_), PartId::Product(product)) => product == "kube-apiserver",
         _ if let Some(Caption::Reference { words, .. }) = &edge.purpose
             && words.en.starts_with("permitted by") =>
         {
@@ -107,12 +115,19 @@ fn false_arrows(report: &Report, scene: &Scene) -> Vec<String> {
 fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let affected = diagnosis.incidents.get(incident).map_or(&[][..], |it| &it.affected);
-    let alarms = findings(report, incident).into_iter().filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
+    let of_incidents = (0..diagnosis.incidents.len()).flat_map(|at| findings(report, at));
+    let alarms = of_incidents.filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
     let failing: BTreeSet<&ObjectRef> = alarms.chain(affected).filter(|it| it.kind != Kind::Node).collect();
     let mut found = Vec::new();
     for it in scene.parts.iter().filter(|it| matches!(it.shape, Shape::App(_) | Shape::Chip)) {
         if it.health == Health::Ok && it.objects.iter().any(|id| failing.contains(id)) {
             found.push(format!("{:?} is green, but fails", it.id));
+        }
+        if is_card(it) && it.health == Health::Unknown && it.objects.iter().any(|id| failing.contains(id)) {
+            found.push(format!("{:?} is grey, but fails", it.id));
+        }
+        if it.health >= Health::Look && !it.objects.is_empty() && !says_why(it) {
+            found.push(format!("{:?} does not say why it is coloured: {:?}", it.id, it.captions));
         }
         let has_state = |id: &ObjectRef| {
             cluster.pods.get(id).is_some_and(|pod| pod.is_well().is_some())
@@ -126,6 +141,50 @@ fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
     for edge in scene.edges.iter().filter(|it| it.health >= Health::Look && matches!(it.purpose, Some(Caption::Reference { .. }))) {
         if [&edge.from, &edge.to].iter().all(|id| worst_within(scene, id) < Health::Look) {
             found.push(format!("{:?} → {:?} fails between sound cards", edge.from, edge.to));
+        }
+    }
+    found
+}
+
+/// The large words, or a first detail that is neither the object's kind nor good news.
+fn says_why(part: &Part) -> bool {
+    let is_kind =
+        |text: &str| part.objects.iter().any(|id| [id.kind.name(), "PVC", "PV", "HPA", "PDB"].contains(&text.split(' ').next().unwrap()));
+    part.captions.iter().any(|caption| matches!(caption, Caption::Reason(_)))
+        || match part.captions.get(1) {
+            Some(Caption::ReadyOf(ready, all) | Caption::PodsReady(ready, all) | Caption::Completed(ready, all)) => ready < all,
+            Some(Caption::Verbatim(text)) => !is_kind(text) && !["Running", "Ready"].contains(&text.as_str()),
+            Some(Caption::Words(words)) => !["not shown", "container", "init container"].contains(&words.en.as_str()),
+            Some(Caption::StatusRestarts(..) | Caption::Restarts(1.., _) | Caption::ExpectedAbsent | Caption::ScaledToZero) => true,
+            _ => false,
+        }
+}
+
+/// No pod has two cards. On the other levels, a node's agent also counts for its product, and a pod for its owner.
+fn drawn_twice(scene: &Scene) -> Vec<String> {
+    let has_band = |wanted: &[&str]| {
+        scene.parts.iter().any(|it| matches!(&it.id, PartId::Group { by, .. } if it.shape == Shape::Band && wanted.contains(&by.as_str())))
+    };
+    let mut seen = BTreeSet::new();
+    let pods = scene.parts.iter().filter(|it| is_card(it) && has_band(&["namespace", "namespaces", "product"])).flat_map(|it| &it.objects);
+    pods.filter(|id| id.kind == Kind::Pod && !seen.insert(*id)).map(|id| format!("{id:?} is drawn twice")).collect()
+}
+
+/// A reference between two cards of one frame is an arrow.
+fn missing_arrows(report: &Report, scene: &Scene) -> Vec<String> {
+    let is_in_map = |it: &&Part| {
+        let frame = it.parent.map(|at| &scene.parts[at].id);
+        matches!(it.shape, Shape::App(face) if face.format == Format::Card)
+            && matches!(frame, Some(PartId::Group { by, .. }) if by == "namespace")
+    };
+    let card_of = |id: &ObjectRef| scene.parts.iter().filter(is_in_map).find(|it| it.objects.contains(id));
+    let mut found = Vec::new();
+    for (holder, ends) in references(&report.cluster) {
+        let Some(from) = card_of(holder) else { continue };
+        for to in ends.into_iter().filter_map(card_of).filter(|to| to.id != from.id && to.parent == from.parent) {
+            if !scene.edges.iter().any(|edge| [&from.id, &to.id].iter().all(|id| [&edge.from, &edge.to].contains(id))) {
+                found.push(format!("no arrow {:?} → {:?}", from.id, to.id));
+            }
         }
     }
     found
@@ -203,16 +262,26 @@ fn empty_bands(scene: &Scene) -> Vec<String> {
 }
 
 fn broken_rules(name: &str, report: &Report) -> Vec<String> {
+    let first_screens = (0..report.diagnosis.incidents.len().clamp(1, 3)).map(|incident| on_a_laptop(Some(incident)));
+    let chosen = levels(report).into_iter().map(|level| DiagramRequest { opened: vec![level], ..on_a_laptop(Some(0)) });
     let mut found = Vec::new();
-    for incident in 0..report.diagnosis.incidents.len().clamp(1, 3) {
-        let request = on_a_laptop(Some(incident));
-        let scene = draw(report, &request);
-        let is_generic = scene.parts.iter().any(|it| matches!(&it.id, PartId::Component { product, .. } if product == "external"));
-        if !is_generic {
-            let (colours, steps) = (wrong_colours(report, &scene, incident), undrawn_steps(report, &scene, incident));
-            let all = [false_arrows(report, &scene), colours, steps, lost_parts(report, &scene, &request), empty_bands(&scene)];
-            found.extend(all.concat().into_iter().map(|it| format!("{name}, incident {incident}: {it}")));
+    for request in first_screens.chain(chosen) {
+        let (scene, incident) = (draw(report, &request), request.incident.unwrap());
+        if scene.parts.iter().any(|it| matches!(&it.id, PartId::Component { product, .. } if product == "external")) {
+            continue;
         }
+        let all = [
+            check_diagram(&scene),
+            false_arrows(report, &scene),
+            wrong_colours(report, &scene, incident),
+            // A level that the user has chosen need not show the incident.
+            if request.opened.is_empty() { undrawn_steps(report, &scene, incident) } else { Vec::new() },
+            lost_parts(report, &scene, &request),
+            drawn_twice(&scene),
+            missing_arrows(report, &scene),
+            empty_bands(&scene),
+        ];
+        found.extend(all.concat().into_iter().map(|it| format!("{name}, incident {incident}, {:?}: {it}", request.opened)));
     }
     found
 }
@@ -223,44 +292,35 @@ fn the_rules_hold_for_the_gallery_and_the_corpus() {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// The chips of the cluster, its nodes, and the first of its namespaces, products and workloads.
+/// The chips of the cluster, its nodes, the first of its namespaces, products and workloads, and "Faults only".
 fn levels(report: &Report) -> Vec<PartId> {
     let pods = || report.cluster.pods.values();
     let namespaces: BTreeSet<String> = pods().filter_map(|pod| pod.id.namespace.clone()).collect();
     let products: BTreeSet<String> = pods().filter_map(|pod| Some(pod.component.as_ref()?.product.clone())).collect();
     let workloads = pods().map(|pod| format!("Pod:{}", ObjectRef::path(pod.id.namespace.as_deref(), &pod.id.name))).collect();
-    let all =
-        [("level", ["cluster", "nodes"].map(str::to_owned).into()), ("namespace", namespaces), ("product", products), ("card", workloads)];
+    let all = [
+        ("level", ["cluster", "nodes"].map(str::to_owned).into()),
+        ("namespace", namespaces),
+        ("product", products),
+        ("card", workloads),
+        ("healthy", [String::new()].into()),
+    ];
     all.into_iter().flat_map(|(by, names)| names.into_iter().take(3).map(move |name| PartId::Group { by: by.to_owned(), name })).collect()
 }
 
-/// A level that the user has chosen need not show the incident.
 #[test]
-fn the_rules_hold_for_the_gallery_on_every_level() {
-    let mut found = Vec::new();
-    for (name, report) in &clusters() {
-        for level in levels(report) {
-            let request = DiagramRequest { opened: vec![level.clone()], ..on_a_laptop(Some(0)) };
-            let scene = draw(report, &request);
-            let all = [
-                check_diagram(&scene),
-                false_arrows(report, &scene),
-                wrong_colours(report, &scene, 0),
-                lost_parts(report, &scene, &request),
-                empty_bands(&scene),
-            ];
-            found.extend(all.concat().into_iter().map(|fault| format!("{name}, {level:?}: {fault}")));
-        }
-    }
+fn the_rules_hold_for_every_fixture() {
+    let inputs = entries("tests/rules").into_iter().flat_map(entries).filter(|it| it.extension().is_some_and(|ending| ending == "txt"));
+    let found: Vec<String> = inputs.flat_map(|it| broken_rules(&it.display().to_string(), &read(fixture(&it).0))).collect();
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]
-fn the_rules_hold_for_an_input_of_every_rule() {
-    let first = |folder| entries(folder).into_iter().find(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-"));
-    let inputs = entries("tests/rules").into_iter().filter_map(first);
-    let found: Vec<String> = inputs.flat_map(|it| broken_rules(&it.display().to_string(), &read(fixture(&it).0))).collect();
-    assert!(found.is_empty(), "{}", found.join("\n"));
+fn the_rules_hold_for_every_recording() {
+    let inputs: Vec<_> = entries("lab/recordings").into_iter().filter(|it| it.to_string_lossy().ends_with(".txt.gz")).collect();
+    let found: Vec<String> =
+        inputs.iter().flat_map(|it| broken_rules(&it.display().to_string(), &read(std::fs::read(it).unwrap()))).collect();
+    assert!(inputs.len() > 100 && found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]

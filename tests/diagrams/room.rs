@@ -1,4 +1,4 @@
-//! A diagram uses its room: equal cards on a grid from the top, in frames that hold only their own parts.
+//! A diagram has equal cards on a grid from the top, in frames that hold only their own parts.
 
 use porthole::base::i18n::Lang;
 use porthole::export::captions::caption_text;
@@ -16,7 +16,7 @@ fn stage() -> DiagramRequest {
 }
 
 fn cards(scene: &Scene) -> Vec<&Part> {
-    scene.parts.iter().filter(|part| matches!(part.shape, Shape::App(face) if matches!(face.format, Format::Card | Format::Box))).collect()
+    scene.parts.iter().filter(|part| matches!(part.shape, Shape::App(face) if face.format == Format::Card)).collect()
 }
 
 fn named<'a>(scene: &'a Scene, name: &str) -> &'a Part {
@@ -24,12 +24,18 @@ fn named<'a>(scene: &'a Scene, name: &str) -> &'a Part {
     scene.parts.iter().find(is_named).unwrap_or_else(|| panic!("{name} is not drawn"))
 }
 
-fn unused_room(scene: &Scene) -> Option<String> {
-    let cards = cards(scene);
-    let top = scene.parts.iter().map(|part| part.rect.y).reduce(f32::min)?;
-    let used = scene.parts.iter().map(|part| part.rect.bottom()).fold(0.0, f32::max) / scene.size.h;
-    let is_one_row = cards.iter().all(|card| cards.iter().all(|other| card.rect.y < other.rect.bottom()));
-    (top > 16.0 || cards.len() >= 6 && !is_one_row && used < 0.7).then(|| format!("begins at {top} and uses {used} of the height"))
+/// Spare height stays below the diagram. Between two cards are at most the edges of two bands, an arrow, and two headings.
+fn spread_out(scene: &Scene) -> Option<String> {
+    let mut rects: Vec<_> = scene.parts.iter().filter(|part| part.shape != Shape::Band).map(|part| part.rect).collect();
+    rects.sort_by(|one, other| one.y.total_cmp(&other.y));
+    let mut bottom = 0.0_f32;
+    for rect in rects {
+        if rect.y - bottom > 140.0 {
+            return Some(format!("nothing is between {bottom} and {}", rect.y));
+        }
+        bottom = bottom.max(rect.bottom());
+    }
+    None
 }
 
 /// Only a cause may be larger than its neighbours.
@@ -63,11 +69,11 @@ fn outsider_in_frame(scene: &Scene) -> Option<String> {
 }
 
 #[test]
-fn real_clusters_and_the_gallery_fit_their_grid_and_use_the_room() {
+fn real_clusters_and_the_gallery_fit_their_grid_and_are_not_spread_out() {
     let mut found = Vec::new();
     for (name, report) in clusters() {
         let scene = draw(&report, &stage());
-        let faults = [unused_room(&scene), unequal_cards(&scene), outsider_in_frame(&scene)];
+        let faults = [spread_out(&scene), unequal_cards(&scene), outsider_in_frame(&scene)];
         found.extend(faults.into_iter().flatten().map(|fault| format!("{name}: {fault}")));
     }
     assert!(found.is_empty(), "{}", found.join("\n"));

@@ -1,4 +1,5 @@
-//! The nodes diagram, for clusters of any size and every grouping.
+//! The released picture with a tile for every node.
+#![expect(deprecated, reason = "released programs still call it")]
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,8 +9,8 @@ use super::drawn::print;
 use many::many;
 use print::print;
 
-use porthole::layout::layout;
 use porthole::layout::measure::{DETAIL, METER, METER_WORDS, caption_ems, mono_ems};
+use porthole::layout::nodes::layout;
 use porthole::layout::nodes::level::Level;
 use porthole::layout::nodes::tile::is_line;
 use porthole::layout::request::{Grouping, LayoutRequest, Picture};

@@ -223,5 +223,6 @@ fn pods_on_a_lost_node_are_unreachable() {
     let shop = PartId::Group { by: "namespace".to_owned(), name: "shop".to_owned() };
     assert!(has(&scene, &shop, Caption::PodsReady(1, 3)));
     assert!(has(&porthole::layout::workloads::layout(&report, &request), &shop, Caption::PodsReady(1, 3)), "every picture counts alike");
-    assert!(has(&layout(&report, &request), &PartId::Node("w-2".to_owned()), Caption::PodsReady(0, 2)));
+    let nodes = super::application::words(&layout(&report, &request));
+    assert!(nodes.contains("w-2; NotReady; 0 of 2 ready, 2 unreachable"), "{nodes}");
 }

@@ -2,10 +2,11 @@
 
 use crate::base::order::Set;
 use crate::layout::architecture::placement::{Placed, place_some};
-use crate::layout::architecture::plan::{Column, Entry};
+use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
+use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::topology::Quorum;
 
@@ -54,4 +55,16 @@ pub const NODE_NAME: f32 = 15.0;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub fn place(report: &Ranked<'_>, names: &Set<String>, drawn: &Set<&ObjectRef>, small: &Set<&String>) -> Placed {
     place_some(report, &mut report.cluster.pods.values().filter(|pod| !drawn.contains(&pod.id)), names, small)
+}
+
+/// A node drawn in detail.
+#[deprecated(note = "use `layout::diagram::draw`")]
+#[derive(Clone, Debug)]
+pub struct Column {
+    pub name: String,
+    pub node: Card,
+    /// Control-plane components in the order of [`Role`].
+    pub control_plane: Vec<(Role, Card)>,
+    pub every_node: Vec<Card>,
+    pub workloads: Vec<Card>,
 }

@@ -1,5 +1,6 @@
 //! Gives a finding its failing call, its log and its times.
 
+use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
@@ -9,11 +10,16 @@ use crate::diagnose::marks::{Call, Essentials, Marks, Reported};
 use crate::diagnose::namespace_filter::is_of_platform;
 use crate::diagnose::read::standing::calls::targets;
 use crate::diagnose::read::{Input, Message, Record};
+use crate::diagnose::render::brief::brief;
 use crate::diagnose::render::released::story;
 use crate::diagnose::render::times;
-use crate::model::identity::{Basis, whole_of};
+use crate::model::identity::{Basis, WorkloadId, whole_of};
+use crate::model::pod::Pod;
+use crate::model::query::pods::on_lost_node;
 use crate::phrase;
 
+/// Every pod of a large workload can be an effect.
+const MAX_REPLICAS: usize = 32;
 /// A finding can quote the same error from thousands of pods.
 const MAX_MESSAGES: usize = 3;
 const MAX_NAME_CHARS: usize = 16;
@@ -34,6 +40,9 @@ pub(super) fn marks(input: &Input<'_>, candidate: &Candidate, essentials: Option
         is_relay: candidate.call.is_some() || candidate.lead(input).is_some_and(|message| message.speaker == Some(Speaker::Pod)),
         is_inferred: cause.is_some_and(|edge| edge.basis != Basis::Proved || failed_request(input, candidate).is_some()),
         is_possible_effect: cause.is_some_and(|edge| edge.basis == Basis::Usual),
+        effect_brief: cause.filter(|_| candidate.is_alarm()).and_then(|_| brief(candidate)),
+        has_ready_replica: cause.is_some() && has_ready_replica(input, candidate),
+        absent_part: candidate.rule.and_then(|rule| rule.absent_part).map(str::to_owned),
         reported: is_reported(input, candidate).then(|| Reported { namespace: namespace_of(input, candidate).map(str::to_owned) }),
         is_of_platform: is_of_platform(input, &candidate.subject),
         essentials,
@@ -68,4 +77,12 @@ fn first_seen_secs(input: &Input<'_>, message: &Message<'_>) -> Option<i64> {
         Record::Log(fact) => Some(input.now.as_ref()?.value.0 - fact.first?.0).filter(|secs| *secs >= 0),
         Record::Other => None,
     }
+}
+
+fn has_ready_replica(input: &Input<'_>, candidate: &Candidate) -> bool {
+    let (cluster, subject) = (input.cluster, &candidate.subject);
+    let is_other_ready = |pod: &Pod| {
+        pod.is_well() == Some(true) && candidate.objects().take(MAX_REPLICAS).all(|id| *id != pod.id) && !on_lost_node(cluster, pod)
+    };
+    subject.kind == Kind::Pod && WorkloadId::of(subject).replicas(cluster).take(MAX_REPLICAS).any(is_other_ready)
 }

@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Network],
     tags: &[Tag::Outage],
+    absent_part: Some("cni"),
     check,
     ..Rule::DEFAULT
 };

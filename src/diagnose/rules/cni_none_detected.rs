@@ -18,6 +18,7 @@ pub(super) const RULE: Rule = Rule {
     phases: &[Phase::Sandbox, Phase::Run],
     site: &[Site::Network],
     tags: &[Tag::Outage],
+    absent_part: Some("cni"),
     check,
     explains: &[
         Link::new("node-cni-not-initialised", NETWORK),

@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get ingress -A; kubectl get pods -A",
     depth: Depth::Cause,
     site: &[Site::Entry],
+    absent_part: Some("ingress"),
     check,
     ..Rule::DEFAULT
 };

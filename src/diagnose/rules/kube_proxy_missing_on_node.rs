@@ -11,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     is_symptom: true,
     site: &[Site::Network],
+    absent_part: Some("kube-proxy"),
     check,
     ..Rule::DEFAULT
 };

@@ -384,8 +384,10 @@ fn run(pod: &Pod, state: State) -> Vec<Phrase> {
         notes.push(phrase!("{n} ‹restart|restarts›", "重启 {n} 次", n = thousands(restarts.count)));
         notes.extend(restarts.last_ago_secs.map(ago));
     }
-    let ended = |it: &&Container| it.exit_code.is_some();
-    if let Some(it) = pod.containers.iter().find(ended).filter(|_| state == State::Failed) {
+    // An init container that has completed also has an exit code.
+    let ended = pod.containers.iter().filter_map(|container| Some((container, container.exit_code.as_ref()?.value)));
+    let failing = ended.min_by_key(|(container, code)| (container.ready.as_ref().is_some_and(|ready| ready.value), *code == 0));
+    if let Some((it, _)) = failing.filter(|_| state == State::Failed) {
         notes.extend(it.last_reason.as_ref().or(it.reason.as_ref()).map(|it| Phrase::untranslated(it.value.as_str())));
         notes.extend(it.exit_code.as_ref().map(|it| phrase!("exit code {code}", "退出码 {code}", code = it.value)));
     }

@@ -1,19 +1,25 @@
 //! Explains an object that the text names without showing it: missing, or just not pasted.
 
+use crate::explain::incident::dependencies::missing;
+use crate::explain::incident::start::sources;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::unknown;
+use crate::model::cluster::Cluster;
 use crate::model::graph::Break;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};
 
+const MAX_PODS: usize = 100;
+
 /// Sets the heading and the first sentence. The findings about the object must have been added.
-pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef, has_pods: bool) {
+pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     draft.inspection().is_down = true;
     let links: Vec<_> = cluster.graph.links().iter().filter(|it| it.wanted == *id).collect();
-    if links.is_empty() && !has_pods && !draft.has_findings() {
+    let is_reported = is_reported_missing(cluster, id);
+    if links.is_empty() && !is_reported && !draft.has_findings() {
         return unknown(draft, &id.name);
     }
     draft.title_of_object(id);
@@ -39,10 +45,13 @@ pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef, has_pods: bool) {
             "查找它的命名空间不对：文本中有 `{other}`。",
             other = ObjectRef::path(other.namespace.as_deref(), &other.name)
         ),
-        _ if matches!(why, Some(Break::Missing(_))) || !has_pods && cluster.health(id) == Health::Gone => {
+        _ if matches!(why, Some(Break::Missing(_))) || cluster.health(id) == Health::Gone => {
             phrase!("The pasted list is complete and does not include this object.", "粘贴的列表是完整的，其中没有它。")
         }
-        _ if draft.has_findings() && !has_pods => return,
+        _ if is_reported => {
+            phrase!("The kubelet or the scheduler reports that this object does not exist.", "kubelet 或调度器报告该对象不存在。")
+        }
+        _ if draft.has_findings() => return,
         _ => {
             draft.inspection().status = Some(Value::new(text!("not pasted", "未粘贴")));
             return draft.add_sentence(text!(
@@ -53,4 +62,14 @@ pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef, has_pods: bool) {
     };
     draft.inspection().status = Some(Value::new(text!("missing", "缺失")).with_tone(Tone::Bad));
     draft.add_sentence(sentence);
+}
+
+fn is_reported_missing(cluster: &Cluster, id: &ObjectRef) -> bool {
+    let names_it = |text: &str| missing(text).is_some_and(|(kind, name, key)| kind == id.kind && name == id.name && key.is_none());
+    let waiting = cluster.pods_in(id.namespace.as_deref()).filter(|pod| pod.is_well() != Some(true)).take(MAX_PODS);
+    waiting.flat_map(|pod| sources(cluster, &pod.id).1).any(|statement| names_it(statement.text))
+        || cluster
+            .events
+            .iter()
+            .any(|event| event.object.as_ref().is_some_and(|of| of.namespace == id.namespace) && names_it(&event.message))
 }

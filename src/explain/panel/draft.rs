@@ -201,7 +201,7 @@ impl<'a> Draft<'a> {
             inspection.objects = self.about.iter().map(|(id, _)| id.clone()).collect();
         }
         // No green tick for an object that a finding is about.
-        let is_faulty = inspection.objects.iter().any(|it| subjects.contains(&it));
+        let is_faulty = !matches!(part, PartId::Group { .. }) && inspection.objects.iter().any(|it| subjects.contains(&it));
         if let Some(status) = inspection.status.as_mut().filter(|it| is_faulty && it.tone == Tone::Good) {
             status.tone = Tone::Warning;
         }
@@ -212,7 +212,8 @@ impl<'a> Draft<'a> {
                 Kind::Pod | Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet | Kind::DaemonSet | Kind::Job | Kind::CronJob
             )
         };
-        if matches!(part, PartId::Pod(_) | PartId::Product(_) | PartId::Component { .. }) {
+        let is_of_pod = matches!(part, PartId::Group { by, .. } if by == "pod");
+        if is_of_pod || matches!(part, PartId::Pod(_) | PartId::Product(_) | PartId::Component { .. }) {
             inspection.shows_start |= inspection.objects.iter().any(|it| is_down(it) || has_pods(&it.kind) && subjects.contains(&it));
         }
         inspection.is_down |= match &*part {

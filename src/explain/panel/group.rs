@@ -4,9 +4,13 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::diagnose::pod_placement::place_pods;
+use crate::explain::articles::article_for;
+use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{list, node_link, pod_list};
 use crate::explain::panel::{areas, object, pod, unknown};
+use crate::model::cluster::Cluster;
+use crate::model::identity::{UNKNOWN_KIND, whole_of};
 use crate::model::node::Node;
 use crate::model::node_group::value;
 use crate::model::object_ref::ObjectRef;
@@ -17,8 +21,10 @@ use crate::{phrase, text};
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
-        "namespace" | "workloads" | "victims" | "jobs" if has_namespace(draft, name) => namespace(draft, name),
-        "namespace" | "namespaces" | "workloads" | "jobs" => areas::namespaces(draft),
+        "jobs" => finished_jobs(draft, name),
+        "missing" => missing_part(draft, name),
+        "namespace" | "workloads" | "victims" if has_namespace(draft, name) => namespace(draft, name),
+        "namespace" | "namespaces" | "workloads" => areas::namespaces(draft),
         "product" => super::product::product(draft, name),
         "pod" => of_pod(draft, name),
         "control-plane" => areas::control_plane(draft),
@@ -34,7 +40,42 @@ fn of_pod(draft: &mut Draft<'_>, path: &str) {
     let mut steps = path.split('/');
     let (kind, namespace) = (Kind::parse(steps.next().unwrap_or_default()), steps.next().filter(|namespace| !namespace.is_empty()));
     let id = ObjectRef { kind, namespace: namespace.map(str::to_owned), name: steps.next().unwrap_or_default().to_owned() };
-    if id.kind == Kind::Pod { pod::pod(draft, &id) } else { object::object(draft, &id) }
+    let part = steps.next().unwrap_or_default();
+    let id = if part == "owner" { owner_of(draft.cluster(), &id) } else { id };
+    if id.kind == Kind::Pod {
+        pod::pod(draft, &id)
+    } else {
+        object::object(draft, &id)
+    }
+    if let Some(name) = part.strip_prefix("container:") {
+        pod::container(draft, &id, name);
+    }
+}
+
+fn owner_of(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
+    let owner = whole_of(cluster, id);
+    if owner.kind == Kind::Pod && owner != *id { ObjectRef { kind: Kind::parse(UNKNOWN_KIND), ..owner } } else { owner }
+}
+
+fn finished_jobs(draft: &mut Draft<'_>, namespace: &str) {
+    let cluster = draft.cluster();
+    let pods: Vec<&Pod> = cluster.pods_in(Some(namespace).filter(|name| !name.is_empty())).filter(|pod| pod.is_done()).collect();
+    draft.title(text!("Finished Jobs", "已完成的 Job"), pods_of(pods.len()));
+    draft.article("job");
+    draft.add_sentence(text!("These pods have ended. They use no CPU or memory.", "这些 Pod 已经结束，不再占用 CPU 和内存。"));
+    draft.add_section(pod_list(cluster, text!("Pods", "Pod"), pods));
+}
+
+/// The outline of a part that the cluster lacks, by the id of its article.
+fn missing_part(draft: &mut Draft<'_>, part: &str) {
+    let Some(article) = article_for(part) else { return unknown(draft, part) };
+    draft.title(article.name, text!("absent from the list of pods", "Pod 列表中没有它"));
+    draft.article(article.id);
+    draft.inspection().is_down = true;
+    draft.inspection().status = Some(Value::new(text!("missing", "缺失")).with_tone(Tone::Bad));
+    for finding in draft.report().diagnosis.findings.iter().filter(|finding| finding.absent_part() == Some(part)) {
+        draft.add_serious_findings(&finding.subject);
+    }
 }
 
 /// Explains pods without a node: those that wait for one, or those whose node the text does not show.

@@ -3,20 +3,24 @@
 use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::explain::panel::draft::Draft;
+use crate::explain::panel::facts::object::owned_pods;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Relation;
+use crate::model::identity::{Basis, identify};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
 use crate::model::recognise::images_of;
 use crate::model::records::{custom_kinds, record};
+use crate::model::spec::Spec;
 use crate::phrase;
 
 pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();
     let known = match part {
-        PartId::Pod(id) => cluster.record_of(id),
+        PartId::Pod(id) => cluster.record_of(id).or_else(|| cluster.record_of(&owned_pods(cluster, id).first()?.id)),
         PartId::Component { product, .. } => record(product),
         _ => return,
     };
@@ -32,13 +36,55 @@ fn of_custom_kind(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
     custom_kinds(id.kind.name()).into_iter().find(|kind| kind.group == group).map(|kind| kind.purpose.phrase())
 }
 
+/// Its image, its owner, its pods and their nodes, and its calls.
 fn of_workload(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
-    let graph = &cluster.graph;
-    let workload = graph.workload_of(cluster, id)?;
+    let pods = cluster.pods.get(id).map_or_else(|| owned_pods(cluster, id), |pod| vec![pod]);
+    let workload = cluster.graph.workload_of(cluster, id);
     // A pod can be of an older revision than its workload's template.
-    let own = cluster.pods.get(id).and_then(|pod| images_of(pod).first().copied());
-    let image = own.or_else(|| workload.pod_spec()?.select("containers.*.image").first()?.text())?;
-    let mut text = phrase!("This {kind} runs `{image}`.", "该 {kind} 运行 `{image}`。", kind = id.kind.name(), image = image);
+    let of_pod = pods.first().and_then(|pod| images_of(pod).first().copied());
+    let of_template = workload.and_then(|workload| workload.pod_spec()?.select("containers.*.image").first()?.text());
+    let image = if id.kind == Kind::Pod { of_pod.or(of_template) } else { of_template.or(of_pod) };
+    let mut sentences = Vec::new();
+    sentences.extend(
+        image.map(|image| phrase!("This {kind} runs `{image}`.", "该 {kind} 运行 `{image}`。", kind = id.kind.name(), image = image)),
+    );
+    let (owner, basis) = identify(cluster, id);
+    match owner.kind {
+        _ if id.kind != Kind::Pod && !pods.is_empty() => {
+            sentences.push(phrase!("The text shows {n} of its pods.", "文本中有它的 {n} 个 Pod。", n = pods.len()));
+        }
+        Kind::Pod => {}
+        _ if id.kind != Kind::Pod => {}
+        _ if basis == Basis::Proved => sentences.push(phrase!(
+            "The pod belongs to {kind} `{name}`.",
+            "该 Pod 属于 {kind} `{name}`。",
+            kind = owner.kind.name(),
+            name = owner.name
+        )),
+        _ => sentences.push(phrase!(
+            "By its name, the pod belongs to {kind} `{name}`.",
+            "从名称看，该 Pod 属于 {kind} `{name}`。",
+            kind = owner.kind.name(),
+            name = owner.name
+        )),
+    }
+    let nodes: BTreeSet<&str> =
+        pods.iter().filter_map(|pod| pod.node.as_ref()).map(|node| node.value.as_str()).filter(|name| *name != "<none>").collect();
+    if !nodes.is_empty() {
+        sentences.push(phrase!("It is scheduled on {names}.", "它被调度到 {names}。", names = list_names(nodes.into_iter())));
+    }
+    if sentences.is_empty() && !pods.is_empty() {
+        sentences.push(phrase!("The text does not show this pod's owner, image or node.", "文本没有显示该 Pod 的所有者、镜像和节点。"));
+    }
+    let text = sentences.into_iter().reduce(|text, next| phrase!("{text} {next}", "{text}{next}", text = text, next = next))?;
+    Some(match workload {
+        Some(workload) => with_calls(cluster, workload, text),
+        None => text,
+    })
+}
+
+fn with_calls(cluster: &Cluster, workload: &Spec, mut text: Phrase) -> Phrase {
+    let graph = &cluster.graph;
     let incoming = graph.services_of(&workload.id).flat_map(|service| graph.links_to(service));
     let callers: BTreeSet<&str> =
         incoming.filter(|link| link.relation.is_call() || link.relation == Relation::Routes).map(|link| link.from.workload().1).collect();
@@ -55,5 +101,5 @@ fn of_workload(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
     if !callees.is_empty() {
         text = phrase!("{text} It calls {names}.", "{text}它调用 {names}。", text = text, names = list_names(callees.into_iter()));
     }
-    Some(text)
+    text
 }

@@ -9,6 +9,7 @@ use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, sentences};
 use crate::model::cluster::Other;
+use crate::model::identity::UNKNOWN_KIND;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
@@ -47,10 +48,18 @@ pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.add_serious_findings(&pod.id);
     }
     facts::object::add(draft, id, &pods);
-    if found.is_some() {
-        draft.title_of_object(id);
+    if found.is_none() && pods.is_empty() {
+        absent(draft, id);
     } else {
-        absent(draft, id, !pods.is_empty());
+        draft.title_of_object(id);
+    }
+    if let Some(pod) = pods.iter().min_by_key(|pod| pod.is_well()).filter(|_| found.is_none()) {
+        draft.add_sentence(phrase!(
+            "The text shows only its pods, so its settings are unknown.",
+            "文本中只有它的 Pod，因此无法得知它的配置。"
+        ));
+        let describe = command!("kubectl describe pod{of} {name}", of = namespace_flag(id), name = pod.id.name);
+        draft.suggest(describe.step(phrase!("the Pod's owner, containers and events", "该 Pod 的所有者、容器和事件")));
     }
     match ARTICLES.iter().find(|(kind, _)| *kind == id.kind.name()) {
         Some((_, article)) => draft.article(article),
@@ -65,7 +74,7 @@ pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.add_sentence(sentences::warning(event));
         draft.add_evidence(event.span, phrase!("an event for this object", "这个对象的事件"));
     }
-    if !matches!(id.kind, Kind::Cluster | Kind::Event) {
+    if !matches!(id.kind, Kind::Cluster | Kind::Event) && id.kind.name() != UNKNOWN_KIND {
         let kind = id.kind.name().to_ascii_lowercase();
         draft.suggest(
             command!("kubectl describe {kind} {name}{of}", kind, name = id.name, of = namespace_flag(id))
@@ -84,7 +93,8 @@ fn printed(draft: &mut Draft<'_>, it: &Other) {
     });
     let short: Vec<_> = short.take(MAX_FIELDS).collect();
     let all = |mark: &str| short.iter().map(|(key, seen)| format!("{key} `{}`", seen.value)).collect::<Vec<_>>().join(mark);
-    if !short.is_empty() {
+    // The facts and the status already have the fields of a manifest and of a workload.
+    if !short.is_empty() && draft.cluster().graph.spec(&it.id).is_none() && it.replicas().is_none() {
         draft.add_sentence(sentences::phrase_of(format!("As printed: {}.", all(", ")), format!("输出内容：{}。", all("，"))));
     }
     for (_, seen) in short.iter().filter(|(key, _)| matches!(key.as_str(), "STATUS" | "Status" | "status.phase" | "CONDITION")) {

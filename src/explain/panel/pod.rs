@@ -7,6 +7,7 @@ use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
+use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, object, quorum, sentences};
 use crate::explain::words::role;
@@ -64,6 +65,31 @@ pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
     let node = node_of(draft, pod);
     facts::pod::add(draft, pod, node);
     steps(draft, pod);
+}
+
+/// Turns the explanation of a pod or a template into that of one of its containers.
+pub(super) fn container(draft: &mut Draft<'_>, of: &ObjectRef, name: &str) {
+    let container = draft.cluster().pods.get(of).and_then(|pod| pod.containers.iter().find(|container| container.name == name));
+    let is_step = container.is_some_and(|container| container.init && !container.sidecar);
+    let (kind, owner) = (of.kind.name(), &of.name);
+    let subtitle = if is_step {
+        phrase!("init container of {kind} {owner}", "{kind} {owner} 的 Init 容器", kind = kind, owner = owner)
+    } else {
+        phrase!("container of {kind} {owner}", "{kind} {owner} 的容器", kind = kind, owner = owner)
+    };
+    draft.title(Phrase::untranslated(name), subtitle);
+    let Some(container) = container else { return };
+    let status = container.reason.as_ref().or(container.state.as_ref()).map(|status| status.value.as_str());
+    let tone = match (status, container.ready.as_ref().map(|ready| ready.value)) {
+        (Some("Completed"), _) | (_, Some(true)) => Tone::Good,
+        (Some("Running"), Some(false)) => Tone::Warning,
+        (Some(status), _) if status != "Running" && !PodState::of(status).is_starting() => Tone::Bad,
+        _ => Tone::Plain,
+    };
+    let inspection = draft.inspection();
+    inspection.status = status.map(|status| Value::plain(status).with_tone(tone));
+    inspection.purpose =
+        container.image.as_ref().map(|image| phrase!("This container runs `{image}`.", "该容器运行 `{image}`。", image = image.value));
 }
 
 fn heading(draft: &mut Draft<'_>, pod: &Pod) {

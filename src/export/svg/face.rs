@@ -12,7 +12,7 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{HEAVY, ems, wrap};
-use crate::layout::scene::{Caption, Face, Format, Head, Health, Part, Scene, Symbol};
+use crate::layout::scene::{Caption, Face, Head, Health, Part, Scene, Symbol};
 
 /// Room for the words before a bar.
 const BAR_WORDS: f32 = 142.0;
@@ -86,7 +86,7 @@ fn wrapped(words: &str, room: f32, size: f32, max_lines: usize) -> Vec<String> {
 pub(super) fn card(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Svg {
     let (area, head) = (part.rect, face.head);
     let (titles, details) = (titles(scene, part, face, lang), details(part, lang));
-    let is_alone = details.is_empty() && titles.len() == 1 && part.cells.is_none();
+    let is_alone = details.is_empty() && titles.len() == 1 && part.reason().is_none();
     let middle = match head {
         Head::Line => area.center().y,
         Head::Tall => area.y + head.height() / 2.0,
@@ -114,7 +114,7 @@ fn titles(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Vec<String> {
     let lines = face.head.title_lines(Face::own_name(&name, face.shared_words), part.rect.w, dots);
     let is_whole = lines.iter().all(|line| !line.ends_with('…'));
     let has_room = lines.len() == 1 || face.head >= Head::Wrapped;
-    if has_room && (is_whole || face.format == Format::Card) {
+    if has_room && (is_whole || face.shared_words > 0) {
         return lines;
     }
     let short = name_within(scene, part, part.rect.w - face.head.beside_name(dots), face.head.em(), lang);
@@ -128,6 +128,8 @@ fn details(part: &Part, lang: Lang) -> Vec<String> {
     for caption in part.captions.iter().skip(1) {
         match caption {
             Caption::Fold(_) | Caption::JoinedByName | Caption::Reason(_) | Caption::CpuRequests(_) | Caption::MemoryRequests(_) => {}
+            // The dots show it.
+            _ if caption.is_full_count() && part.cells.is_some() => {}
             // Only its name joins the Service to the workload, so the port is not known to be the workload's.
             Caption::Port(_) if part.captions.contains(&Caption::JoinedByName) => {
                 details.push(format!("Service {}", caption_text(caption, lang)));
@@ -152,7 +154,9 @@ fn one_line(part: &Part, title: String, details: &[String]) -> Svg {
     let (area, head) = (part.rect, Head::Line);
     let right = part.cells.as_ref().map_or(area.right() - 17.0, |cells| cells.at.x) - 7.0;
     let (x, baseline) = (area.x + head.indent(), area.center().y + 4.5);
-    let detail = fitting(details, right - x - ems(&title) * head.em() - 6.0);
+    let room = right - x - ems(&title) * head.em() - 6.0;
+    let detail = fitting(details, room)
+        .or_else(|| Some(details.first()?.split(" · ").next()?.to_owned()).filter(|words| ems(words) * SMALL <= room));
     svg![text("dg-title", x, baseline, title), detail.map(|words| text_to("dg-detail", right, baseline, words))]
 }
 

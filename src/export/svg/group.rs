@@ -8,8 +8,8 @@ use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{icon, tile};
 use crate::layout::measure::{SHOWN_CHARS, ems, mono_ems};
+use crate::layout::nodes::captions::{SIGN, heavy};
 use crate::layout::nodes::level::heading_font;
-use crate::layout::nodes::place::{SIGN, heavy};
 use crate::layout::scene::{Caption, Cells, Part};
 
 pub fn group(part: &Part, lang: Lang) -> Svg {

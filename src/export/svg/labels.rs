@@ -7,7 +7,7 @@ use crate::export::captions::{caption_text, quorum};
 #[doc(hidden)]
 pub use crate::export::edge_purposes::node_of;
 use crate::layout::measure::SHOWN_CHARS;
-use crate::layout::nodes::tile::is_line;
+use crate::layout::nodes::captions::is_line;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::text;

@@ -3,8 +3,8 @@
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
 use crate::export::svg::band;
-use crate::export::svg::chip::fitting;
-use crate::export::svg::face::{reason, sign};
+use crate::export::svg::chip::{fit, fitting};
+use crate::export::svg::face::sign;
 use crate::export::svg::names::name_within;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::tile::dots;
@@ -15,18 +15,15 @@ use crate::layout::measure::{BOLD, ems};
 use crate::layout::scene::{Caption, Face, Format, Health, Part, Scene, Shape, Symbol};
 
 const MIN_NAME_WIDTH: f32 = 130.0;
+const MIN_REASON_WIDTH: f32 = 50.0;
 
 pub(super) fn tile(scene: &Scene, part: &Part, lang: Lang) -> Svg {
     let is_card = |other: &Part| matches!(other.shape, Shape::App(face) if face.format != Format::Row);
-    if part.reason().is_none() && scene.parts.iter().any(|other| is_card(other) && part.rect.contains(other.rect)) {
+    if scene.parts.iter().any(|other| is_card(other) && part.rect.contains(other.rect)) {
         return frame(scene, part, lang);
     }
     let heading = Rect { x: part.rect.x + 3.0, w: part.rect.w - 6.0, h: TILE_HEADING, ..part.rect };
-    svg![
-        rect("dg-area dg-namespace", part.rect, 9.0),
-        line(scene, part, heading, Symbol::Namespace, lang),
-        reason(part, part.rect.x + Face::PAD, heading.bottom() + 13.0, 2, lang)
-    ]
+    svg![rect("dg-area dg-namespace", part.rect, 9.0), line(scene, part, heading, Symbol::Namespace, lang)]
 }
 
 /// A namespace with cards. They show its health, so the frame is neutral.
@@ -53,7 +50,7 @@ pub(super) fn heading(part: &Part, lang: Lang) -> Svg {
 fn line(scene: &Scene, part: &Part, area: Rect, icon: Symbol, lang: Lang) -> Svg {
     let (x, y, right) = (area.x + 28.0, area.center().y, area.right() - 8.0);
     let count = part.captions.iter().find_map(|caption| match caption {
-        Caption::PodsReady(ready, all) => Some(format!("{ready}/{all}")),
+        Caption::PodsReady(ready, all) | Caption::ReadyOf(ready, all) => Some(format!("{ready}/{all}")),
         _ => None,
     });
     let (end, pods) = match (&part.cells, count) {
@@ -66,15 +63,26 @@ fn line(scene: &Scene, part: &Part, area: Rect, icon: Symbol, lang: Lang) -> Svg
     };
     let is_short = part.captions.first().is_some_and(|name| ems(&caption_text(name, lang)) * BOLD <= end - x - 8.0);
     let (class, size) = if part.is_tile() && is_short { ("dg-title", BOLD) } else { ("dg-small-name", SMALL) };
-    // What is wrong matters more than the whole name.
-    let status = match part.captions.get(1) {
-        Some(Caption::Verbatim(status)) if part.health >= Health::Look => ems(status) * SMALL + 9.0,
-        _ => 0.0,
+    let is_detail = |caption: &&Caption| {
+        !matches!(
+            caption,
+            Caption::PodsReady(..)
+                | Caption::ReadyOf(..)
+                | Caption::Fold(_)
+                | Caption::Reason(_)
+                | Caption::Port(_)
+                | Caption::JoinedByName
+        )
     };
+    let detail = part.captions.iter().skip(1).find(is_detail).map(|caption| caption_text(caption, lang)).unwrap_or_default();
+    let details: Vec<String> = detail.split(" · ").filter(|words| !words.is_empty()).map(str::to_owned).collect();
+    // What is wrong matters more than the whole name.
+    let status = details.first().filter(|_| part.health >= Health::Look).map_or(0.0, |status| ems(status) * SMALL + 9.0);
     let room = end - x - 8.0;
     let name = name_within(scene, part, if room - status >= MIN_NAME_WIDTH { room - status } else { room }, size, lang);
-    let detail = part.captions.get(1).filter(|caption| !matches!(caption, Caption::PodsReady(..) | Caption::Fold(_) | Caption::Reason(_)));
-    let detail = detail.and_then(|caption| fitting(&[caption_text(caption, lang)], end - x - ems(&name) * size - 16.0));
+    let room = end - x - ems(&name) * size - 16.0;
+    let shortened = || details.first().filter(|_| status > 0.0 && room >= MIN_REASON_WIDTH).map(|words| fit(words, room, SMALL));
+    let detail = fitting(&details, room).or_else(shortened);
     svg![
         sign(part, icon, area.x + 14.0, y),
         text(class, x, y + 4.5, name),

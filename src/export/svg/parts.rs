@@ -33,7 +33,7 @@ pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
         Shape::Callout => band::callout(part, lang),
         Shape::Label => band::label(part, lang),
         Shape::App(face) => match face.format {
-            Format::Card | Format::Box => face::card(scene, part, face, lang),
+            Format::Card => face::card(scene, part, face, lang),
             Format::Panel => panel::panel(part, face, lang),
             Format::Stage => panel::stage(part, lang),
             Format::Row => overview::row(scene, part, face, lang),
@@ -82,7 +82,6 @@ pub fn shape_class(shape: Shape) -> &'static str {
         Shape::Chip => "dg-card dg-chip",
         Shape::Callout => "dg-callout",
         Shape::Label => "dg-label",
-        Shape::App(face) if face.is_muted => "dg-card dg-app is-muted",
         Shape::App(_) => "dg-card dg-app",
     }
 }

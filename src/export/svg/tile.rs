@@ -11,8 +11,8 @@ use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::METER_WORDS;
+use crate::layout::nodes::captions::{is_line, is_of_meter};
 use crate::layout::nodes::level::Level;
-use crate::layout::nodes::tile::{is_line, is_of_meter};
 use crate::layout::scene::{Caption, Cells, Health, Part};
 
 /// Paints a tile. The pitch of its squares determines the level of detail.

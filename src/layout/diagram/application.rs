@@ -12,7 +12,7 @@ mod replicas;
 mod subject;
 
 pub(super) use self::reason::{Reason, add_reason};
-pub(super) use self::subject::evident;
+pub(super) use self::subject::only_workload;
 
 use self::panel::{Panel, Strip};
 use self::subject::Subject;
@@ -36,10 +36,6 @@ const STAGES_HEIGHT: f32 = 42.0;
 /// The least width of the stage that fails, which is always named.
 const NAMED_STAGE: f32 = 112.0;
 const ARROW: f32 = 38.0;
-/// Spare height widens a gap by at most this.
-const MAX_EXTRA_GAP: f32 = 60.0;
-/// The gaps take at most this share of the spare height, so that the events stay close to the pod.
-const SPREAD_SHARE: f32 = 0.8;
 const SIDE: f32 = 224.0;
 const MAX_POD_WIDTH: f32 = 640.0;
 const MIN_WIDTH_WITH_SIDES: f32 = 760.0;
@@ -63,7 +59,7 @@ struct Application {
 /// `None` if the object has no card that runs pods.
 pub(super) fn draw(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>, id: &ObjectRef, room: Size) -> Option<Scene> {
     let inventory = inventory.focused(report, focus, Some(id));
-    let item = inventory.items.iter().find(|item| item.is_open && item.symbol.is_workload())?;
+    let item = inventory.items.iter().find(|item| item.is_open && item.card.symbol.is_workload())?;
     let subject = Subject::new(report, &inventory, focus, item, id);
     let (mut left, mut right) = (neighbours::incoming(&subject), neighbours::needed(&subject));
     let refusals = refusals::panels(&subject);
@@ -81,7 +77,7 @@ pub(super) fn draw(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>
         is_refused,
         is_unfolded: focus.request.opened.iter().any(panel::is_fold),
     };
-    let others = inventory.items.iter().filter(|other| !other.is_open && other.symbol.is_workload()).map(|other| &**other);
+    let others = inventory.items.iter().filter(|other| !other.is_open && other.card.symbol.is_workload()).map(|other| &**other);
     let above = if others.clone().all(|other| other.namespace == item.namespace) {
         Level::Namespace(item.namespace.clone())
     } else {
@@ -134,18 +130,11 @@ impl Application {
 
 impl Band for Application {
     fn draw(&self, level: usize, width: f32) -> Canvas {
-        self.spread(level, width, 0.0)
-    }
-
-    fn spread(&self, level: usize, width: f32, spare: f32) -> Canvas {
         let is_wide = width >= MIN_WIDTH_WITH_SIDES;
-        let columns = [&self.containers, &self.left, &self.right].map(Vec::len);
-        let gaps = 2 + if is_wide { columns.into_iter().max().unwrap_or(0) } else { columns.into_iter().sum() };
-        let extra = (SPREAD_SHARE * spare / gaps as f32).floor().min(MAX_EXTRA_GAP);
         let mut canvas = Canvas::default();
         let detail = DETAILS.get(level).copied().unwrap_or_default();
         self.draw_stages(&mut canvas, width);
-        let top = if self.stages.is_empty() { 0.0 } else { STAGES_HEIGHT + 2.0 * GAP + extra };
+        let top = if self.stages.is_empty() { 0.0 } else { STAGES_HEIGHT + 2.0 * GAP };
         let room_for = |panels: &[Panel], w: f32| if is_wide && !panels.is_empty() { w + ARROW } else { 0.0 };
         let left = room_for(&self.left, SIDE);
         let right = room_for(&self.right, if self.is_refused { ((width - left) / 2.0).floor() } else { SIDE });
@@ -153,25 +142,17 @@ impl Band for Application {
         let frame = Rect { x: left + ((width - left - right - w) / 2.0).floor(), y: top, w, h: 0.0 };
         let mut y = top;
         if self.working.is_some() && level > 0 {
-            panel::draw_column(&mut canvas, None, "working", self.working.as_slice(), frame, (1, 1), 0.0);
+            panel::draw_column(&mut canvas, None, "working", self.working.as_slice(), frame, (1, 1));
             y = canvas.bottom() + GAP;
         }
         let band = canvas.add(None, Rect { y, ..frame }, Shape::Band, &self.frame);
-        let inner = Rect { x: frame.x + PAD, y: y + HEADING + 4.0 + (extra / 4.0).floor(), w: w - 2.0 * PAD, h: 0.0 };
-        panel::draw_column(&mut canvas, Some(band), "containers", &self.containers, inner, detail, (extra / 4.0).floor());
-        canvas.stretch(band, canvas.bottom() + PAD + (extra / 4.0).floor());
+        let inner = Rect { x: frame.x + PAD, y: y + HEADING + 4.0, w: w - 2.0 * PAD, h: 0.0 };
+        panel::draw_column(&mut canvas, Some(band), "containers", &self.containers, inner, detail);
+        canvas.stretch(band, canvas.bottom() + PAD);
         for (name, panels, x, room) in [("needs", &self.right, frame.right() + ARROW, right), ("sources", &self.left, frame.x - left, left)]
         {
             let below = Rect { x: frame.x + 2.0 * PAD, y: canvas.bottom() + 22.0, w: w - 4.0 * PAD, h: 0.0 };
-            panel::draw_column(
-                &mut canvas,
-                None,
-                name,
-                panels,
-                if is_wide { Rect { x, w: room - ARROW, ..frame } } else { below },
-                detail,
-                extra,
-            );
+            panel::draw_column(&mut canvas, None, name, panels, if is_wide { Rect { x, w: room - ARROW, ..frame } } else { below }, detail);
         }
         if is_wide {
             canvas.stretch(band, canvas.bottom());

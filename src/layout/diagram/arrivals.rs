@@ -3,11 +3,11 @@
 
 use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
-use crate::layout::card::Card;
-use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, merged, per_row, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, per_row, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::Rect;
-use crate::layout::scene::{Caption, Drawn, Health, Part, Shape};
+use crate::layout::scene::{Caption, Drawn, Part, Shape, Symbol};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::phrase;
@@ -23,34 +23,33 @@ pub(crate) fn is_arrival(part: &Part) -> bool {
 }
 
 /// A chip for each pod that the request moves to a node, first those that users need.
-pub(super) fn cards(focus: &Focus<'_>, node: &str) -> Vec<Card> {
+pub(super) fn cards(focus: &Focus<'_>, node: &str) -> Vec<ObjectCard> {
     let mut pods: Vec<&ObjectRef> = focus.request.moves.iter().filter(|(_, to)| to == node).map(|(pod, _)| pod).collect();
     pods.order_by_key(|pod| (!focus.has(pod), pod.namespace.as_deref() == Some("kube-system")));
     pods.into_iter().map(card).collect()
 }
 
 /// The chip has the name of the workload, because the new pod gets another generated suffix.
-fn card(pod: &ObjectRef) -> Card {
+fn card(pod: &ObjectRef) -> ObjectCard {
     let (namespace, name) = pod.workload();
-    let mut captions = vec![Caption::Name(name.to_owned())];
-    captions.extend(namespace.map(|it| Caption::Verbatim(it.to_owned())));
-    let id = group(ARRIVAL, &ObjectRef::path(namespace, &pod.name));
-    Card { id, captions, health: Health::Unknown, presence: Drawn::NotShown, objects: vec![pod.clone()] }
+    let card = ObjectCard::new(group(ARRIVAL, &ObjectRef::path(namespace, &pod.name)), Caption::Name(name.to_owned()), Symbol::Workload);
+    let details = namespace.map(|it| Caption::Verbatim(it.to_owned())).into_iter().collect();
+    ObjectCard { details, presence: Drawn::NotShown, objects: vec![pod.clone()], ..card }
 }
 
 /// Draws a heading and the first chips from the upper left of `area`. Returns the lower edge, with a gap.
-pub(super) fn draw(canvas: &mut Canvas, band: usize, node: &str, all: &[Card], area: Rect) -> f32 {
+pub(super) fn draw(canvas: &mut Canvas, band: usize, node: &str, all: &[ObjectCard], area: Rect) -> f32 {
     if all.is_empty() {
         return area.y;
     }
-    let summary = |id: &str, title: Caption, of: &[Card]| Card {
+    let summary = |id: &str, title: Caption, of: &[ObjectCard]| ObjectCard {
         presence: Drawn::NotShown,
-        ..merged(group(ARRIVAL, id), title, &of.iter().collect::<Vec<_>>())
+        ..ObjectCard::group(group(ARRIVAL, id), title, Symbol::Group, of)
     };
-    let heading = Card { presence: Drawn::Seen, ..summary(node, words(phrase!("Possible new pods", "可能调度到此")), all) };
-    let first = canvas.add(Some(band), Rect { h: HEADING_HEIGHT, ..area }, Shape::Section, &heading);
+    let heading = ObjectCard { presence: Drawn::Seen, ..summary(node, words(phrase!("Possible new pods", "可能调度到此")), all) };
+    let first = canvas.add(Some(band), Rect { h: HEADING_HEIGHT, ..area }, Shape::Section, &heading.card());
     let columns = per_row(area.w, MIN_CHIP);
-    let more = |rest: &[Card]| summary(&format!("{node}+"), words(phrase!("+{n} more", "另有 {n} 个", n = rest.len())), rest);
+    let more = |rest: &[ObjectCard]| summary(&format!("{node}+"), words(phrase!("+{n} more", "另有 {n} 个", n = rest.len())), rest);
     let (mut shown, more) = limited(all, (2 * columns).max(3), more);
     shown.extend(&more);
     let bottom = grid(canvas, Some(band), &shown, Rect { y: area.y + HEADING_HEIGHT + 2.0, h: LOW - 6.0, ..area }, columns);

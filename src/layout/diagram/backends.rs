@@ -1,15 +1,15 @@
 //! A Service with a line to each of its pods, where a request names them with [`PartId::backends`].
 
 use crate::base::kind::Kind;
-use crate::layout::architecture::cards::{Detail, pod_card};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::diagram::card::pods::of_pod;
 use crate::layout::diagram::chips::{HEADING, HIGH, PAD, group, words};
 use crate::layout::diagram::fit::Band;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::health::{Ranked, object_health};
-use crate::layout::scene::{Caption, Drawn, Edge, Health, Shape};
+use crate::layout::scene::{Caption, Drawn, Edge, Health, Shape, Symbol};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::phrase;
@@ -42,11 +42,9 @@ impl Backends {
         };
         let mut pods = Vec::new();
         for pod in objects().filter_map(|it| cluster.pods.get(it)) {
-            let mut card = pod_card(report, pod, Detail::Restarts);
-            if let Some(first) = card.captions.first_mut() {
-                *first = title("Pod", &pod.id);
-            }
-            pods.push(card);
+            let mut card = of_pod(report, title("Pod", &pod.id), Symbol::Workload, pod);
+            card.state = card.state.or_else(|| pod.status.as_ref().map(|status| Caption::Verbatim(status.value.clone())));
+            pods.push(card.card());
         }
         Some(Self { namespace: id.namespace.clone().unwrap_or_default(), service, pods })
     }

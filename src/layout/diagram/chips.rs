@@ -1,10 +1,9 @@
 //! The sizes of chips and bands, rows of chips, and the chip that stands for the folded rest.
 
-use std::cmp::Reverse;
-
 use crate::base::i18n::Phrase;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{BOLD, caption_ems};
 use crate::layout::scene::{Caption, Cells, Health, Part, Scene, Shape};
@@ -33,8 +32,6 @@ pub(crate) const NODE_HEADING: f32 = 50.0;
 const HEADING_BESIDE: f32 = 140.0;
 /// Below this width, chips go below their heading and flows run downwards.
 pub(super) const NARROW: f32 = 560.0;
-/// A folded chip lists this many objects, the least healthy first, so that findings and searches lead to it.
-const MAX_FOLDED_OBJECTS: usize = 400;
 
 pub(super) fn words(phrase: Phrase) -> Caption {
     Caption::Words(phrase)
@@ -55,21 +52,22 @@ pub(super) fn column_width(width: f32, columns: usize, gap: f32) -> f32 {
     ((width + gap) / columns.max(1) as f32 - gap).floor()
 }
 
-/// Draws chips in rows, from the upper left of `area` and at its height. Returns the lower edge.
-pub(super) fn grid(canvas: &mut Canvas, parent: Option<usize>, cards: &[&Card], area: Rect, columns: usize) -> f32 {
+/// Draws chips in rows, from the upper left of `area`. A row with a fault has room for its reason. Returns the lower edge.
+pub(super) fn grid(canvas: &mut Canvas, parent: Option<usize>, cards: &[&ObjectCard], area: Rect, columns: usize) -> f32 {
     let w = column_width(area.w, columns, GAP);
     let mut y = area.y;
     for row in cards.chunks(columns.max(1)) {
+        let h = if row.iter().any(|card| card.is_faulty() && !card.is_fold) { HIGH } else { area.h };
         for (at, card) in row.iter().enumerate() {
-            canvas.add(parent, Rect { x: area.x + at as f32 * (w + GAP), y, w, h: area.h }, Shape::Chip, card);
+            canvas.add(parent, Rect { x: area.x + at as f32 * (w + GAP), y, w, h }, Shape::Chip, &card.card());
         }
-        y += area.h + GAP;
+        y += h + GAP;
     }
     if cards.is_empty() { y } else { y - GAP }
 }
 
 /// The first `limit` cards. If there are more, the last place goes to the chip that `fold` makes of the rest.
-pub(super) fn limited<T>(cards: &[T], limit: usize, fold: impl FnOnce(&[T]) -> Card) -> (Vec<&T>, Option<Card>) {
+pub(super) fn limited<T>(cards: &[T], limit: usize, fold: impl FnOnce(&[T]) -> ObjectCard) -> (Vec<&T>, Option<ObjectCard>) {
     if cards.len() <= limit {
         return (cards.iter().collect(), None);
     }
@@ -77,35 +75,15 @@ pub(super) fn limited<T>(cards: &[T], limit: usize, fold: impl FnOnce(&[T]) -> C
     (shown.iter().collect(), Some(fold(rest)))
 }
 
-/// A chip that stands for folded cards, with the worst health among them. A click on it opens them.
-pub(super) fn folded<'a>(id: PartId, title: Phrase, cards: impl IntoIterator<Item = &'a Card>) -> Card {
-    let mut cards: Vec<&Card> = cards.into_iter().collect();
-    cards.sort_by_cached_key(|it| Reverse(it.health));
-    let faulty = cards.iter().filter(|it| it.health >= Health::Look).count();
-    let mut card = merged(id, words(title), &cards);
-    if faulty > 0 {
-        card.captions.push(words(crate::phrase!("{n} faulty", "{n} 个有故障", n = faulty)));
-    }
-    card.captions.push(Caption::Fold(true));
-    card
-}
-
-/// One chip for several cards. It is healthy if none has a fault and at least one is known to be healthy.
-pub(super) fn merged(id: PartId, title: Caption, cards: &[&Card]) -> Card {
-    let worst = cards.iter().map(|it| it.health).max().unwrap_or(Health::Unknown);
-    let health = if worst == Health::Unknown && cards.iter().any(|it| it.health == Health::Ok) { Health::Ok } else { worst };
-    let objects = cards.iter().flat_map(|it| &it.objects).take(MAX_FOLDED_OBJECTS).cloned().collect();
-    Card { health, objects, ..Card::new(id, vec![title]) }
-}
-
-/// Draws a band that holds only chips. A single row of low chips has the heading beside it.
-pub(super) fn band_of_chips(canvas: &mut Canvas, title: &Card, cards: &[&Card], area: Rect, columns: usize) -> usize {
+/// Draws a band that holds only chips. A single row has the heading beside it.
+pub(super) fn band_of_chips(canvas: &mut Canvas, title: &Card, cards: &[&ObjectCard], area: Rect, columns: usize) -> usize {
     let band = canvas.add(None, area, Shape::Band, title);
-    let beside = area.w >= NARROW && area.h <= LOW && cards.len() <= columns;
-    let (left, top) = if beside { (HEADING_BESIDE, GAP) } else { (PAD, HEADING) };
+    let beside = area.w >= NARROW && cards.len() <= columns;
+    let margin = if cards.iter().any(|card| card.is_faulty() && !card.is_fold) { (MAX_STRIP - HIGH) / 2.0 } else { GAP };
+    let (left, top) = if beside { (HEADING_BESIDE, margin) } else { (PAD, HEADING) };
     let inner = Rect { x: area.x + left, y: area.y + top, w: area.w - left - PAD, h: area.h };
     let bottom = grid(canvas, Some(band), cards, inner, columns);
-    canvas.stretch(band, bottom + if beside { GAP } else { PAD });
+    canvas.stretch(band, bottom + if beside { margin } else { PAD });
     band
 }
 

@@ -9,18 +9,19 @@ use crate::layout::architecture::plan::Entry;
 use crate::layout::architecture::talks::set_edge_purposes;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{
-    GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row, strip_width,
-    words,
+    GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, strip_width, words,
 };
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
-use crate::layout::diagram::machines::{Machine, OnNodes};
+use crate::layout::diagram::machines::Machine;
+use crate::layout::diagram::on_nodes::OnNodes;
 use crate::layout::diagram::wires::{Route, Wire};
 use crate::layout::geometry::Rect;
 use crate::layout::health::Ranked;
 use crate::layout::natural::compare_names;
-use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
+use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape, Symbol};
 use crate::layout::site::Site;
 use crate::model::component::Role;
 use crate::model::hosting::{Hosting, hosting, neutral_store_name};
@@ -38,9 +39,7 @@ const TWO_CHIPS: f32 = 290.0;
 const BUS: f32 = 22.0;
 /// Room for the line from an API server to its etcd.
 const STORE_LINE: f32 = 26.0;
-/// Spare height widens a gap by at most this.
-const MAX_EXTRA_GAP: f32 = 24.0;
-const CORE: [(Role, &str, Text); 4] = [
+pub(super) const CORE: [(Role, &str, Text); 4] = [
     (Role::ApiServer, "kube-apiserver", text!("API server", "API Server")),
     (Role::Etcd, "etcd", text!("etcd", "etcd")),
     (Role::Scheduler, "kube-scheduler", text!("scheduler", "调度器")),
@@ -53,7 +52,7 @@ pub(super) struct ControlPlane {
     members: Vec<Machine>,
     quorum: Option<(Card, Quorum)>,
     /// One chip for each component, and one for the nodes.
-    strip: Vec<Card>,
+    strip: Vec<ObjectCard>,
     is_stacked: bool,
     etcd_address: Option<String>,
     /// Whether the focus is on the agents of these nodes only, so that the components can stay folded.
@@ -62,11 +61,11 @@ pub(super) struct ControlPlane {
 }
 
 impl ControlPlane {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &mut OnNodes<'_>) -> Self {
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &OnNodes<'_>) -> Self {
         let cluster = &report.cluster;
         let topology = &cluster.topology;
-        let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| on_nodes.machine(report, focus, &it.node)).collect();
-        members.order_by(|a, b| compare_names(&a.column.name, &b.column.name));
+        let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| Machine::new(report, focus, on_nodes, &it.node)).collect();
+        members.order_by(|a, b| compare_names(&a.name, &b.name));
         let is_live = !members.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|it| it.status.is_some());
         let entry = entry(report, is_live);
         let quorum = topology.quorum.map(|it| (quorum(report), it));
@@ -74,14 +73,15 @@ impl ControlPlane {
         // A single member has no majority to show.
         let quorum = quorum.filter(|(card, it)| it.members > 1 || focus.request.parts.contains(&card.id));
 
-        let of_access = entry.iter().flat_map(|it| [&it.kubectl, &it.endpoint]).chain(quorum.iter().map(|it| &it.0));
-        let components = members.iter().flat_map(|it| it.column.control_plane.iter().map(|(_, card)| card).chain([&it.column.node]));
+        let access = entry.iter().flat_map(|it| [&it.kubectl, &it.endpoint]).chain(quorum.iter().map(|it| &it.0));
+        let of_access = access.filter_map(|card| focus.rank_of(&card.id, &card.objects));
+        let components = members.iter().flat_map(|it| it.components.iter().map(|(_, card)| card).chain([&it.node]));
         let is_here = |site| matches!(site, Site::Kubectl | Site::ApiServer | Site::Etcd);
         let by_site = focus.findings.iter().take(1).any(|(_, place)| place.is_some_and(|it| is_here(it.at))).then_some(0);
         // A managed control plane has no nodes, so a request can only point at its chips.
         let chips = strip.iter().filter(|_| members.is_empty());
-        let core = components.chain(of_access).chain(chips).filter_map(|it| focus.rank(it)).chain(by_site).min();
-        let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count()
+        let core = components.chain(chips).filter_map(|it| focus.rank(it)).chain(of_access).chain(by_site).min();
+        let agents = members.iter().flat_map(|it| &it.agents).filter(|it| focus.request.parts.contains(&it.id)).count()
             + [Section::ControlPlane, Section::EveryNode].into_iter().filter_map(|it| focus.lights(it)).count();
         // The control plane and the workers both fit only if the components are folded.
         let is_overview = focus.lights(Section::ControlPlane).is_some();
@@ -107,21 +107,32 @@ impl ControlPlane {
         Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }
     }
 
-    pub fn strip(&self) -> &[Card] {
+    pub fn strip(&self) -> &[ObjectCard] {
         &self.strip
+    }
+
+    /// Whether the text shows anything about it, or the picture needs it.
+    pub fn has_facts(&self, report: &Report, focus: &Focus<'_>) -> bool {
+        let cluster = &report.cluster;
+        !self.members.is_empty() || !cluster.endpoints.is_empty() || hosting(cluster).is_some() || self.is_needed(focus)
+    }
+
+    /// Whether the incident leads to it. A lesson and a what-if always need it.
+    pub fn is_needed(&self, focus: &Focus<'_>) -> bool {
+        self.wants.needed.is_some_and(|(_, rank)| rank < usize::MAX) || focus.targets(Site::ApiServer) || focus.request.incident.is_none()
     }
 
     /// The lines from kubectl down to the quorum, between the parts that were drawn.
     pub fn wires(&self, scene: &Scene) -> Vec<Wire> {
         let Some(entry) = &self.entry else { return Vec::new() };
-        let carries = |card: &Card| if card.health == Health::Look { Health::Ok } else { card.health };
+        let carries = |card: &ObjectCard| if card.health == Health::Look { Health::Ok } else { card.health };
         let mut wires = vec![Wire::new(&PartId::Kubectl, &PartId::Endpoint, entry.endpoint.health)];
         if let Some(api) = self.strip.first().filter(|_| self.members.is_empty()) {
             wires.push(Wire::new(&PartId::Endpoint, &api.id, carries(api)));
         }
-        for member in self.members.iter().filter(|it| scene.parts.iter().any(|part| part.id == it.column.node.id)) {
+        for member in self.members.iter().filter(|it| scene.parts.iter().any(|part| part.id == it.node.id)) {
             let (Some(api), Some(etcd)) = (member.component(Role::ApiServer), member.component(Role::Etcd)) else { continue };
-            if api.presence != Drawn::NotShown && entry.only.as_ref().is_none_or(|it| *it == member.column.name) {
+            if api.presence != Drawn::NotShown && entry.only.as_ref().is_none_or(|it| *it == member.name) {
                 wires.push(Wire { route: Route::FanOut, ..Wire::new(&PartId::Endpoint, &api.id, carries(api)) });
             }
             if self.is_stacked && ![api.presence, etcd.presence].contains(&Drawn::NotShown) {
@@ -138,34 +149,32 @@ impl ControlPlane {
         let title = Card::new(group("control-plane", ""), vec![Caption::Section(Section::ControlPlane)]);
         let is_one_row = per_row(strip_width(width), 150.0) >= self.strip.len();
         let columns = if is_one_row { self.strip.len() } else { per_row(width - 2.0 * PAD, 150.0).min(self.strip.len() - 1) };
-        let mut cards: Vec<&Card> = self.strip.iter().collect();
+        let mut cards: Vec<&ObjectCard> = self.strip.iter().collect();
         // Components that the input does not show are not worth a second row.
         let is_unseen = self.wants.max_level == 0 && !self.members.is_empty() && !is_one_row;
         cards.retain(|card| !is_unseen || card.presence != Drawn::NotShown);
-        // On a phone the chips are low to save height. Elsewhere, one that has a fault says what it is.
-        let h = if width >= NARROW && cards.iter().any(|it| it.health >= Health::Look) { HIGH } else { LOW };
-        band_of_chips(canvas, &title, &cards, Rect { x: 0.0, y, w: width, h }, columns);
+        band_of_chips(canvas, &title, &cards, Rect { x: 0.0, y, w: width, h: LOW }, columns);
     }
 
-    /// Draws the columns from `top` on. The nodes that have no room become chips below them. `extra` widens three gaps.
-    fn draw_columns(&self, canvas: &mut Canvas, level: usize, top: f32, width: f32, extra: f32) {
+    /// Draws the columns from `top` on. The nodes that have no room become chips below them.
+    fn draw_columns(&self, canvas: &mut Canvas, level: usize, top: f32, width: f32) {
         let room = per_row(width, MIN_COLUMN);
         let mut shown: Vec<&Machine> = self.members.iter().collect();
         if shown.len() > room {
-            shown.order_by_key(|it| (it.rank.unwrap_or(usize::MAX), Reverse(it.worst())));
+            shown.order_by_key(|it| (it.rank.unwrap_or(usize::MAX), Reverse(it.summary().health)));
         }
         let count = if width < NARROW && shown.len() > room { 1 } else { room.min(shown.len()) };
-        let rest: Vec<Card> = shown.split_off(count).into_iter().map(Machine::summary).collect();
+        let rest: Vec<ObjectCard> = shown.split_off(count).into_iter().map(Machine::summary).collect();
         let w = column_width(width, count, GAP);
         let mut columns: Vec<(usize, &Machine, Rect)> = Vec::new();
         for (at, member) in shown.into_iter().enumerate() {
             let x = at as f32 * (w + GAP);
-            let band = canvas.add(None, Rect { x, y: top, w, h: 0.0 }, Shape::Band, &member.column.node);
+            let band = canvas.add(None, Rect { x, y: top, w, h: 0.0 }, Shape::Band, &member.node.card());
             columns.push((band, member, Rect { x: x + PAD, y: 0.0, w: w - 2.0 * PAD, h: HIGH }));
         }
-        let mut y = top + NODE_HEADING + extra / 2.0;
+        let mut y = top + NODE_HEADING;
         if level > 1 || !self.agents_first {
-            y = self.draw_components(canvas, &columns, y, width) + GAP + extra;
+            y = self.draw_components(canvas, &columns, y, width) + GAP;
         }
         if level > 1 || self.agents_first {
             let rows = match level {
@@ -174,7 +183,7 @@ impl ControlPlane {
                 _ => 4,
             };
             let mut draw = |(band, member, inner): &(usize, &Machine, Rect)| {
-                let of = member.column.name.clone();
+                let of = member.name.clone();
                 let title = Rect { y: y - 2.0, w: inner.w.min(140.0), h: 18.0, ..*inner };
                 canvas.section(*band, title, &of, Section::EveryNode, None);
                 let below = member.draw_agents(canvas, *band, Rect { y: y + 20.0, ..*inner }, rows) + GAP;
@@ -183,14 +192,15 @@ impl ControlPlane {
             y = columns.iter().map(&mut draw).fold(y, f32::max);
         }
         for (band, ..) in &columns {
-            canvas.stretch(*band, y + PAD - GAP + extra / 2.0);
+            canvas.stretch(*band, y + PAD - GAP);
         }
         let per_row = per_row(width, 170.0);
-        let more =
-            |rest: &[Card]| folded(group("control-plane", "+"), phrase!("{n} more ‹node|nodes›", "另有 {n} 个节点", n = rest.len()), rest);
+        let more = |rest: &[ObjectCard]| {
+            ObjectCard::fold(group("control-plane", "+"), phrase!("{n} more ‹node|nodes›", "另有 {n} 个节点", n = rest.len()), rest)
+        };
         let (mut cards, more) = limited(&rest, if level > 2 { usize::MAX } else { per_row }, more);
         cards.extend(&more);
-        grid(canvas, None, &cards, Rect { x: 0.0, y: y + PAD + extra / 2.0, w: width, h: LOW }, per_row);
+        grid(canvas, None, &cards, Rect { x: 0.0, y: y + PAD, w: width, h: LOW }, per_row);
     }
 
     /// The four components of each column, and the quorum bar across them. Returns the lower edge.
@@ -199,7 +209,7 @@ impl ControlPlane {
         let mut place = |role: Role, x: f32, y: f32, w: f32, h: f32| {
             for (band, member, inner) in columns {
                 if let Some(card) = member.component(role) {
-                    canvas.add(Some(*band), Rect { x: inner.x + x, y, w, h }, Shape::Chip, card);
+                    canvas.add(Some(*band), Rect { x: inner.x + x, y, w, h }, Shape::Chip, &card.card());
                 }
             }
             y + h
@@ -236,11 +246,6 @@ impl ControlPlane {
 
 impl Band for ControlPlane {
     fn draw(&self, level: usize, width: f32) -> Canvas {
-        self.spread(level, width, 0.0)
-    }
-
-    fn spread(&self, level: usize, width: f32, spare: f32) -> Canvas {
-        let extra = (spare / 8.0).floor().min(MAX_EXTRA_GAP / 2.0) * 2.0;
         let mut canvas = Canvas::default();
         let Some(entry) = &self.entry else { return canvas };
         if level == 0 {
@@ -248,13 +253,13 @@ impl Band for ControlPlane {
         } else if level == 1 && self.agents_first {
             self.draw_strip(&mut canvas, 0.0, width);
             let top = canvas.bottom() + GAP;
-            self.draw_columns(&mut canvas, level, top, width, extra);
+            self.draw_columns(&mut canvas, level, top, width);
         } else {
             draw_access(&mut canvas, entry, width);
             if self.members.is_empty() {
-                self.draw_strip(&mut canvas, HIGH + BUS + extra, width);
+                self.draw_strip(&mut canvas, HIGH + BUS, width);
             } else {
-                self.draw_columns(&mut canvas, level, HIGH + BUS + extra, width, extra);
+                self.draw_columns(&mut canvas, level, HIGH + BUS, width);
             }
         }
         canvas
@@ -275,40 +280,36 @@ fn draw_access(canvas: &mut Canvas, entry: &Entry, width: f32) {
 }
 
 /// One chip for each component on all nodes, and one that opens the nodes.
-fn strip(report: &Report, members: &[Machine], quorum: Option<&(Card, Quorum)>) -> Vec<Card> {
+fn strip(report: &Report, members: &[Machine], quorum: Option<&(Card, Quorum)>) -> Vec<ObjectCard> {
     let unseen = match hosting(&report.cluster) {
         Some(Hosting::Managed(_) | Hosting::LikelyManaged(_)) => text!("managed", "托管"),
         Some(Hosting::BuiltIn(_)) => text!("built in", "内置"),
         None => text!("not shown", "未展示"),
     };
     let chip = |(role, product, name): (Role, &str, Text)| {
-        let cards: Vec<&Card> = members.iter().filter_map(|it| it.component(role)).filter(|it| it.presence != Drawn::NotShown).collect();
+        let cards: Vec<&ObjectCard> =
+            members.iter().filter_map(|it| it.component(role)).filter(|it| it.presence != Drawn::NotShown).collect();
         let neutral = if role == Role::Etcd { neutral_store_name(&report.cluster) } else { None };
-        let mut card = merged(PartId::Product(product.to_owned()), words(neutral.unwrap_or_else(|| name.phrase())), &cards);
-        let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-        match (cards.len(), quorum.filter(|_| role == Role::Etcd)) {
-            (0, _) => {
-                card.presence = Drawn::NotShown;
-                card.captions.push(words(unseen.phrase()));
-            }
-            (_, Some((ring, it))) => {
-                card.health = card.health.max(ring.health);
-                card.captions.push(Caption::Verbatim(format!("{}/{}", it.alive, it.members)));
-            }
-            (all, None) => {
-                let up = cards.iter().filter(|it| matches!(it.health, Health::Ok | Health::Look)).count();
-                card.captions.push(Caption::Verbatim(format!("{}/{}", count(up), count(all))));
-            }
+        let name = words(neutral.unwrap_or_else(|| name.phrase()));
+        let mut card = ObjectCard::group(PartId::Product(product.to_owned()), name, Symbol::Role(role), cards.iter().copied());
+        if cards.is_empty() {
+            return ObjectCard { presence: Drawn::NotShown, state: Some(words(unseen.phrase())), ..card };
         }
+        card.dots = cards.iter().filter_map(|own| Some((own.objects.first()?.clone(), own.health))).collect();
+        let mut count = format!("{}/{}", cards.iter().filter(|it| matches!(it.health, Health::Ok | Health::Look)).count(), cards.len());
+        if let Some((ring, it)) = quorum.filter(|_| role == Role::Etcd) {
+            (card.health, count) = (card.health.max(ring.health), format!("{}/{}", it.alive, it.members));
+        }
+        card.details.push(Caption::Verbatim(count));
         card
     };
-    let mut chips: Vec<Card> = CORE.into_iter().map(chip).collect();
+    let mut chips: Vec<ObjectCard> = CORE.into_iter().map(chip).collect();
     let title = match members.len() {
         0 => return chips,
         1 => phrase!("1 node", "1 个节点"),
         n => phrase!("{n} nodes", "{n} 个节点", n = n),
     };
-    chips.push(folded(group("control-plane", "+"), title, members.iter().map(|it| &it.column.node)));
+    chips.push(ObjectCard::fold(group("control-plane", "+"), title, members.iter().map(|it| &it.node)));
     chips
 }
 

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::layout::canvas::Canvas;
-use crate::layout::diagram::chips::NARROW;
 use crate::layout::geometry::{Point, Size};
 
 /// Space around the diagram, in which lines can run.
 pub(super) const MARGIN: f32 = 12.0;
 const GAP: f32 = 10.0;
-/// Spare height widens the gaps between bands up to this.
-const MAX_GAP: f32 = 36.0;
+/// If there is room, the gaps between bands grow to this, so that the label of a line fits.
+const MAX_GAP: f32 = 24.0;
 /// A wider room gets larger text instead of longer chips.
 const COMFORTABLE_WIDTH: f32 = 1200.0;
 /// The narrowest layout that is enlarged to fill its room.
@@ -21,11 +20,6 @@ pub(super) const MAX_ZOOM: f32 = 1.3;
 pub(super) trait Band {
     /// Draws the band at the origin. Level 0 is the most folded.
     fn draw(&self, level: usize, width: f32) -> Canvas;
-
-    /// Draws the band with larger gaps, which take at most the `spare` height.
-    fn spread(&self, level: usize, width: f32, _spare: f32) -> Canvas {
-        self.draw(level, width)
-    }
 
     /// The levels that the band requests.
     fn wants(&self) -> Wants {
@@ -139,7 +133,7 @@ impl<'a> Stack<'a> {
         total
     }
 
-    /// The bands from the top of the room, and the size of the diagram. Spare height goes between the bands, and then into them.
+    /// The bands from the top of the room, and the size of the diagram.
     pub fn draw(mut self) -> (Canvas, Size) {
         let used = self.height(&self.levels.clone());
         let height = if self.room.h.is_finite() { self.room.h.max(used) } else { used };
@@ -150,15 +144,10 @@ impl<'a> Stack<'a> {
         }
         let gaps = shown.len().saturating_sub(1) as f32;
         let extra = ((height - used) / gaps.max(1.0)).min(MAX_GAP - GAP).floor();
-        // On a phone the page scrolls, and a spread diagram would leave the first screen.
-        let mut spare = if width < NARROW { 0.0 } else { height - used - extra * gaps };
         let (mut canvas, mut y) = (Canvas::default(), MARGIN);
         for (band, level, own) in shown {
-            let drawn = band.spread(level, width, spare);
-            let bottom = drawn.bottom();
-            canvas.absorb(drawn, Point { x: MARGIN, y });
-            spare -= bottom - own;
-            y += bottom + GAP + extra;
+            canvas.absorb(band.draw(level, width), Point { x: MARGIN, y });
+            y += own + GAP + extra;
         }
         (canvas, Size { w: self.room.w, h: height })
     }

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::alike;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
-use crate::layout::card::Card;
-use crate::layout::diagram::DiagramRequest;
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::{DiagramRequest, faults_only, level};
 use crate::layout::site::{Site, Whereabouts, whereabouts};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
@@ -28,6 +29,8 @@ pub(super) struct Focus<'a> {
     pub alike: Vec<&'a Finding>,
     /// The most important first, each once.
     pub objects: Vec<ObjectRef>,
+    /// The objects that the user is searching for.
+    pub found: Vec<ObjectRef>,
     /// The position of each of `objects`.
     ranks: BTreeMap<ObjectRef, usize>,
 }
@@ -61,7 +64,8 @@ impl<'a> Focus<'a> {
         let mut set = BTreeSet::new();
         let objects: Vec<ObjectRef> = all.filter(|it| it.kind != Kind::Cluster && set.insert(it.clone())).collect();
         let ranks = objects.iter().cloned().zip(0..).collect();
-        Self { request, incident, findings, alike, objects, ranks }
+        let found = request.opened.iter().filter_map(level::found_object).collect();
+        Self { request, incident, findings, alike, objects, found, ranks }
     }
 
     pub fn has(&self, object: &ObjectRef) -> bool {
@@ -69,9 +73,38 @@ impl<'a> Focus<'a> {
     }
 
     /// The importance of a card: 0 for the cause, `None` if the focus does not touch it.
-    pub fn rank(&self, card: &Card) -> Option<usize> {
-        let by_object = card.objects.iter().filter_map(|object| self.ranks.get(object)).min().copied();
-        by_object.or_else(|| self.request.parts.contains(&card.id).then_some(self.objects.len()))
+    pub fn rank(&self, card: &ObjectCard) -> Option<usize> {
+        self.rank_of(&card.id, &card.objects)
+    }
+
+    pub fn rank_of(&self, id: &PartId, objects: &[ObjectRef]) -> Option<usize> {
+        let by_object = objects.iter().filter_map(|object| self.ranks.get(object)).min().copied();
+        by_object.or_else(|| self.request.parts.contains(id).then_some(self.objects.len()))
+    }
+
+    pub fn is_found(&self, card: &ObjectCard) -> bool {
+        self.found.iter().any(|id| card.objects.contains(id))
+    }
+
+    /// The large words, if this object is the cause. A cause that is absent has a card of its own.
+    pub fn words_for(&self, id: &ObjectRef) -> Option<Phrase> {
+        let (root, _) = self.findings.first().filter(|(root, _)| root.subject == *id && root.absent_part().is_none())?;
+        root.brief().cloned()
+    }
+
+    pub fn shows_only_faults(&self) -> bool {
+        self.is_opened(&faults_only())
+    }
+
+    /// Replaces the cards that do not matter by one, if the user wants to see only faults. `area` makes its id unique.
+    pub fn fold_healthy(&self, cards: &mut Vec<ObjectCard>, area: &str) {
+        if !self.shows_only_faults() {
+            return;
+        }
+        let healthy: Vec<ObjectCard> = cards.extract_if(.., |card| !card.matters()).collect();
+        if !healthy.is_empty() {
+            cards.push(ObjectCard::without_faults(area, &healthy));
+        }
     }
 
     /// Whether nothing is in focus, as in a healthy cluster.

@@ -1,5 +1,4 @@
-//! For a text that shows no objects, such as a single error: the parts of any cluster, with the place where that error happens.
-//! The objects that the open incident names, as in a list of events, give their names to the parts that stand for them.
+//! For a text that names no object, such as a single error: the parts of any cluster, with the place where that error happens.
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
@@ -7,6 +6,7 @@ use crate::diagnose::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::application::Reason;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{HEADING, HIGH, LOW, NARROW, PAD, column_width, group, words};
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
@@ -14,8 +14,8 @@ use crate::layout::diagram::incident_lines::{failure, health_of};
 use crate::layout::diagram::stacked;
 use crate::layout::diagram::wires::{Wire, connect};
 use crate::layout::geometry::{Rect, Size};
-use crate::layout::scene::{Caption, Drawn, Face, Format, Head, Health, Scene, Shape, Symbol};
-use crate::layout::site::{Site, Whereabouts, of_object, whereabouts};
+use crate::layout::scene::{Drawn, Head, Health, Scene, Shape, Symbol};
+use crate::layout::site::{Site, Whereabouts, whereabouts};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::report::Report;
@@ -62,21 +62,12 @@ const LINES: [(Site, Site); 9] = [
 
 /// The padding of a band with large cards.
 const TALL_PAD: f32 = 14.0;
-const IN_INCIDENT: Text = text!("in this incident", "涉及此故障");
-/// A finding can name thousands of objects, and each part shows only one.
-const MAX_OBJECTS_PER_FINDING: usize = 8;
-
-/// An object of the open incident, at the part that stands for it.
-struct Named<'a> {
-    site: Site,
-    object: &'a ObjectRef,
-    health: Health,
-}
 
 /// Whether the text shows nothing of a real cluster that could be drawn.
-pub(super) fn applies(report: &Report) -> bool {
+pub(super) fn applies(report: &Report, focus: &Focus<'_>) -> bool {
     let cluster = &report.cluster;
-    cluster.nodes.is_empty()
+    focus.objects.iter().all(ObjectRef::is_stand_in)
+        && cluster.nodes.is_empty()
         && cluster.endpoints.is_empty()
         && cluster.topology.control_plane.is_empty()
         && cluster.graph.specs().iter().all(|it| it.id.is_stand_in())
@@ -91,24 +82,16 @@ pub(super) fn draw(report: &Report, focus: &Focus<'_>, room: Size) -> Scene {
     }
     let root = focus.findings.first().copied().or_else(|| diagnosis.findings.first().map(|it| (it, whereabouts(report, it))));
     let fault = root.and_then(|(finding, place)| Some((finding, place?)));
-    let all_named = named_objects(report, focus);
-    let named = all_named.as_slice();
-    let area = |id: PartId, title: Text, places| Area { title: Some(Card::new(id, vec![words(title.phrase())])), places, fault, named };
-    let node = node_name(report, named);
-    let node_title = match node {
-        Some(name) => vec![words(phrase!("Node {name}", "节点 {name}", name = name)), words(IN_INCIDENT.phrase())],
-        None => vec![words(phrase!("Any node", "任一节点"))],
-    };
+    let area = |id: PartId, title: Text, places| Area { title: Some(Card::new(id, vec![words(title.phrase())])), places, fault };
     // A cause states its words once.
-    let all = Area { title: None, places: &[], fault, named };
     let mut places = [CONTROL_PLANE, NODE, APPLICATION, SHARED].into_iter().flatten().chain([&KUBECTL]);
-    let has_words = places.any(|place| all.card(place).captions.iter().any(|caption| matches!(caption, Caption::Reason(_))));
+    let has_words = places.any(|place| card(place, fault).brief.is_some());
     let bands: [&dyn Band; 7] = [
-        &Notice { is_located: fault.is_some(), has_names: !named.is_empty() },
+        &Notice { is_located: fault.is_some() },
         &Reason::new(focus, !has_words),
-        &Area { title: None, places: &[KUBECTL], fault, named },
+        &Area { title: None, places: &[KUBECTL], fault },
         &area(group("control-plane", ""), text!("Control plane", "控制平面"), CONTROL_PLANE),
-        &Area { title: Some(Card::new(group("nodes", ""), node_title)), places: NODE, fault, named },
+        &area(group("nodes", ""), text!("Any node", "任一节点"), NODE),
         &area(group("namespace", ""), text!("Any application", "任一应用"), APPLICATION),
         &area(group("services", ""), text!("Shared services", "公共服务"), SHARED),
     ];
@@ -124,37 +107,6 @@ pub(super) fn draw(report: &Report, focus: &Focus<'_>, room: Size) -> Scene {
     scene
 }
 
-/// The objects of the open incident that have a part in the picture. The subjects of its findings come first.
-fn named_objects<'a>(report: &Report, focus: &Focus<'a>) -> Vec<Named<'a>> {
-    let findings: Vec<&'a Finding> = focus.findings.iter().map(|(it, _)| *it).collect();
-    let subjects = findings.iter().copied().map(|it| (&it.subject, health_of(it)));
-    let others = findings.iter().copied().flat_map(|it| it.also.iter().take(MAX_OBJECTS_PER_FINDING)).map(|it| (it, Health::Look));
-    let mut all = Vec::new();
-    for (object, health) in subjects.chain(others).filter(|(it, _)| !it.is_stand_in()) {
-        let Some(site) = of_object(&report.cluster, object) else { continue };
-        // The pod of a component, such as CoreDNS, is named at the part that reports the error.
-        let is_own_part = matches!(site, Site::Node | Site::Storage | Site::Entry | Site::Service | Site::Config);
-        if site == Site::Pod || is_own_part && object.kind != Kind::Pod {
-            all.push(Named { site, object, health });
-        }
-    }
-    all
-}
-
-/// The node that the incident names, else the one to which its pod was assigned.
-fn node_name<'a>(report: &'a Report, named: &[Named<'a>]) -> Option<&'a str> {
-    let at = |site: Site| named.iter().find(|it| it.site == site).map(|it| it.object);
-    if let Some(node) = at(Site::Node) {
-        return Some(node.name.as_str());
-    }
-    let pod = at(Site::Pod)?;
-    if let Some(node) = report.cluster.pods.get(pod).and_then(|it| it.node.as_ref()) {
-        return Some(node.value.as_str());
-    }
-    let assigned = report.cluster.events.iter().rfind(|it| it.reason == "Scheduled" && it.object.as_ref() == Some(pod))?;
-    assigned.message.rsplit_once(" to ")?.1.split_whitespace().next()
-}
-
 fn id_of(site: Site) -> PartId {
     let place = [CONTROL_PLANE, NODE, APPLICATION, SHARED].into_iter().flatten().find(|it| it.0 == site);
     match (site, place) {
@@ -167,14 +119,11 @@ fn id_of(site: Site) -> PartId {
 /// The notice that the diagram is not of the user's cluster.
 struct Notice {
     is_located: bool,
-    has_names: bool,
 }
 
 impl Band for Notice {
     fn draw(&self, _: usize, width: f32) -> Canvas {
-        let detail = if self.has_names {
-            phrase!("(only the names are from your cluster)", "（只有名称来自你的集群）")
-        } else if self.is_located {
+        let detail = if self.is_located {
             phrase!("(where this error happens in any cluster)", "（此错误在集群中发生的位置）")
         } else {
             phrase!("(the text does not show where this happens)", "（文本未显示此错误发生在哪里）")
@@ -191,52 +140,20 @@ struct Area<'a> {
     title: Option<Card>,
     places: &'a [Place],
     fault: Option<(&'a Finding, Whereabouts)>,
-    named: &'a [Named<'a>],
 }
 
-impl Area<'_> {
-    fn card(&self, (site, _, name, job): &Place) -> Card {
-        let mut card = Card { health: Health::Unknown, ..Card::new(id_of(*site), vec![words(name.phrase()), words(job.phrase())]) };
-        if let Some(Named { object, health, .. }) = self.named.iter().find(|it| it.site == *site) {
-            let kind = Caption::Verbatim(object.kind.short_name().to_owned());
-            card.captions = vec![Caption::Name(object.name.clone()), kind, words(IN_INCIDENT.phrase())];
-            let fault = self.fault.filter(|(_, place)| place.at == *site);
-            card.health = fault.map_or(*health, |(finding, place)| health_at(finding, place));
-            card.objects = vec![ObjectRef::clone(object)];
-            // The badge of the first step needs a part, even if the cause's object has none of its own.
-            card.objects.extend(fault.map(|(finding, _)| &finding.subject).filter(|it| !self.has_part(it)).cloned());
-            let cause = fault.filter(|(finding, _)| finding.subject == **object);
-            card.captions.splice(1..1, cause.and_then(|(finding, _)| finding.brief().cloned()).map(Caption::Reason));
-            return card;
-        }
-        // The kubelet reports what is wrong with its node.
-        if let Some((finding, place)) =
-            self.fault.filter(|(_, place)| place.at == *site || (place.at, *site) == (Site::Node, Site::Kubelet))
-        {
-            let subject = &finding.subject;
-            let has_part = self.has_part(subject);
-            let is_named = subject.kind != Kind::Cluster && !subject.is_stand_in() && !has_part;
-            let detail =
-                if is_named { Caption::Name(subject.name.clone()) } else { words(phrase!("reports the error", "报告此错误")) };
-            card.captions = vec![words(name.phrase()), detail];
-            // The words may be about the part that this one cannot reach.
-            let is_cause = !has_part && (is_named || place.target.is_none());
-            card.captions.splice(1..1, finding.brief().filter(|_| is_cause).cloned().map(Caption::Reason));
-            card.health = health_at(finding, place);
-            card.objects = if has_part { Vec::new() } else { vec![subject.clone()] };
-        }
-        card
-    }
-
-    /// Whether a chip has the name of this object as its title. A node is an area, not a chip.
-    fn has_part(&self, object: &ObjectRef) -> bool {
-        self.named.iter().any(|it| it.object == object && it.site != Site::Node)
-    }
-}
-
-/// A part that cannot reach another is not known to be broken itself.
-fn health_at(finding: &Finding, place: Whereabouts) -> Health {
-    if place.target.is_some() { Health::Look } else { health_of(finding) }
+fn card((site, product, name, job): &Place, fault: Option<(&Finding, Whereabouts)>) -> ObjectCard {
+    let mut card = ObjectCard::new(id_of(*site), words(name.phrase()), Symbol::of_product(product));
+    // The kubelet reports what is wrong with its node.
+    let Some((finding, place)) = fault.filter(|(_, place)| place.at == *site || (place.at, *site) == (Site::Node, Site::Kubelet)) else {
+        card.details.push(words(job.phrase()));
+        return card;
+    };
+    card.state = Some(words(phrase!("reports the error", "报告此错误")));
+    card.objects.push(finding.subject.clone());
+    // A part that cannot reach another is not known to be broken itself, and the words may be about the other.
+    (card.health, card.brief) = if place.target.is_some() { (Health::Look, None) } else { (health_of(finding), finding.brief().cloned()) };
+    card
 }
 
 impl Band for Area<'_> {
@@ -259,12 +176,10 @@ impl Band for Area<'_> {
         let (first, mut y) = if band.is_some() { (0, HEADING + pad - PAD) } else { (1, 0.0) };
         for row in self.places.chunks(columns) {
             for (column, place) in (first..).zip(row) {
-                let card = self.card(place);
-                let words: f32 = card.captions.iter().filter(|_| level > 0).map(|caption| caption.own_height(w)).sum();
-                let (head, h) = if words > 0.0 { (head.max(Head::Low), h.max(HIGH) + words) } else { (head, h) };
-                let face = Face { head, ..Face::new(Symbol::of_product(place.1), Format::Box) };
-                let shape = if head == Head::Line { Shape::Chip } else { Shape::App(face) };
-                canvas.add(band, Rect { x: pad + column as f32 * (w + gap), y, w, h }, shape, &card);
+                let mut card = card(place, self.fault);
+                card.brief.take_if(|_| level == 0);
+                let head = if card.is_faulty() { head.max(Head::Low) } else { head };
+                card.draw(&mut canvas, band, Rect { x: pad + column as f32 * (w + gap), y, w, h: card.height(head, w).max(h) }, head);
             }
             y = canvas.bottom() + 14.0;
         }

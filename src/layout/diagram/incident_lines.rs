@@ -4,10 +4,11 @@
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
 use crate::diagnose::finding::{Finding, Severity};
+use crate::layout::diagram::card::nodes::kubelet_id;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
-use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::layout::site::{Site, Whereabouts, of_object};
 use crate::model::component::Role;
 use crate::model::part::PartId;
@@ -36,8 +37,6 @@ pub(super) fn health_of(finding: &Finding) -> Health {
 /// Adds the incident's lines between parts that no other line joins.
 pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: &mut Vec<Wire>) {
     mark_cluster_finding(focus, scene);
-    mark_silent_kubelets(focus, scene);
-    mark_cause(focus, scene);
     let scene = &*scene;
     let source = |finding: &Finding| {
         find(scene, &kubelet_id(&finding.subject.name))
@@ -75,24 +74,6 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
     }
 }
 
-fn kubelet_id(node: &str) -> PartId {
-    PartId::Component { product: "kubelet".to_owned(), node: node.to_owned() }
-}
-
-/// A kubelet that does not report has the severity of the finding that says so. If it is the cause, it is no longer merely inferred.
-fn mark_silent_kubelets(focus: &Focus<'_>, scene: &mut Scene) {
-    for (finding, _) in focus.findings.iter().filter(|(it, place)| it.subject.kind == Kind::Node && *place == Some(Whereabouts::HEARTBEAT))
-    {
-        let id = kubelet_id(&finding.subject.name);
-        if let Some(part) = scene.parts.iter_mut().find(|it| it.id == id) {
-            part.health = part.health.max(health_of(finding));
-            if focus.findings.first().is_some_and(|(root, _)| std::ptr::eq(*root, *finding)) {
-                part.presence = Drawn::Seen;
-            }
-        }
-    }
-}
-
 fn find<'a>(scene: &'a Scene, id: &PartId) -> Option<&'a Part> {
     scene.parts.iter().find(|it| it.id == *id)
 }
@@ -124,31 +105,12 @@ fn control_part(scene: &Scene, site: Site) -> Option<&Part> {
 
 /// A cause that names no object is shown at the part where it happens.
 fn mark_cluster_finding(focus: &Focus<'_>, scene: &mut Scene) {
-    let Some((root, Some(place))) = focus.findings.first().filter(|(it, _)| it.subject.kind == Kind::Cluster && it.also.is_empty()) else {
-        return;
-    };
+    let names_nothing = |root: &Finding| root.subject.kind == Kind::Cluster && root.also.is_empty() && root.absent_part().is_none();
+    let Some((root, Some(place))) = focus.findings.first().filter(|(root, _)| names_nothing(root)) else { return };
     let id = control_part(scene, place.at).map(|it| it.id.clone());
     if let Some(part) = scene.parts.iter_mut().find(|it| Some(&it.id) == id.as_ref()) {
         part.objects.push(root.subject.clone());
         part.health = part.health.max(health_of(root));
         part.presence = part.presence.min(Drawn::Inferred);
-    }
-}
-
-/// A node or a component on it says the reason in the place of its state. A kubelet that is the cause says it for its node.
-fn mark_cause(focus: &Focus<'_>, scene: &mut Scene) {
-    let Some((root, _)) = focus.findings.first() else { return };
-    let Some(brief) = root.brief() else { return };
-    let is_node = root.subject.kind == Kind::Node;
-    let kubelet = kubelet_id(&root.subject.name);
-    if let Some(part) = scene.parts.iter_mut().find(|part| is_node && part.id == kubelet && part.presence == Drawn::Seen) {
-        part.captions.truncate(1);
-        part.captions.push(Caption::Reason(brief.clone()));
-        return;
-    }
-    let has_line = |part: &Part| part.shape == Shape::Chip || part.shape == Shape::Band && matches!(part.id, PartId::Node(_));
-    // The place of a missing component says so already.
-    if let Some(part) = scene.parts.iter_mut().find(|part| has_line(part) && part.is(&root.subject) && part.presence != Drawn::Absent) {
-        part.captions.insert(part.captions.len().min(1), Caption::Reason(brief.clone()));
     }
 }

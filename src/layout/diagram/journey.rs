@@ -60,7 +60,7 @@ pub(crate) fn draw(journey: &Journey, earlier: &[Hop], current: &[Hop], is_narro
             frame.map(|rect| canvas.add(None, rect, Shape::Band, &neutral(group("area", &area.title.en), vec![words(area.title.clone())])));
         for (station, rect) in stations {
             let mut card = neutral(part_of(station.actor), vec![words(station.name.clone()), words(station.label.clone())]);
-            let mut shape = Shape::App(Face::new(Symbol::of_product(place(station.actor).2), Format::Box));
+            let mut shape = Shape::App(Face::new(Symbol::of_product(place(station.actor).2), Format::Card));
             match station.actor {
                 Actor::Kubectl => shape = Shape::Client,
                 Actor::NewPod if earlier.iter().all(|hop| hop.from != Actor::Scheduler) => continue,

@@ -21,6 +21,26 @@ pub(crate) enum Level {
     Workload(ObjectRef),
 }
 
+fn word_of(id: &ObjectRef) -> String {
+    format!("{}:{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name))
+}
+
+fn object_of(word: &str) -> Option<ObjectRef> {
+    let (kind, path) = word.split_once(':')?;
+    let (namespace, name) = path.split_once('/').unwrap_or(("", path));
+    Some(object_ref(Kind::parse(kind), Some(namespace).filter(|name| !name.is_empty()), name))
+}
+
+/// The chip that keeps an object from being folded, because the user is searching for it.
+pub(crate) fn found_chip(id: &ObjectRef) -> PartId {
+    group("found", &word_of(id))
+}
+
+pub(super) fn found_object(chip: &PartId) -> Option<ObjectRef> {
+    let PartId::Group { by, name } = chip else { return None };
+    object_of(name).filter(|_| by == "found")
+}
+
 impl Level {
     pub(crate) fn chip(&self) -> PartId {
         match self {
@@ -28,22 +48,18 @@ impl Level {
             Self::Nodes => group("level", "nodes"),
             Self::Namespace(name) => group("namespace", name),
             Self::Product(id) => group("product", id),
-            Self::Workload(id) => group("card", &format!("{}:{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name))),
+            Self::Workload(id) => group("card", &word_of(id)),
         }
     }
 
     pub(crate) fn of_chip(chip: &PartId) -> Option<Self> {
         let PartId::Group { by, name } = chip else { return None };
         Some(match (by.as_str(), name.as_str()) {
-            ("level", "cluster") | ("namespace" | "services", "+") => Self::Cluster,
+            ("level", "cluster") | ("namespace" | "services", "+") | ("services", "-") => Self::Cluster,
             ("level", "nodes") => Self::Nodes,
             ("namespace", _) => Self::Namespace(name.clone()),
             ("product", _) => Self::Product(name.clone()),
-            ("card", _) => {
-                let (kind, path) = name.split_once(':')?;
-                let (namespace, name) = path.split_once('/').unwrap_or(("", path));
-                Self::workload(kind, namespace, name)
-            }
+            ("card", _) => Self::Workload(object_of(name)?),
             _ => return None,
         })
     }
@@ -91,7 +107,7 @@ impl Level {
     #[cfg(feature = "web")]
     pub(crate) fn below(&self, part: &Part) -> Option<Self> {
         let level = match (&part.id, part.shape) {
-            (id, _) if part.is_tile() => Self::of_chip(id)?,
+            (id @ PartId::Group { .. }, Shape::Band) if part.parent.is_some() => Self::of_chip(id)?,
             (PartId::Node(_), _) => Self::Nodes,
             (PartId::Product(id), _) if crate::model::products::product(id)?.role.is_core() => Self::Nodes,
             (PartId::Product(id), _) => Self::Product(id.clone()),

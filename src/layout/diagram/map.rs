@@ -1,6 +1,6 @@
 //! The level of a namespace or a product: its cards in layers by who calls whom, with their neighbours elsewhere.
 //!
-//! `inventory` makes the cards, `arrows` and `known` join them, and `incident` colours them. `selection` orders them by importance, `plan`
+//! `inventory` and `services` make the cards, `arrows` and `known` join them, and `incident` colours them. `selection` orders them by importance, `plan`
 //! places the first of them, and `panel` draws the result.
 
 pub(super) mod arrows;
@@ -16,9 +16,11 @@ pub(super) mod panel;
 mod permitted;
 pub(super) mod plan;
 pub(super) mod selection;
+mod services;
 mod shared;
 mod sizes;
 pub(super) mod symbol;
+mod tiers;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -32,14 +34,17 @@ use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
 use crate::layout::diagram::map::inventory::{Item, Layer};
+use crate::layout::diagram::map::known::API_SERVER;
 use crate::layout::diagram::map::plan::{Plan, Style, plans};
 use crate::layout::diagram::map::selection::Selection;
+use crate::layout::diagram::opening::is_live;
 use crate::layout::diagram::overview::areas;
 use crate::layout::diagram::wires::{Wire, connect};
-use crate::layout::diagram::{Line, stacked};
+use crate::layout::diagram::{Line, ghost, stacked};
 use crate::layout::geometry::Size;
 use crate::layout::health::Ranked;
-use crate::layout::scene::{Caption, Scene};
+use crate::layout::scene::{Caption, Drawn, Health, Scene};
+use crate::model::part::PartId;
 use crate::model::records::naming_record;
 use crate::phrase;
 
@@ -49,18 +54,18 @@ const MAX_PLANS: usize = 13;
 const MAX_FITTED: usize = 60;
 const MAX_OPENED: usize = 200;
 pub(super) const MAX_SMALL: usize = 16;
-/// Spare height moves the rows apart by this, and by up to the maximum while the map fills less than this share of its room.
-const EXTRA_GAP: f32 = 64.0;
-const MAX_EXTRA_GAP: f32 = 140.0;
-const MIN_FILLED: f32 = 0.76;
 
 pub(super) struct Map {
     heading: Card,
     selection: Selection,
+    /// The positions of its cards in the inventory, in order.
+    pub members: Vec<usize>,
+    /// The part that holds it on the cluster level.
+    around: Option<PartId>,
     /// The workloads that are not on this level.
     others: Line,
-    /// The arrow from a product's frame to the API server.
-    wire: Option<Wire>,
+    /// The arrows that are not between two of its cards, such as that from a product's frame to the API server.
+    pub wires: Vec<Wire>,
     is_unfolded: bool,
     /// The plans for each width that was tried.
     plans: RefCell<Vec<(f32, Rc<[Plan]>)>>,
@@ -68,9 +73,8 @@ pub(super) struct Map {
 
 impl Map {
     /// With `is_whole`, the applications of all other namespaces are drawn too.
-    pub fn of_namespace(mut all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
-        // Every cluster has the Service `kubernetes`, and no application is made of it.
-        let own = all.positions(&|item| item.namespace == name && (item.name() != Some("kubernetes") || item.rank.is_some()));
+    pub fn of_namespace(all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
+        let own = all.positions(&|item| item.namespace == name && is_of_application(item));
         let title = if name.is_empty() {
             phrase!("Applications", "应用")
         } else {
@@ -78,29 +82,66 @@ impl Map {
         };
         let mut members = with_guests(&all, &own);
         // The failing path stays whole, wherever it leads.
-        let focused = all.positions(&|item| item.rank.is_some());
+        let focused = all.positions(&|item| item.card.rank.is_some());
         if focused.iter().any(|at| own.binary_search(at).is_ok()) {
             // Someone who opens one namespace of a wide outage does not need the unconnected victims of the others.
             let is_chosen = Level::of_request(focus.request).is_some();
             let connected: BTreeSet<usize> = all.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]).collect();
-            let is_cause = |at: usize| all.items.get(at).is_some_and(|item| item.rank == Some(0));
+            let is_cause = |at: usize| all.items.get(at).is_some_and(|item| item.card.rank == Some(0));
             members.extend(focused.into_iter().filter(|at| !is_chosen || connected.contains(at) || is_cause(*at)));
         }
         if is_whole {
             members.extend(all.positions(&|item| item.layer == Layer::Application && item.counted.is_empty()));
         }
+        Self::connected(all, focus, words(title), name, &own, members)
+    }
+
+    /// The cards `own` of a namespace on the cluster level. Only the open incident brings in cards from elsewhere.
+    pub fn in_cluster(all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize]) -> Self {
+        let own: Vec<usize> = own.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| is_of_application(item))).collect();
+        let mut members = with_guests(&all, &own);
+        let has_own_place = |item: &Item| item.card.symbol.is_workload() && item.card.presence == Drawn::Seen && item.card.rank.is_none();
+        members.retain(|at| own.binary_search(at).is_ok() || all.items.get(*at).is_some_and(|item| !has_own_place(item)));
+        let failing = all.arrows.iter().filter(|arrow| arrow.health >= Health::Look).flat_map(|arrow| [arrow.from, arrow.to]);
+        members.extend(failing.filter(|at| all.items.get(*at).is_some_and(|item| item.card.rank.is_some())));
+        members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application));
+        Self::connected(all, focus, title, name, &own, members)
+    }
+
+    fn connected(mut all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize], members: BTreeSet<usize>) -> Self {
         let mut members = members.into_iter().collect();
         known::connect(&mut all, &mut members, false);
         known::call_webhook(&mut all, &mut members);
-        Self::new(&all, focus, Card::new(group("namespace", name), vec![words(title)]), name, &own, &members)
+        Self::new(&all, focus, Card::new(group("namespace", name), vec![title]), name, own, &members)
+    }
+
+    /// Puts it inside a part of the cluster level. The API server has its card in the control plane there, so its arrows lead to that.
+    pub fn inside(mut self, around: PartId) -> Self {
+        let (own, shared) = (known::peer_id(API_SERVER), PartId::Product(API_SERVER.to_owned()));
+        for wire in self.wires.iter_mut().filter(|wire| wire.to == own) {
+            wire.to = shared.clone();
+        }
+        if let Some(at) = self.selection.items.iter().position(|item| item.card.id == own) {
+            for arrow in self.selection.arrows.iter().filter(|arrow| arrow.from == at) {
+                let Some(to) = self.selection.items.get(arrow.to) else { continue };
+                self.wires.push(Wire { purpose: Some(arrow.purpose.clone()), ..Wire::new(&shared, &to.card.id, arrow.health) });
+            }
+            self.selection.remove(at);
+        }
+        Self { around: Some(around), ..self }
+    }
+
+    pub fn id(&self) -> &PartId {
+        &self.heading.id
     }
 
     pub fn of_product(mut all: Inventory, focus: &Focus<'_>, id: &str) -> Option<Self> {
         let own = areas::parts_of(&all, id);
         let namespace = all.items.get(*own.first()?)?.namespace.clone();
-        let records: Vec<_> = own.iter().filter_map(|at| all.items.get(*at)?.record()).collect();
-        let is_peer =
-            |item: &Item| item.record().is_some_and(|other| records.iter().any(|part| part.talks_to(other.id) || other.talks_to(part.id)));
+        let records: Vec<_> = own.iter().filter_map(|at| all.items.get(*at)?.card.record).collect();
+        let is_peer = |item: &Item| {
+            item.card.record.is_some_and(|other| records.iter().any(|part| part.talks_to(other.id) || other.talks_to(part.id)))
+        };
         let mut members = with_guests(&all, &own);
         members.extend(all.positions(&|item| item.namespace == namespace && item.layer != Layer::Core && is_peer(item)));
         let mut members = members.into_iter().collect();
@@ -110,11 +151,11 @@ impl Map {
         let wire = known::call_api_server(&mut all, &own, &mut members, &heading.id);
         // Other workloads are no parts of the product, even in its namespace.
         for at in members.iter().filter(|at| own.binary_search(at).is_err()) {
-            if let Some(item) = all.items.get_mut(*at).filter(|item| item.symbol.is_workload()) {
+            if let Some(item) = all.items.get_mut(*at).filter(|item| item.card.symbol.is_workload()) {
                 item.is_outside = true;
             }
         }
-        Some(Self { wire, ..Self::new(&all, focus, heading, &namespace, &own, &members) })
+        Some(Self { wires: wire.into_iter().collect(), ..Self::new(&all, focus, heading, &namespace, &own, &members) })
     }
 
     fn new(all: &Inventory, focus: &Focus<'_>, mut heading: Card, namespace: &str, own: &[usize], members: &[usize]) -> Self {
@@ -123,13 +164,32 @@ impl Map {
         let elsewhere = all.items.iter().enumerate().filter(|(at, _)| members.binary_search(at).is_err()).map(|(_, item)| &**item);
         let is_unfolded = focus.request.height == 0 || ["workloads", "victims"].iter().any(|by| focus.is_opened(&group(by, namespace)));
         let others = Line::other_workloads(elsewhere, &Level::Cluster);
-        Self { heading, selection, others, wire: None, is_unfolded, plans: RefCell::default() }
+        Self {
+            heading,
+            selection,
+            members: members.to_vec(),
+            around: None,
+            others,
+            wires: Vec::new(),
+            is_unfolded,
+            plans: RefCell::default(),
+        }
     }
 
-    pub fn scene(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
+    pub fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
+        let workloads = self.selection.items.iter().filter(|item| item.card.symbol.is_workload()).count();
+        let is_workload = |at: usize| self.selection.items.get(at).is_some_and(|item| item.card.symbol.is_workload());
+        if workloads > 1
+            && !is_live(&report.cluster)
+            && !self.selection.arrows.iter().any(|arrow| is_workload(arrow.from) && is_workload(arrow.to))
+        {
+            self.heading.captions.push(words(phrase!("the text names no calls between them", "文本未写明它们之间的调用")));
+        }
         let (close, note) = (Line::close(focus.request), Line::note(report, focus));
-        let mut scene = if focus.request.only_focus { stacked(&[self], room) } else { stacked(&[&close, self, &self.others, &note], room) };
-        connect(&mut scene, self.wire.iter().cloned().collect());
+        let absent = areas::services(ghost::card(focus).into_iter().collect());
+        let all: [&dyn Band; 5] = [&close, &self, &absent, &self.others, &note];
+        let mut scene = if focus.request.only_focus { stacked(&[&self], room) } else { stacked(&all, room) };
+        connect(&mut scene, self.wires.clone());
         scene
     }
 
@@ -153,6 +213,11 @@ impl Map {
     }
 }
 
+/// Every cluster has the Service `kubernetes`, and no application is made of it.
+fn is_of_application(item: &Item) -> bool {
+    item.name() != Some("kubernetes") || item.card.rank.is_some()
+}
+
 /// The `members` with their neighbours.
 fn with_guests(all: &Inventory, members: &[usize]) -> BTreeSet<usize> {
     let own: BTreeSet<usize> = members.iter().copied().collect();
@@ -170,23 +235,14 @@ fn with_guests(all: &Inventory, members: &[usize]) -> BTreeSet<usize> {
 
 impl Band for Map {
     fn draw(&self, level: usize, width: f32) -> Canvas {
-        self.spread(level, width, 0.0)
-    }
-
-    fn spread(&self, level: usize, width: f32, spare: f32) -> Canvas {
         let plans = self.plans(width);
         let Some(plan) = plans.get(level).or(plans.last()) else { return Canvas::default() };
-        let rows = plan.rows.max(1) as f32;
-        let to_fill = if plan.rows > 1 { (MIN_FILLED * (plan.height() + spare) - plan.height()) / rows } else { 0.0 };
-        let extra = ((to_fill.clamp(EXTRA_GAP, MAX_EXTRA_GAP).min(spare / rows - 2.0)) / 2.0).floor() * 2.0;
-        let extras = [extra, (extra / 4.0).floor() * 2.0, 2.0].into_iter().filter(|own| *own > 0.0 && *own <= extra);
-        let mut wider = extras.map(|extra| Plan::spread(&self.selection, plan.cards.len(), plan.style, width, extra));
-        let fitting = wider.find(|wider| wider.height() <= plan.height() + spare);
-        panel::draw(&self.selection, fitting.as_ref().unwrap_or(plan), &self.heading)
+        panel::draw(&self.selection, plan, &self.heading, self.around.as_ref())
     }
 
+    /// On the cluster level, it gets its room before the other bands.
     fn wants(&self) -> Wants {
-        Wants { max_level: MAX_PLANS - 1, ..Wants::default() }
+        Wants { needed: self.around.as_ref().map(|_| (MAX_PLANS - 1, 0)), max_level: MAX_PLANS - 1, ..Wants::default() }
     }
 
     fn is_cramped(&self, width: f32) -> bool {

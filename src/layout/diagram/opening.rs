@@ -1,4 +1,4 @@
-//! Chooses the level on which a text opens: the lowest that holds the whole incident.
+//! Chooses the level on which a text opens: the cluster if it shows one, and the nodes for their own incidents.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,34 +22,28 @@ use crate::model::topology::Presence;
 /// The levels to try. The first that shows every step of the incident is drawn, or else the last. `None` is the generic diagram.
 pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>) -> Vec<Option<Level>> {
     let cluster = &report.cluster;
-    let workload = application::evident(report, inventory, focus).cloned().map(Level::Workload);
-    if generic::applies(report) {
+    let workload = application::only_workload(report, inventory, focus).cloned().map(Level::Workload);
+    if generic::applies(report, focus) {
         return workload.map(Some).into_iter().chain([None]).collect();
     }
-    let namespace = main_namespace(inventory).map(|name| Level::Namespace(name.to_owned()));
-    let has_only_nodes = || namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory));
-    let levels = if is_on_nodes(cluster, focus) || has_only_nodes() {
+    let has_incident = inventory.items.iter().any(|item| item.card.rank.is_some());
+    let name = repaired_namespace(report, inventory).filter(|_| !has_incident).or_else(|| main_namespace(inventory));
+    let namespace = name.map(|name| Level::Namespace(name.to_owned()));
+    let has_only_nodes = namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory));
+    let levels = if is_on_nodes(cluster, focus) || has_only_nodes {
         vec![Some(Level::Nodes)]
-    } else if inventory.items.iter().all(|item| item.rank.is_none()) {
-        let plain = namespace.filter(|_| !is_about_cluster(cluster, inventory)).or(Some(Level::Cluster));
-        vec![workload, repaired_namespace(report, inventory).or(plain)]
-    } else if inventory.has_failing_link() {
-        vec![workload, namespace]
-    } else if is_widespread(report, inventory) {
-        vec![Some(Level::Cluster), namespace]
+    } else if shows_cluster(cluster, inventory) || namespace.is_none() {
+        vec![workload, Some(Level::Cluster), namespace.filter(|_| has_incident)]
     } else {
-        // Without references, the map of a namespace shows no more than its tile.
-        let tile = (lists_cluster(cluster) && cluster.graph.links().is_empty()).then_some(Level::Cluster);
-        vec![workload, failing_product(inventory), tile, namespace]
+        vec![workload, failing_product(inventory), namespace]
     };
     levels.into_iter().flatten().map(Some).collect()
 }
 
 /// After a repair, the picture stays with the application that had failed.
-fn repaired_namespace(report: &Ranked<'_>, inventory: &Inventory) -> Option<Level> {
+pub(super) fn repaired_namespace<'a>(report: &Ranked<'_>, inventory: &'a Inventory) -> Option<&'a str> {
     let (note, _) = report.diagnosis.leading_past_incident()?;
-    let name = note.subject.namespace.as_deref()?;
-    application_counts(inventory).contains_key(name).then(|| Level::Namespace(name.to_owned()))
+    application_counts(inventory).get_key_value(note.subject.namespace.as_deref()?).map(|(name, _)| *name)
 }
 
 pub(super) fn has_nodes(cluster: &Cluster) -> bool {
@@ -58,7 +52,7 @@ pub(super) fn has_nodes(cluster: &Cluster) -> bool {
 
 /// Whether a cluster runs only its own components, so that the middle of the cluster level would be empty.
 fn is_bare(cluster: &Cluster, inventory: &Inventory) -> bool {
-    let is_of_network = |item: &Item| item.record().and_then(|record| drawn_role(record.product())) == Some(Role::CniController);
+    let is_of_network = |item: &Item| item.card.record.and_then(|record| drawn_role(record.product())) == Some(Role::CniController);
     !cluster.topology.control_plane.is_empty() && inventory.items.iter().all(|item| item.layer == Layer::Core || is_of_network(item))
 }
 
@@ -97,7 +91,8 @@ fn is_missing_component(cluster: &Cluster, id: &ObjectRef) -> bool {
 
 /// The namespace of the cause, or else the one with most applications.
 pub(super) fn main_namespace(inventory: &Inventory) -> Option<&str> {
-    if let Some(cause) = inventory.items.iter().filter(|item| item.rank.is_some()).min_by_key(|item| (item.namespace.is_empty(), item.rank))
+    if let Some(cause) =
+        inventory.items.iter().filter(|item| item.card.rank.is_some()).min_by_key(|item| (item.namespace.is_empty(), item.card.rank))
     {
         return Some(&cause.namespace);
     }
@@ -113,8 +108,11 @@ fn application_counts(inventory: &Inventory) -> BTreeMap<&str, usize> {
 }
 
 /// Whether the text shows more of a running cluster than one namespace.
-fn is_about_cluster(cluster: &Cluster, inventory: &Inventory) -> bool {
-    lists_cluster(cluster) || cluster.of_role.len() > 2 || is_live(cluster) && application_counts(inventory).len() > 1
+fn shows_cluster(cluster: &Cluster, inventory: &Inventory) -> bool {
+    lists_cluster(cluster)
+        || !cluster.nodes.is_empty()
+        || cluster.of_role.len() > 2
+        || is_live(cluster) && application_counts(inventory).len() > 1
 }
 
 fn lists_cluster(cluster: &Cluster) -> bool {
@@ -123,22 +121,13 @@ fn lists_cluster(cluster: &Cluster) -> bool {
     !cluster.of_role.is_empty() && (lists_all_pods || has_system_and_more())
 }
 
-/// Whether several namespaces have a fault, or something that all of them need.
-fn is_widespread(report: &Ranked<'_>, inventory: &Inventory) -> bool {
-    let roots = report.diagnosis.incidents.iter().filter_map(|incident| report.diagnosis.findings.get(incident.root));
-    let mut focused = inventory.items.iter().filter(|item| item.rank.is_some());
-    let namespaces: BTreeSet<&str> =
-        roots.filter_map(|root| root.subject.namespace.as_deref()).chain(focused.clone().map(|item| item.namespace.as_str())).collect();
-    is_about_cluster(&report.cluster, inventory) && (namespaces.len() > 1 || focused.any(|item| item.layer == Layer::Core))
-}
-
 /// The product that has the whole incident, if its parts are known to work together.
-fn failing_product(inventory: &Inventory) -> Option<Level> {
-    let focused = inventory.positions(&|item| item.rank.is_some() && item.symbol.is_workload());
-    let id = inventory.items.get(*focused.first()?)?.record()?.product();
+pub(super) fn failing_product(inventory: &Inventory) -> Option<Level> {
+    let focused = inventory.positions(&|item| item.card.rank.is_some() && item.card.symbol.is_workload());
+    let id = inventory.items.get(*focused.first()?)?.card.record?.product();
     let parts = areas::parts_of(inventory, id);
     let records: BTreeMap<&str, _> =
-        parts.iter().filter_map(|at| inventory.items.get(*at)?.record()).map(|record| (record.id, record)).collect();
+        parts.iter().filter_map(|at| inventory.items.get(*at)?.card.record).map(|record| (record.id, record)).collect();
     let are_connected = records.values().any(|from| records.keys().any(|to| from.id != *to && from.talks_to(to)));
     (are_connected && focused.iter().all(|at| parts.binary_search(at).is_ok())).then(|| Level::Product(id.to_owned()))
 }

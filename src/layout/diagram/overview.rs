@@ -1,8 +1,8 @@
 //! The cluster level. Each role has its place: the control plane above, traffic at the left, the namespaces in the middle, monitoring
 //! at the right, and network, storage and nodes below. A small cluster or a narrow room has no side columns, so all add-ons are below.
+//! Around an incident, `unfolded` gives the middle to its namespace instead.
 
 pub(super) mod areas;
-pub(super) mod block;
 mod column;
 mod components;
 mod grid;
@@ -11,6 +11,7 @@ mod nodes;
 pub(super) mod scale;
 pub(super) mod shelf;
 mod tile;
+mod unfolded;
 
 use self::areas::{Area, Place};
 use self::column::Column;
@@ -18,24 +19,24 @@ use self::components::Components;
 use self::namespaces::Namespaces;
 use self::scale::Scale;
 use self::shelf::Shelf;
+use self::unfolded::{BelowArrow, Lines, Others};
 use crate::base::i18n::Text;
 use crate::layout::canvas::Canvas;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{GAP, group, words};
 use crate::layout::diagram::control::ControlPlane;
 use crate::layout::diagram::fit::{Band, MARGIN, MAX_ZOOM};
 use crate::layout::diagram::focus::Focus;
-use crate::layout::diagram::machines::OnNodes;
-use crate::layout::diagram::map::inventory::Inventory;
+use crate::layout::diagram::map::{Inventory, Map};
+use crate::layout::diagram::on_nodes::OnNodes;
 use crate::layout::diagram::wires::{Wire, connect};
-use crate::layout::diagram::{Line, Survey, incident_lines, make_ids_unique};
+use crate::layout::diagram::{Line, Survey, ghost, incident_lines, make_ids_unique, stacked};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health, Scene};
 use crate::model::part::PartId;
 use crate::text;
 
-/// Spare height lengthens an arrow between two bands by at most this.
-const MAX_LONGER_ARROW: f32 = 52.0;
 /// Up to this many add-ons, one band is clearer than a place for each role.
 const MAX_IN_ONE_BAND: usize = 8;
 const MAX_LISTED_NODES: usize = 24;
@@ -75,11 +76,19 @@ fn known(from: &PartId, to: &PartId, purpose: Text) -> Wire {
     Wire { purpose: Some(words(purpose.phrase())), ..Wire::new(from, to, Health::Unknown) }
 }
 
+fn labelled(from: &PartId, to: &PartId, label: Text) -> Wire {
+    Wire { label: Some(words(label.phrase())), ..known(from, to, label) }
+}
+
 /// The contents of the cluster level, for any room.
 pub(super) struct Overview {
     components: Components,
     areas: Vec<Area>,
+    /// The namespace or product of the open incident.
+    map: Option<Map>,
     namespaces: Namespaces,
+    /// The cause, if it is absent.
+    ghost: Option<ObjectCard>,
     nodes: Shelf,
     /// The number of nodes, if only their agents show it.
     estimate: Option<Caption>,
@@ -89,15 +98,22 @@ pub(super) struct Overview {
 
 impl Overview {
     pub fn new(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, focus: &Focus<'_>) -> Self {
-        let control = ControlPlane::new(report, focus, &mut OnNodes::new(report, survey, &[]));
+        let control = ControlPlane::new(report, focus, &OnNodes::new(report, survey));
         let products = areas::products(inventory);
-        let workloads = areas::by_product(inventory, &products);
+        let owners = tile::owners(inventory, &products);
+        let map = unfolded::map(report, inventory, &owners, focus);
+        let on_map = map.as_ref().map_or(&[][..], |map| &map.members);
+        let elsewhere: Vec<_> = (0..).zip(&products).map(|(at, product)| product.filter(|_| on_map.binary_search(&at).is_err())).collect();
+        let workloads = areas::by_product(inventory, &elsewhere);
         let nodes = nodes::shelf(report, survey, focus);
+        let needs_control = control.is_needed(focus) || map.as_ref().is_some_and(|map| !map.wires.is_empty());
         Self {
-            components: Components::new(report, control.strip(), &workloads),
+            components: Components::new(report, control.strip(), &workloads, needs_control),
             areas: areas::gather(&workloads),
-            namespaces: Namespaces::new(tile::gather(&report.cluster, inventory, &products, focus)),
-            estimate: nodes::estimate(inventory, &products).filter(|_| nodes.blocks.is_empty()),
+            namespaces: Namespaces::new(tile::gather(&report.cluster, inventory, &owners, on_map, focus), map.is_some()),
+            map,
+            ghost: ghost::card(focus),
+            estimate: nodes::estimate(inventory, &products).filter(|_| nodes.cards.is_empty()),
             nodes,
             close: Line::close(focus.request),
             note: if focus.request.height > 0 { Line::note(report, focus) } else { Line(None) },
@@ -105,10 +121,51 @@ impl Overview {
     }
 
     pub fn draw(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
-        let (mut scene, mut wires) = self.fitted(room);
+        // The places of the roles leave the control plane no room for the words of a fault.
+        let has_rows = self.map.is_some() || focus.shows_only_faults() || self.components.has_fault();
+        let (mut scene, mut wires) = if has_rows { self.in_rows(focus, room) } else { self.fitted(room) };
         incident_lines::add(report, focus, &mut scene, &mut wires);
         connect(&mut scene, wires);
         scene
+    }
+
+    /// The add-ons of these areas, after an absent cause.
+    fn services(&self, areas: &[&Area]) -> Shelf {
+        let mut shelf = areas::shelf(areas, self.estimate.clone());
+        shelf.cards.splice(..0, self.ghost.clone());
+        shelf
+    }
+
+    /// Bands across the whole width, of which the map gets its room first.
+    fn in_rows(&self, focus: &Focus<'_>, room: Size) -> (Scene, Vec<Wire>) {
+        let (mut control, mut services) = (self.components.shelf(), self.services(&self.areas.iter().collect::<Vec<_>>()));
+        focus.fold_healthy(&mut control.cards, "control-plane");
+        focus.fold_healthy(&mut services.cards, "services");
+        let is_opened = self.close.0.is_some() || room.h.is_infinite();
+        let [above, below, nodes] = [&control, &services, &self.nodes].map(|shelf| Lines { shelf, is_opened });
+        let others = Others { namespaces: &self.namespaces, is_opened };
+        let (first, second): (&dyn Band, Option<&dyn Band>) = match &self.map {
+            Some(map) => (map, Some(&others)),
+            None => (&others, None),
+        };
+        let (first_below, below) = (BelowArrow(first), BelowArrow(&below));
+        let mut bands: Vec<&dyn Band> = vec![&self.close, &above, if control.cards.is_empty() { first } else { &first_below }];
+        bands.extend(second.into_iter().chain([&below as &dyn Band, &nodes, &self.note]));
+        let scene = stacked(&bands, room);
+        // An arrow must not seem to lead to a card that is above or below the frame.
+        let rect_of = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).map(|part| part.rect);
+        let frame = self.map.as_ref().map_or_else(middle, |map| map.id().clone());
+        let (own, whole) = (rect_of(&frame).unwrap_or_default(), rect_of(&middle()).unwrap_or_default());
+        let mut wires = self.map.as_ref().map(|map| map.wires.clone()).unwrap_or_default();
+        if wires.is_empty() && own.y <= whole.y {
+            wires.push(labelled(&Components::id(), &frame, text!("runs", "运行")));
+        }
+        if rect_of(&self.namespaces.id()).is_some() {
+            wires.push(labelled(&self.namespaces.id(), &services.title.id, text!("rely on", "依赖")));
+        } else if own.bottom() >= whole.bottom() {
+            wires.push(labelled(&frame, &services.title.id, text!("relies on", "依赖")));
+        }
+        (scene, wires)
     }
 
     /// Workloads are cards if all of them fit, and otherwise rows. A large room shows more before it shows anything larger.
@@ -116,12 +173,12 @@ impl Overview {
         let may_enlarge = room.h.is_finite() && !self.namespaces.is_crowded();
         let zooms = [MAX_ZOOM, 1.15].into_iter().filter(|zoom| may_enlarge && room.w / zoom >= MIN_ENLARGED_WIDTH);
         let enlarged: Vec<Size> = zooms.map(|zoom| Size { w: room.w / zoom, h: room.h / zoom }).collect();
-        let has_few_add_ons = self.areas.iter().map(|area| area.blocks.len()).sum::<usize>() <= MAX_IN_ONE_BAND;
+        let has_few_add_ons = self.areas.iter().map(|area| area.cards.len()).sum::<usize>() <= MAX_IN_ONE_BAND;
         let arrangements: &[bool] = if has_few_add_ons && !self.namespaces.is_empty() { &[false, true] } else { &[true] };
         let is_whole = |(scene, _): &(Scene, Vec<Wire>)| !scene.parts.iter().any(|part| is_fold(&part.id));
         // The cards of the workloads must not displace nodes that could all be shown.
         let has_nodes = |(scene, _): &(Scene, Vec<Wire>)| {
-            self.nodes.blocks.len() > MAX_LISTED_NODES || scene.parts.iter().all(|part| part.id != self.nodes.fold)
+            self.nodes.cards.len() > MAX_LISTED_NODES || scene.parts.iter().all(|part| part.id != self.nodes.fold)
         };
         for scale in Scale::OF_CARDS.into_iter().filter(|_| self.namespaces.has_cards()) {
             for room in enlarged.iter().chain([&room]) {
@@ -144,21 +201,24 @@ impl Overview {
             self.areas.iter().filter(|area| place == if has_sides { area.place } else { Place::Below }).collect()
         };
         let [mut left, mut right] = [Place::Left, Place::Right].map(|place| Column { areas: placed(place), scale });
-        let mut central = Vec::new();
+        let (mut central, mut below) = (Vec::new(), placed(Place::Below));
         if self.namespaces.is_empty() {
             central.extend(left.areas.drain(..).chain(right.areas.drain(..)));
+            if central.is_empty() {
+                central = std::mem::take(&mut below);
+            }
         }
-        let below = areas::shelf(&placed(Place::Below), self.estimate.clone());
+        let below = self.services(&below);
         let (x, w) = (left.width(), width - left.width() - right.width());
         let has_cards = scale != Scale::DENSE && !self.namespaces.is_empty();
         let (cards, ends) = if has_cards {
             self.namespaces.as_cards(scale, w)
         } else {
-            let rows = if height.is_finite() { CENTRAL_ROWS } else { central.iter().map(|area| area.blocks.len()).sum() };
+            let rows = if height.is_finite() { CENTRAL_ROWS } else { central.iter().map(|area| area.cards.len()).sum() };
             (areas::instead_of_namespaces(&central).draw(rows, width, scale), vec![middle()])
         };
-        let head_height = Components::height(w, scale);
-        let top = if self.components.is_empty() { 0.0 } else { head_height + scale.arrow };
+        let head_height = if self.components.is_empty() { -scale.arrow } else { Components::height(w, scale) };
+        let top = head_height + scale.arrow;
         let needed = top + if has_cards { cards.bottom() } else { self.namespaces.wanted_height(w).max(cards.bottom()) };
         let wanted = needed.max(left.wanted_height()).max(right.wanted_height());
         let bottom = self.bottom(&below, Size { w: width, h: height - scale.arrow }, wanted, scale);
@@ -166,20 +226,17 @@ impl Overview {
         if scale != Scale::DENSE && spare < 0.0 {
             return None;
         }
-        let longer = if height.is_finite() && scale != Scale::DENSE { (spare / 3.0).floor().min(MAX_LONGER_ARROW) } else { 0.0 };
-        let (top, arrow) = (if top > 0.0 { top + longer } else { 0.0 }, scale.arrow + longer);
-        let limit = height - arrow - bottom.bottom();
+        let limit = height - scale.arrow - bottom.bottom();
 
         let (mut upper, mut wires) = (Canvas::default(), Vec::new());
         self.components.draw(&mut upper, &mut wires, x, w, scale);
-        left.draw(&mut upper, &mut wires, 0.0, head_height + longer, limit);
-        right.draw(&mut upper, &mut wires, width - scale.column, head_height + longer, limit);
+        left.draw(&mut upper, &mut wires, 0.0, head_height, limit);
+        right.draw(&mut upper, &mut wires, width - scale.column, head_height, limit);
         if cards.bottom() > 0.0 {
             upper.absorb(cards, Point { x, y: top });
         } else {
             self.namespaces.draw(&mut upper, Rect { x, y: top, w, h: limit - top });
         }
-        let labelled = |from: &PartId, to: &PartId, label: Text| Wire { label: Some(words(label.phrase())), ..known(from, to, label) };
         for end in &ends {
             wires.push(labelled(&Components::id(), end, text!("runs", "运行")));
             wires.push(labelled(
@@ -191,7 +248,7 @@ impl Overview {
 
         let mut content = self.close.draw(0, width);
         append(&mut content, upper, GAP);
-        append(&mut content, bottom, arrow);
+        append(&mut content, bottom, scale.arrow);
         let used = content.bottom() + 2.0 * MARGIN;
         let size = Size { w: room.w, h: if room.h.is_finite() { room.h.max(used) } else { used } };
         let mut canvas = Canvas::default();

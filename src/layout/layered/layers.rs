@@ -82,13 +82,13 @@ impl Layering {
         layers().min().unwrap_or(0)..layers().max().map_or(0, |last| last + 1)
     }
 
-    /// Shares the nodes without edges among the layers of their zones. With one row wanted, their tiers only break ties.
-    pub fn share_singles(&mut self, nodes: &[Node], rows: usize) {
+    /// Shares the nodes without edges among the layers of their zones.
+    pub fn share_singles(&mut self, nodes: &[Node]) {
         let zones = [Zone::Before, Zone::Inside, Zone::After].map(|zone| self.layers_of(zone));
-        self.share_among(&zones, nodes, rows);
+        self.share_among(&zones, nodes);
     }
 
-    fn share_among(&mut self, zones: &[Range<usize>; 3], nodes: &[Node], rows: usize) {
+    fn share_among(&mut self, zones: &[Range<usize>; 3], nodes: &[Node]) {
         let mut tiers = vec![Vec::new(); zones.iter().map(|zone| zone.end).max().unwrap_or(0)];
         for node in (0..nodes.len()).filter(|node| self.singles.binary_search(node).is_err()) {
             tiers[self.of_node[node]].push(nodes[node].tier);
@@ -102,20 +102,19 @@ impl Layering {
                 Tier::Application => !tiers[layer].is_empty() && !tiers[layer].contains(&tier),
                 Tier::Data => layer + 1 != layers.end,
             };
-            let slack = rows.saturating_sub(1).min(MAX_IMBALANCE);
-            let cost = |layer: &usize| (tiers[*layer].len() + slack * usize::from(is_foreign(*layer)), is_foreign(*layer));
+            let cost = |layer: &usize| (tiers[*layer].len() + MAX_IMBALANCE * usize::from(is_foreign(*layer)), is_foreign(*layer));
             self.of_node[node] = layers.clone().min_by_key(cost).unwrap_or(0);
             tiers[self.of_node[node]].push(tier);
         }
     }
 
-    /// A copy with another layer for the nodes without edges, if one of them is in a layer of more than `rows` cards.
-    pub fn widened(&self, nodes: &[Node], rows: usize) -> Option<Self> {
+    /// A copy with another layer for the nodes without edges, if one of them shares its layer.
+    pub fn widened(&self, nodes: &[Node]) -> Option<Self> {
         let mut cards = vec![0; self.count()];
         for layer in &self.of_node {
             cards[*layer] += 1;
         }
-        let crowded = self.singles.iter().copied().filter(|node| cards[self.of_node[*node]] > rows);
+        let crowded = self.singles.iter().copied().filter(|node| cards[self.of_node[*node]] > 1);
         let zone = self.zones[crowded.max_by_key(|node| cards[self.of_node[*node]])?];
         let mut zones = [Zone::Before, Zone::Inside, Zone::After].map(|zone| self.layers_of(zone));
         // The new layer goes to the side where it lengthens no edge, and never before an entry.
@@ -129,7 +128,7 @@ impl Layering {
         for later in zones.iter_mut().skip(zone as usize + 1).filter(|later| later.start < later.end) {
             *later = later.start + 1..later.end + 1;
         }
-        wider.share_among(&zones, nodes, rows);
+        wider.share_among(&zones, nodes);
         let is_used = |layer: usize| wider.of_node.contains(&layer);
         (0..=self.count()).all(is_used).then_some(wider)
     }

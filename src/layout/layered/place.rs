@@ -32,7 +32,6 @@ pub(super) fn downwards(slots: &Slots, sizes: &[Size], spacing: Spacing, gaps: &
         size: Size { w: size.h, h: size.w },
         cards: cards.into_iter().map(|it| Rect { x: it.y, y: it.x, w: it.h, h: it.w }).collect(),
         lines: lines.into_iter().map(|line| line.into_iter().map(|it| Point { x: it.y, y: it.x }).collect()).collect(),
-        rows: slots.layers.len(),
     }
 }
 
@@ -81,8 +80,7 @@ fn draw(slots: &Slots, sizes: &[Size], within: f32, gaps: &Gaps, max_height: f32
     };
     let lines = slots.routes.iter().zip(ports).map(line).collect();
     boxes.truncate(slots.nodes);
-    let rows = slots.layers.iter().map(|layer| layer.iter().filter(|slot| slots.is_node(**slot)).count()).max().unwrap_or(0);
-    Drawing { size: Size { w: width, h: height }, cards: boxes, lines, rows }
+    Drawing { size: Size { w: width, h: height }, cards: boxes, lines }
 }
 
 /// Where each line meets its first card, or its last one. The lines at one side are spread out in the order of their neighbours.

@@ -24,7 +24,7 @@ fn graphs() -> impl Strategy<Value = (Vec<Node>, Vec<Edge>)> {
 }
 
 fn spacing(width: f32) -> Spacing {
-    Spacing { width, within: 12.0, between: (32.0, 90.0), apart: 12.0, frame: (20.0, 20.0), rows: 3 }
+    Spacing { width, within: 12.0, between: (32.0, 90.0), apart: 12.0, frame: (20.0, 20.0) }
 }
 
 /// No outsider is in the smallest rectangle around the other cards.

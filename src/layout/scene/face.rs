@@ -10,11 +10,12 @@ use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::records::drawn_role;
 
-/// The look of a card. Its captions are its name, its port and its details, in this order.
+/// The look of a card. Its first caption is its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Face {
     pub symbol: Symbol,
-    /// Whether its fault is not part of the open incident.
+    #[doc(hidden)]
+    #[deprecated(note = "always false: every fault keeps its colour")]
     pub is_muted: bool,
     pub format: Format,
     pub head: Head,
@@ -26,10 +27,8 @@ pub struct Face {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Format {
-    /// A card of the application map.
+    /// A name above its state or what it does.
     Card,
-    /// A component or a node: its name above what it does.
-    Box,
     /// One line without a border.
     Row,
     /// A name and a state above settings.
@@ -138,6 +137,7 @@ impl Face {
     /// The height of a row.
     pub(crate) const ROW: f32 = 23.0;
 
+    #[expect(deprecated, reason = "the released field")]
     pub(crate) const fn new(symbol: Symbol, format: Format) -> Self {
         Self { symbol, is_muted: false, format, head: Head::Low, is_outside: false, shared_words: 0 }
     }

@@ -7,6 +7,7 @@ use crate::base::order::Map;
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
+use crate::layout::workloads::alike;
 use crate::layout::workloads::owner::{Place, of_object, place_of};
 use crate::model::cluster::Other;
 use crate::model::identity::are_siblings;
@@ -93,7 +94,7 @@ pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'
         let place = Place { kind: Some(server.kind.clone()), name: server.name.clone(), presence: Drawn::Seen, between: None };
         slot(report, &mut drafts, server.namespace.as_deref(), place);
     }
-    drafts
+    alike::join(drafts)
 }
 
 fn slot<'a, 'b>(report: &'a Ranked<'a>, drafts: &'b mut Drafts<'a>, namespace: Option<&'a str>, place: Place) -> &'b mut Draft<'a> {

@@ -157,7 +157,7 @@
   name: Cluster Proportional Autoscaler
   role: Autoscaling
   placement: replicas
-  prefixes: [cluster-proportional-autoscaler, overprovisioning-autoscaler]
+  prefixes: [cluster-proportional-autoscaler, overprovisioning-autoscaler, antrea-controller-horizontal-autoscaler]
   images: [cluster-proportional-autoscaler, cluster-proportional-autoscaler-amd64]
   source: kubernetes-sigs/cluster-proportional-autoscaler README.md
   talks: [kube-apiserver]

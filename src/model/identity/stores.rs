@@ -38,7 +38,7 @@ impl Pod {
 }
 
 /// Whether no word after a store's name makes it something else; `None` if it has no such name. `web-db` is a store, and `db-web` is not.
-fn names_store(name: &str) -> Option<bool> {
+pub(crate) fn names_store(name: &str) -> Option<bool> {
     let is_store = |word: &str| {
         let word = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
         DATABASES.contains(&word) || QUEUES.contains(&word)

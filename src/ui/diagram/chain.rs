@@ -1,6 +1,6 @@
 //! Places the numbered steps of an incident's causal chain on a scene.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::layout::diagram::chips::heading_rect;
 use crate::layout::geometry::{Point, Rect};
@@ -54,6 +54,12 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
         }
     }
     places
+}
+
+/// The number of a step. Only the cause and the steps that have a place are counted, so that no number is skipped.
+pub(crate) fn number(places: &[(usize, Located)], step: usize) -> Option<usize> {
+    let drawn: BTreeSet<usize> = places.iter().map(|(step, _)| *step).chain([0]).collect();
+    drawn.iter().position(|own| *own == step).map(|at| at + 1)
 }
 
 /// Whether a place has at most one number, as cards, chips and frames do.
@@ -190,6 +196,7 @@ mod tests {
         let places = places(&scene(), &steps);
         let at: Vec<_> = places.iter().map(|(step, it)| (*step, it.part, it.cell)).collect();
         assert_eq!(at, [(0, 0, None), (2, 1, Some(0)), (2, 1, Some(1))]);
+        assert_eq!([0, 1, 2].map(|step| number(&places, step)), [Some(1), None, Some(2)]);
         assert_eq!(arrows(&steps, &places), [(0, 1), (0, 2)]);
         assert!(super::places(&scene(), &[]).is_empty());
     }

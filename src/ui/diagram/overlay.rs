@@ -17,7 +17,7 @@ use crate::model::part::PartId;
 use crate::phrase;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::chain::{RADIUS, Step, arrows, numbers};
+use crate::ui::diagram::chain::{RADIUS, Step, arrows, number, numbers};
 use crate::ui::diagram::locate::Located;
 use crate::ui::diagram::steer::Direction;
 
@@ -93,15 +93,15 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
     // The architecture already has edges.
     let arrows = if scene.is_fitted() { Vec::new() } else { arrows(steps, places) };
     let arrow = |(from, to): (usize, usize)| Some(path("dg-chain-line", curve(*at.get(from)?, *at.get(to)?)?));
-    let number = |((step, _), at): (&(usize, Located), &Point)| {
+    let marker = |((step, _), at): (&(usize, Located), &Point)| {
         html! {
             <>
                 { circle(if *step == 0 { "dg-step is-cause" } else { "dg-step" }, at.x, at.y, RADIUS) }
-                { text_at("dg-step-number", at.x, at.y + 4.5, (step + 1).to_string()) }
+                { text_at("dg-step-number", at.x, at.y + 4.5, number(places, *step).unwrap_or_default().to_string()) }
             </>
         }
     };
-    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(number) }</svg> }
+    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(marker) }</svg> }
 }
 
 /// The path of a curved arrow between two numbers; `None` if they are too close.

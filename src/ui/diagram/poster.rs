@@ -22,7 +22,7 @@ use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::chain::{RADIUS, Step, numbers, places};
+use crate::ui::diagram::chain::{RADIUS, Step, number, numbers, places};
 use crate::ui::diagram::steps::{circled, number_parts, steps};
 use crate::ui::diagram::symbols::symbols;
 
@@ -65,7 +65,7 @@ impl Poster {
         let (verdict, severity) = open.map_or((&headline.title, headline.severity), |(_, it)| (&it.headline, Some(it.severity)));
         let mut context: Vec<&str> =
             [Some("Porthole"), name, time, severity.map(|it| words::severity(it).get(lang))].into_iter().flatten().collect();
-        let subject = subject(&scene, name, lang).filter(|_| open.is_none() || Level::of_scene(&scene) == Some(Level::Cluster));
+        let subject = subject(&scene, name, lang).filter(|_| open.is_none());
         context.extend(subject.is_some().then(|| verdict.get(lang)));
         let mut texts = vec![context.join(" · "), subject.as_ref().unwrap_or(verdict).get(lang).to_owned()];
         let mut steps = open.map(|(at, _)| steps(diagnosis, at)).unwrap_or_default();
@@ -108,15 +108,14 @@ impl Poster {
         write(&mut y, "dg-verdict", 0.0, VERDICT_COLUMN, texts.next().map_or("", String::as_str));
         let top = y + MARGIN / 2.0;
         y = top + scene.size.h + MARGIN;
-        let mut markers = Vec::new();
+        let (mut markers, places) = (Vec::new(), places(scene, &self.steps));
         for (step, sentence) in texts.enumerate() {
-            markers.push(marker(step, Point { x: MARGIN + RADIUS, y: y + 11.5 }));
+            markers.push(marker(number(&places, step), Point { x: MARGIN + RADIUS, y: y + 11.5 }));
             write(&mut y, "dg-step-words", 3.0 * RADIUS, TEXT_COLUMN, sentence);
             y += 2.0;
         }
-        let places = places(scene, &self.steps);
         let centres = numbers(scene, &places, Camera { corner: Point { x: -MARGIN, y: -top }, scale: 1.0, window: scene.size });
-        markers.extend(places.iter().zip(centres).map(|((step, _), at)| marker(*step, at)));
+        markers.extend(places.iter().zip(centres).map(|((step, _), at)| marker(number(&places, *step), at)));
         let (legend, bottom) = self.legend(y + MARGIN / 3.0, width);
         let size = Size { w: width + 2.0 * MARGIN, h: bottom + MARGIN };
         let view = format!("0 0 {} {}", n(scene.size.w), n(scene.size.h));
@@ -156,8 +155,12 @@ impl Poster {
         let mut scene = self.scene.clone();
         number_parts(&mut scene, &self.steps, self.lang);
         let (heading, steps) = self.texts.split_at(self.texts.len().min(2));
-        let lines: Vec<String> =
-            heading.iter().cloned().chain(steps.iter().enumerate().map(|(step, it)| format!("{} {it}", circled(step)))).collect();
+        let places = places(&self.scene, &self.steps);
+        let lines: Vec<String> = heading
+            .iter()
+            .cloned()
+            .chain(steps.iter().enumerate().map(|(step, it)| format!("{} {it}", circled(number(&places, step)))))
+            .collect();
         let height = LINE * lines.len() as f32;
         let above = Rect { x: 0.0, y: -height - MARGIN, w: scene.size.w.max(MIN_WIDTH), h: height };
         let mut boxes = vec![text_box("verdict", above, self.health, lines)];
@@ -215,9 +218,10 @@ fn text_box(name: &str, rect: Rect, health: Health, lines: Vec<String>) -> Part 
     }
 }
 
-fn marker(step: usize, at: Point) -> Svg {
-    let class = if step == 0 { "dg-step is-cause" } else { "dg-step" };
-    svg![circle(class, at.x, at.y, RADIUS), text_at("dg-step-number", at.x, at.y + 4.5, (step + 1).to_string())]
+fn marker(number: Option<usize>, at: Point) -> Svg {
+    let Some(number) = number else { return text_at("dg-step-words", at.x, at.y + 4.5, "–".to_owned()) };
+    let class = if number == 1 { "dg-step is-cause" } else { "dg-step" };
+    svg![circle(class, at.x, at.y, RADIUS), text_at("dg-step-number", at.x, at.y + 4.5, number.to_string())]
 }
 
 fn moved(content: Svg, x: f32, y: f32) -> Svg {

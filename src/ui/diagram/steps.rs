@@ -1,18 +1,19 @@
 //! The numbered steps of an incident, for the page and for exports.
 
-use crate::base::i18n::Lang;
+use crate::base::i18n::{Lang, Phrase};
 use crate::diagnose::alike::other_roots;
 use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
+use crate::export::short::says_impact;
 use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 use crate::text;
-use crate::ui::diagram::chain::{MAX_TRIED, Step, places};
+use crate::ui::diagram::chain::{MAX_TRIED, Step, number, places};
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;
@@ -37,6 +38,12 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     {
         objects.insert(0, call.to.clone());
     }
+    // A part that is absent has no object, so its outline stands for the cluster.
+    if let Some(first) =
+        steps.first_mut().filter(|_| diagnosis.findings.get(incident.root).is_some_and(|root| root.absent_part().is_some()))
+    {
+        first.about = vec![[ObjectRef::cluster()].into_iter().chain(first.about.iter().flatten().cloned()).collect()];
+    }
     // Equal victims share the number.
     let peers = diagnosis.findings.get(incident.root).into_iter().flat_map(|root| root.peers());
     let equals = peers.chain(other_roots(diagnosis, at).into_iter().map(|root| &root.subject));
@@ -52,24 +59,27 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     let affected = &incident.affected;
     // The entry is the last in that list, and must get one of the few markers.
     let ends = affected.iter().rev().take(1).chain(affected).take(MAX_TRIED);
-    // The card shows this number beside its sentences about the impact.
-    let has_impact = !affected.is_empty() && !incident.hit.is_empty();
+    // The column shows this number beside its sentence about the impact, unless the headline says that.
+    let is_news = |impact: &Phrase| diagnosis.findings.get(incident.root).is_some_and(|root| !says_impact(root, impact));
+    let has_impact = !affected.is_empty() && incident.hit.first().is_some_and(is_news);
     steps.extend(has_impact.then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
     steps
 }
 
 /// Puts the numbers of the steps before the names of their parts, for formats without markers.
 pub(super) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
-    for (step, place) in places(scene, steps).into_iter().rev() {
+    let places = places(scene, steps);
+    for (step, place) in places.iter().rev() {
         if let Some(title) = scene.parts.get_mut(place.part).and_then(|it| it.captions.first_mut()) {
-            *title = Caption::Verbatim(format!("{} {}", circled(step), caption_text(title, lang)));
+            *title = Caption::Verbatim(format!("{} {}", circled(number(&places, *step)), caption_text(title, lang)));
         }
     }
 }
 
-/// The number of a step in a circle. Unicode has those up to 20.
-pub(super) fn circled(step: usize) -> String {
-    ('①'..='⑳').nth(step).map_or_else(|| (step + 1).to_string(), String::from)
+/// A number in a circle, or a dash for a step without one. Unicode has those up to 20.
+pub(super) fn circled(number: Option<usize>) -> String {
+    let Some(number) = number else { return "–".to_owned() };
+    ('①'..='⑳').nth(number.saturating_sub(1)).map_or_else(|| number.to_string(), String::from)
 }
 
 /// The end of a Markdown report: the parts that the first incident touches, as a Mermaid chart. Empty without an incident.

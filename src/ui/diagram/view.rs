@@ -10,7 +10,6 @@ use crate::export::svg::labels::label;
 use crate::export::svg::parts::is_ground;
 use crate::export::svg::shapes::hatch;
 use crate::layout::geometry::Point;
-use crate::layout::scene::Shape;
 use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::ViewProps;
@@ -20,6 +19,7 @@ use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
 use crate::ui::diagram::follow::{use_camera, use_failed_in_view, use_located_in_view};
 use crate::ui::diagram::glide::{GLIDING, transform, use_glide, use_stable};
+use crate::ui::diagram::keys::Keys;
 use crate::ui::diagram::legend::Legend;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::minimap::minimap;
@@ -30,7 +30,6 @@ use crate::ui::diagram::picture::Picture;
 use crate::ui::diagram::pixels::Pixels;
 use crate::ui::diagram::pointer::Pointers;
 use crate::ui::diagram::raster::part_at;
-use crate::ui::diagram::steer::{self, Direction};
 use crate::ui::diagram::toolbar::{Move, toolbar};
 use crate::ui::diagram::viewport::{pixel, px, window_of};
 use crate::ui::widgets::focus::is_focus_lost;
@@ -43,7 +42,7 @@ const SETTLE_MS: u32 = 300;
 
 #[component]
 pub fn View(props: &ViewProps) -> Html {
-    let ViewProps { scene, lang, selected, objects, look, on_look, emphasis, theme: _, on_select, on_open } = props;
+    let ViewProps { scene, lang, selected, objects, look, on_look, emphasis, theme: _, on_select, on_enter, on_open } = props;
     let size = scene.size;
     let large = is_large(scene);
     // Memoise what does not depend on the camera: a large scene has hundreds of thousands of squares.
@@ -58,6 +57,7 @@ pub fn View(props: &ViewProps) -> Html {
     let active = use_state(|| first_part(scene));
     // The part on which Enter was pressed last. If that opens a chip, the focus follows it into the next scene.
     let entered = use_mut_ref(|| None::<PartId>);
+    let clicked = use_mut_ref(|| None::<PartId>);
     let pointers = use_mut_ref(Pointers::default);
     // The camera after the latest event. Several events can arrive between two renders.
     let latest = use_mut_ref(|| None::<Camera>);
@@ -216,20 +216,29 @@ pub fn View(props: &ViewProps) -> Html {
         Callback::from(move |event: PointerEvent| pointers.borrow_mut().release(event.pointer_id()))
     };
     let select = {
-        let (scene, on_select, canvas, latest) = (scene.clone(), on_select.clone(), canvas.clone(), latest.clone());
+        let (scene, on_select, on_enter) = (scene.clone(), on_select.clone(), on_enter.clone());
+        let (canvas, latest) = (canvas.clone(), latest.clone());
         Callback::from(move |(index, event): (Option<usize>, MouseEvent)| {
             if pointers.borrow().dragged() {
                 return;
+            }
+            // The first click can change the scene, so a double click opens the part that was under that.
+            if event.detail() == 2
+                && let Some(first) = clicked.take()
+            {
+                return on_enter.emit(first);
             }
             let point = canvas.cast::<Element>().zip(*latest.borrow()).map(|(canvas, now)| now.to_scene(pixel(&canvas, &event)));
             let is_free = index.and_then(|at| scene.parts.get(at)).is_none_or(|it| is_ground(it.shape));
             let arrow = point.filter(|_| is_free).and_then(|point| scene.edges.get(line_at(&scene, point, 6.0)?)?.proof());
             if let Some(proof) = arrow {
+                clicked.take();
                 return on_select.emit(Some(proof.clone()));
             }
             let under = point.filter(|_| large || index.is_some()).and_then(|point| part_at(&scene, point));
             let part = index.or(under.map(|(part, _)| part));
             let cell = under.filter(|(at, _)| Some(*at) == part).and_then(|(_, cell)| cell);
+            clicked.replace(part.and_then(|part| scene.parts.get(part)).map(|part| part.id.clone()));
             on_select.emit(part.and_then(|part| Located { part, cell }.id(&scene)));
         })
     };
@@ -247,32 +256,16 @@ pub fn View(props: &ViewProps) -> Html {
             }
         })
     };
-    let onkeydown = {
-        let (scene, active, on_move, on_select, go) = (scene.clone(), active.clone(), on_move.clone(), on_select.clone(), go.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.meta_key() || event.alt_key() {
-                return;
-            }
-            let key = event.key();
-            if let Some(direction) = Direction::of_key(&key) {
-                if let Some(next) = steer::next_in_direction(&scene, *active, direction) {
-                    go.emit(next);
-                }
-            } else if let Some(which) = Move::of_key(&key) {
-                on_move.emit(which);
-            } else if key == "Enter" || key == " " {
-                let part = scene.parts.get(*active);
-                entered.replace(part.filter(|it| matches!(it.shape, Shape::Chip | Shape::Band | Shape::App(_))).map(|it| it.id.clone()));
-                on_select.emit(part.map(|it| it.id.clone()));
-            } else if key == "Escape" {
-                on_select.emit(None);
-            } else {
-                return;
-            }
-            event.prevent_default();
-            event.stop_propagation();
-        })
+    let keys = Keys {
+        scene: scene.clone(),
+        active: *active,
+        entered,
+        go: go.clone(),
+        on_move: on_move.clone(),
+        on_select: on_select.clone(),
+        on_enter: on_enter.clone(),
     };
+    let onkeydown = Callback::from(move |event: KeyboardEvent| keys.press(&event));
     let on_focus = {
         let (active, scene, latest, set, hovered) = (active.clone(), scene.clone(), latest.clone(), set.clone(), hovered.clone());
         Callback::from(move |index: usize| {
@@ -301,7 +294,10 @@ pub fn View(props: &ViewProps) -> Html {
             }
         });
     }
-    let name = text!("Cluster diagram. Use the arrow keys to move and Enter for details.", "集群图。方向键移动，回车键查看说明。");
+    let name = text!(
+        "Cluster diagram. Use the arrow keys to move, Space for details and Enter to open.",
+        "集群图。方向键移动，空格键查看说明，回车键进入下一层。"
+    );
     let onpointerleave = {
         let hovered = hovered.clone();
         // Lifting a finger also fires `pointerleave`, but the tooltip must stay.

@@ -1,4 +1,4 @@
-//! The short answer below the headline, always in this order: the reason, the proof, the steps, what to do, and the next command.
+//! The short answer below the headline, always in this order: the reason, the proof, what to do, the next command, and the effects.
 
 use yew::prelude::*;
 
@@ -36,11 +36,11 @@ pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> H
                 { short_proofs(app, &answer) }
                 if let Some(line) = answer.root.log_line() { <div class="verdict-log">{ open_log(app, line) }</div> }
             </div>
-            { short_steps(app, index, incident, &answer) }
             if answer.fix.is_some() {
                 <div class="verdict-next is-fix">{ fix_section(app, answer.root, answer.root.typed_fix().short_lines(app.state.lang), answer.is_check_first()) }</div>
             }
             { command(app, &answer) }
+            { short_steps(app, index, incident, &answer) }
         </>
     }
 }

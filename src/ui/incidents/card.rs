@@ -8,7 +8,6 @@ use crate::ui::context::App;
 use crate::ui::incidents::dismissal::dismiss;
 use crate::ui::incidents::impact::{Rows, impact};
 use crate::ui::incidents::sequence::what_happened;
-use crate::ui::incidents::short_steps::has_impact_step;
 use crate::ui::incidents::steps::{all_evidence, chain};
 use crate::ui::incidents::verdict::{copy_summary, fix, meta};
 use crate::ui::incidents::{headline_strings, strings as incidents};
@@ -44,7 +43,7 @@ fn details(app: &App, index: usize) -> Option<Html> {
             if !analysis.brief.diagnosis.causes.contains(&incident.root) { <AssistantFold app={app.clone()} /> }
             <h4>{ app.t(headline_strings::WHY) }</h4>
             { chain(app, index, incident, false) }
-            { impact(app, incident, if has_impact_step(app, incident) { Rows::All } else { Rows::Rest }) }
+            { impact(app, incident, Rows::All) }
             { what_happened(app, incident) }
             if has_more_fix { { fix(app, incident) } }
             { alternatives(app, incident) }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::glance;
-use crate::diagnose::incident::{Effect, Incident};
+use crate::diagnose::incident::Incident;
 use crate::ui::context::App;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::widgets::prose::prose;
@@ -58,7 +58,7 @@ pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
 
 /// The rows as a list; nothing if there are none.
 pub fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
-    let numbers = if which == Rows::Rest { Vec::new() } else { numbers(app, incident, which) };
+    let numbers = if which == Rows::Rest { Vec::new() } else { number(app, incident).into_iter().collect() };
     impact_list(app, &impact_rows(app, incident, which), &numbers, which)
 }
 
@@ -83,12 +83,9 @@ pub(super) fn impact_list(app: &App, rows: &[Row], numbers: &[usize], which: Row
     }
 }
 
-/// The markers in the diagram that the impact stands for: the step that it replaces, and the affected callers and routes after the last.
-pub(super) fn numbers(app: &App, incident: &Incident, which: Rows) -> Vec<usize> {
-    let Some(analysis) = &app.state.analysis else { return Vec::new() };
-    let Some(at) = analysis.brief.diagnosis.incidents.iter().position(|it| it.root == incident.root) else { return Vec::new() };
-    let answer = app.state.short_answer().filter(|_| which == Rows::First);
-    let is_covered = |group: &[Effect]| answer.as_ref().is_some_and(|answer| answer.finding_of(&analysis.brief.diagnosis, group).is_none());
-    let covered = analysis.effects(at).position(is_covered).map(|place| place + 2);
-    covered.into_iter().chain((!incident.affected.is_empty()).then(|| analysis.effects(at).count() + 2)).collect()
+/// The number of the affected callers and routes, which are the last step.
+fn number(app: &App, incident: &Incident) -> Option<usize> {
+    let analysis = app.state.analysis.as_ref()?;
+    let at = analysis.brief.diagnosis.incidents.iter().position(|other| other.root == incident.root)?;
+    *app.state.step_numbers(at).get(analysis.effects(at).count() + 1)?
 }

@@ -20,21 +20,22 @@ const LINES_SHOWN: usize = 3;
 
 /// One finding of a step. Effects that one rule found for one cause share a step.
 struct Link<'a> {
-    number: usize,
+    /// The position of its step, in which the root is 0.
+    step: usize,
     finding: &'a Finding,
     because: &'a Phrase,
     evidence: Vec<Evidence>,
 }
 
-/// The findings in order, with the numbers of `Analysis::chain`: the root is 1, and each group of effects has the next.
+/// The findings in order, with the steps of `Analysis::chain`: the root, and then each group of effects.
 fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<Link<'a>> {
     let mut lines = chain_steps::lines(&analysis.brief.diagnosis, incident);
-    let root = analysis.finding(incident.root).map(|root| (1, incident.root, &root.why));
-    let groups = (2_usize..).zip(analysis.effects(index));
-    let effects = groups.flat_map(|(number, group)| group.iter().map(move |effect| (number, effect.finding, &effect.because)));
+    let root = analysis.finding(incident.root).map(|root| (0, incident.root, &root.why));
+    let groups = (1_usize..).zip(analysis.effects(index));
+    let effects = groups.flat_map(|(step, group)| group.iter().map(move |effect| (step, effect.finding, &effect.because)));
     root.into_iter()
         .chain(effects)
-        .filter_map(|(number, at, because)| Some(Link { number, finding: analysis.finding(at)?, because, evidence: lines.remove(&at)? }))
+        .filter_map(|(step, at, because)| Some(Link { step, finding: analysis.finding(at)?, because, evidence: lines.remove(&at)? }))
         .collect()
 }
 
@@ -43,11 +44,13 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let is_cause = analysis.brief.diagnosis.causes.contains(&incident.root);
     let links = links(analysis, index, incident);
+    let numbers = app.state.step_numbers(index);
     let step = |group: &[Link<'_>]| {
-        let number = group.first().map_or(1, |it| it.number);
-        let (class, label) = match number {
-            1 if is_cause => ("chain-cause", Some(incidents::CAUSE)),
-            1 => ("chain-seen", Some(headline_strings::SEEN)),
+        let at = group.first().map_or(0, |it| it.step);
+        let number = numbers.get(at).copied().flatten();
+        let (class, label) = match at {
+            0 if is_cause => ("chain-cause", Some(incidents::CAUSE)),
+            0 => ("chain-seen", Some(headline_strings::SEEN)),
             _ => ("chain-effect", None),
         };
         let shown = if unfolded { group.len() } else { 1 };
@@ -57,7 +60,7 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
                     <p class="chain-title">
                         if let Some(label) = label { <span class="chain-label">{ app.t(label) }</span>{ " " } }
                         // The title of the root is usually the headline.
-                        if number > 1 || link.finding.title != incident.headline { { prose(&app.p(&link.finding.title)) } }
+                        if at > 0 || link.finding.title != incident.headline { { prose(&app.p(&link.finding.title)) } }
                     </p>
                     if !link.because.en.is_empty() { <p class="chain-why">{ prose(&app.p(link.because)) }</p> }
                     { proof(app, &link.evidence) }
@@ -67,7 +70,7 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
         };
         html! {
             <li class={classes!("chain-link", class)}>
-                <span class="chain-number">{ number }</span>
+                <span class="chain-numbers">if let Some(number) = number { <span class="chain-number">{ number }</span> }</span>
                 <div>
                     { for group.iter().take(shown).map(finding) }
                     if group.len() > shown { <p class="chain-rest">{ app.p(&incidents::more_effects(group.len() - shown)) }</p> }
@@ -75,7 +78,7 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
             </li>
         }
     };
-    html! { <ol class="chain">{ for links.chunk_by(|one, other| one.number == other.number).map(step) }</ol> }
+    html! { <ol class="chain">{ for links.chunk_by(|one, other| one.step == other.step).map(step) }</ol> }
 }
 
 /// Every finding with all of its lines, each of which opens the text.
@@ -85,7 +88,7 @@ pub fn all_evidence(app: &App, index: usize, incident: &Incident) -> Html {
     let entry = |link: &Link<'_>| {
         html! {
             <div class="incident-evidence">
-                <p>{ link.number }{ ". " }{ prose(&app.p(&link.finding.title)) }</p>
+                <p>{ prose(&app.p(&link.finding.title)) }</p>
                 if !link.evidence.is_empty() { { evidence_list(app, &link.evidence, LINES_SHOWN, true) } }
             </div>
         }

@@ -14,6 +14,7 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::{ANSWER, incident_heading};
 use crate::ui::incidents::answer::{fix_section, incident_answer, note_answer};
+use crate::ui::incidents::cause_card::cause_card;
 use crate::ui::incidents::headline_strings;
 use crate::ui::incidents::next_step::next_step;
 use crate::ui::incidents::notes::unexplained;
@@ -71,6 +72,7 @@ pub fn verdict(app: &App) -> Html {
             </div>
             <div class="verdict-body">
                 if let Some((index, incident)) = shown {
+                    { cause_card(app) }
                     { incident_answer(app, index, incident) }
                 } else {
                     { without_incident(app, &summary.diagnosis, &headline) }

@@ -22,7 +22,10 @@ use crate::ui::shell::notice_strings;
 use crate::ui::shell::strings::OPEN;
 use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
 use crate::ui::widgets::dom::element;
+use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::severity_class;
 
 /// The column; empty and hidden if nothing is selected. A reference entry takes precedence over the selection.
 pub fn details(app: &App) -> Html {
@@ -58,8 +61,17 @@ fn bar(app: &App, msg: Msg, below: Option<Level>) -> Html {
             if let Some(level) = below {
                 <button type="button" class="open-level" onclick={app.on(Msg::Toggle(level.chip()))}>{ app.t(OPEN) }</button>
             }
+            { headline(app) }
         </div>
     }
+}
+
+/// The inspector covers the verdict, so it repeats the headline. A lesson must not give that away, and a what-if has another subject.
+fn headline(app: &App) -> Html {
+    let state = &app.state;
+    let is_of_result = state.view != View::Lesson && state.whatif.is_none() && state.journey.is_none() && state.reference.is_none();
+    let Some(headline) = state.headline().filter(|_| is_of_result) else { return Html::default() };
+    html! { <p class={classes!("details-headline", headline.severity.map(severity_class))}>{ prose(&app.p(&headline.title)) }</p> }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -159,9 +159,6 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
     let mut scene = scene.clone();
     for part in &mut scene.parts {
         part.health = Health::Unknown;
-        if let Shape::App(face) = &mut part.shape {
-            face.is_muted = false;
-        }
         // A missing part must not stand out, and must not be drawn as present. So the picture leaves all of the control plane open.
         let is_of_control_plane = part.product().and_then(product).is_some_and(|product| product.role.is_control_plane());
         let is_open = part.presence == Drawn::Absent || part.presence == Drawn::Seen && is_of_control_plane;

@@ -6,13 +6,14 @@ use yew::prelude::*;
 
 use crate::base::visible::reveal_for_page;
 use crate::explain::reference::search as find;
-use crate::layout::request::{Grouping, Picture};
+use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::reference::search_strings;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
 use crate::ui::widgets::focus::focus;
 
 const MAX_HITS: usize = 6;
@@ -85,7 +86,8 @@ fn open_first(app: &App, target: &Element) {
 
 /// The buttons that choose how the nodes view is grouped.
 pub fn grouping(app: &App) -> Html {
-    if app.state.view.picture() != Some(Picture::Nodes) {
+    let offered = app.state.analysis.as_ref().map_or(&[][..], |analysis| &analysis.brief.groupings);
+    if app.state.view != View::Nodes || offered.is_empty() {
         return Html::default();
     }
     let button = |grouping: Grouping| {
@@ -95,6 +97,6 @@ pub fn grouping(app: &App) -> Html {
         }
     };
     html! {
-        <div class="grouping" role="group" aria-label={app.t(search_strings::GROUP)}><span class="soft">{ app.t(search_strings::GROUP) }</span>{ for Grouping::ALL.map(button) }</div>
+        <div class="grouping" role="group" aria-label={app.t(search_strings::GROUP)}><span class="soft">{ app.t(search_strings::GROUP) }</span>{ button(Grouping::Role) }{ for offered.iter().copied().map(button) }</div>
     }
 }

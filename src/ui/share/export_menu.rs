@@ -19,7 +19,6 @@ pub fn export_panel(app: &App) -> Html {
                 <summary class="menu-item">{ icon(Glyph::Expand) }{ app.t(text!("Share a picture", "分享图片")) }{ icon(Glyph::Down) }</summary>
                 if app.state.scene().is_some_and(|it| !it.parts.is_empty()) {
                     { row(app, strings::WHOLE, &[(Svg, ExportTarget::Whole), (Png, ExportTarget::Whole)]) }
-                    { row(app, strings::SEEN, &[(Svg, ExportTarget::Seen), (Png, ExportTarget::Seen)]) }
                     { row(app, strings::EDITABLE, &[(Drawio, ExportTarget::Whole), (Mermaid, ExportTarget::Whole), (Mermaid, ExportTarget::Copy)]) }
                 }
                 <div class="export-row">

@@ -3,9 +3,12 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::strings::CURRENT_VIEW as SEEN;
+
 pub const EXPORT: Text = text!("Export", "导出");
 pub const WHOLE: Text = text!("Whole diagram", "完整图片");
-pub const SEEN: Text = text!("Current view", "当前可见部分");
 pub const EDITABLE: Text = text!("Editable diagram", "可编辑的图");
 pub const REPORT: Text = text!("Report", "诊断报告");
 pub const PAPER: Text = text!("Printable diagram and incidents", "图和故障的打印稿");

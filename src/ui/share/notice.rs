@@ -36,8 +36,7 @@ pub fn shared_notice(app: &App) -> Html {
 
 /// A link can open with a card selected. The inspector then covers the verdict and the sender's note, so it repeats them.
 pub(crate) fn above_inspector(app: &App) -> Html {
-    let Some(headline) = app.state.shared_by.as_ref().and_then(|_| app.state.headline()) else { return Html::default() };
-    html! { <><p class="shared-headline">{ app.p(&headline.title) }</p>{ from_sender(app) }</> }
+    if app.state.shared_by.is_some() { from_sender(app) } else { Html::default() }
 }
 
 /// Offers a link that was pasted beside kubectl output.

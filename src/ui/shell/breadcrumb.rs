@@ -16,10 +16,7 @@ const ID: &str = "breadcrumb";
 pub(super) fn breadcrumb(app: &App) -> Html {
     let state = &app.state;
     let Some(shown) = state.level() else { return Html::default() };
-    let mut above = if shown == Level::Cluster { Vec::new() } else { vec![Level::Cluster] };
-    if let Level::Workload(id) = &shown {
-        above.push(state.opened_product().unwrap_or_else(|| Level::Namespace(id.namespace.clone().unwrap_or_default())));
-    }
+    let above = state.levels_above();
     let crumb = |level: &Level| {
         let chip = level.chip();
         // The button disappears with its level.

@@ -13,7 +13,7 @@ pub const KEYS: [(&str, Text); 11] = [
     ("←  ↑  ↓  →", text!("move between parts of the diagram", "在图中各部分之间移动")),
     ("+  -  0", text!("zoom in, zoom out, zoom to fit", "放大、缩小、显示全部")),
     ("Tab", text!("move between controls, and into and out of the diagram", "在控件之间移动，进入或离开架构图")),
-    ("Enter", text!("show the part's details; again to open it", "查看该部分的详情；再按一次进入下一层")),
+    ("Space  Enter  Backspace", text!("show the part's details, open it, go up a level", "查看该部分的详情、进入下一层、返回上一层")),
     ("Esc", text!("close the top panel, exit full screen", "关闭最上层的面板，退出全屏")),
     ("Ctrl V", text!("paste more output, anywhere", "在任意位置粘贴更多输出")),
     ("Ctrl Z", text!("undo the last paste or removal", "撤销上一次粘贴或移除")),

@@ -13,7 +13,7 @@ use crate::ui::state::view::View;
 use crate::ui::widgets::dom::in_text_field;
 use crate::ui::widgets::focus::focus;
 
-/// Listens for Esc, Ctrl+Z, `n`, `p`, `/`, `?` and the digits that switch views.
+/// Listens for Esc, Backspace, Ctrl+Z, `n`, `p`, `/`, `?` and the digits that switch views.
 #[hook]
 pub fn use_keys(app: &App) {
     let dispatcher = app.dispatcher.clone();
@@ -30,6 +30,7 @@ pub fn use_keys(app: &App) {
                 let typing = in_text_field(event);
                 match event.key().as_str() {
                     "Escape" => dispatcher.dispatch(Msg::Escape),
+                    "Backspace" if !typing => dispatcher.dispatch(Msg::Up),
                     "n" if !typing => dispatcher.dispatch(Msg::Walk(Turn::Next)),
                     "p" if !typing => dispatcher.dispatch(Msg::Walk(Turn::Previous)),
                     "/" if !typing => {

@@ -74,6 +74,7 @@ fn picture(app: &App) -> Html {
     }
     let picture = diagram(ViewProps {
         on_select: pick(app, &scene),
+        on_enter: enter(app, &scene),
         on_open: app.state.level_below_selected().map(|level| app.on(Msg::Toggle(level.chip()))),
         scene,
         lang: app.lang(),
@@ -106,6 +107,19 @@ fn lacks(scene: &Scene) -> Vec<&'static str> {
     scene.parts.iter().flat_map(|it| &it.captions).filter_map(command).collect()
 }
 
+/// Opens the level below a part, or explains a part that has none. A click has already unfolded a folded chip.
+fn enter(app: &App, scene: &Sheet) -> Callback<PartId> {
+    let (app, scene) = (app.clone(), scene.clone());
+    let level = app.state.level().filter(|_| app.state.view != View::Lesson);
+    Callback::from(move |id: PartId| {
+        let Some(part) = scene.parts.iter().find(|part| part.id == id && !part.is_fold()) else { return };
+        app.send(Msg::Select(Some(id)));
+        if let Some(below) = level.as_ref().and_then(|level| level.below(part)) {
+            app.send(Msg::Toggle(below.chip()));
+        }
+    })
+}
+
 /// Handles a click on a part. A folded chip unfolds at once. Anything else is explained first, and a second click opens it.
 fn pick(app: &App, scene: &Sheet) -> Callback<Option<PartId>> {
     let (selected, scene) = (app.state.selected.clone(), scene.clone());
@@ -113,7 +127,7 @@ fn pick(app: &App, scene: &Sheet) -> Callback<Option<PartId>> {
     let level = app.state.level().filter(|_| app.state.view != View::Lesson);
     app.on_with(move |id: Option<PartId>| {
         let Some(part) = scene.parts.iter().find(|part| Some(&part.id) == id.as_ref()) else { return Msg::Select(id) };
-        let toggles = if scene.is_fitted() { matches!(part.captions.last(), Some(Caption::Fold(_))) } else { selected == id };
+        let toggles = if scene.is_fitted() { part.is_fold() } else { selected == id };
         if toggles && matches!(part.id, PartId::Group { .. }) {
             return Msg::Toggle(part.id.clone());
         }

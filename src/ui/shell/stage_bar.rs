@@ -6,7 +6,10 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
+use crate::layout::diagram::faults_only;
 use crate::layout::diagram::level::Level;
+use crate::layout::request::Picture;
+use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::reference::search::search;
@@ -47,6 +50,7 @@ pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
                 View::Lesson => Html::default(),
                 _ => breadcrumb(app),
             } }
+            { faults_switch(app) }
             // The table and the reference have a field of their own.
             if shown != View::Table && app.state.reference.is_none() && !is_homework { { search(app) } }
             <Menu id="views" glyph={Glyph::Grid} label={menu_label(app)}>
@@ -64,6 +68,20 @@ pub(super) fn show_view(app: &App, view: View) -> Callback<MouseEvent> {
         focus("main");
         Msg::View(view)
     })
+}
+
+/// A workload has nothing to fold, and neither has the generic diagram.
+fn faults_switch(app: &App) -> Html {
+    let state = &app.state;
+    let has_cards = state.picture() == Some(Picture::Architecture) && !matches!(state.level(), None | Some(Level::Workload(_)));
+    if !has_cards || !state.offers_only_faults() {
+        return Html::default();
+    }
+    html! {
+        <button type="button" id="faults-only" class="button faults-only" aria-pressed={state.shows_only_faults.to_string()} onclick={app.on(Msg::Toggle(faults_only()))}>
+            { app.t(text!("Faults only", "只看故障")) }
+        </button>
+    }
 }
 
 fn way_back(app: &App, title: Text) -> Html {

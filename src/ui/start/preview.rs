@@ -1,4 +1,4 @@
-//! The small live diagram of the start page: the pods of an invented cluster, analysed and drawn like any paste.
+//! The small live diagram of the start page: an invented bookshop, analysed and drawn like any paste.
 
 use std::rc::Rc;
 
@@ -8,9 +8,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
 use crate::layout::diagram::DiagramRequest;
-use crate::layout::diagram::level::Level;
 use crate::layout::scene::Scene;
-use crate::teach::examples::POD_LIST;
+use crate::teach::examples::PREVIEW;
 use crate::ui::context::App;
 use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::still::still;
@@ -45,11 +44,8 @@ pub fn StartPreview(props: &StartPreviewProps) -> Html {
     let (client, setter) = (app.services.client.clone(), preview.setter());
     use_effect_with((), move |()| {
         let draw = async move {
-            let width = box_width();
-            // In a narrow box, the whole cluster would fold the fault away.
-            let opened = if width < MAX_WIDTH { Vec::new() } else { vec![Level::Cluster.chip()] };
-            let request = DiagramRequest { width, height: HEIGHT, incident: Some(0), opened, ..DiagramRequest::default() };
-            let answer = client.sample(POD_LIST.1, &request).await;
+            let request = DiagramRequest { width: box_width(), height: HEIGHT, incident: Some(0), ..DiagramRequest::default() };
+            let answer = client.sample(PREVIEW.1, &request).await;
             setter.set(answer.map_or(Preview::Failed, |it| Preview::Ready(Rc::new(it))));
         };
         // A link or an early paste replaces the start screen before this fires, so the worker is free for the user's own text.
@@ -62,7 +58,7 @@ pub fn StartPreview(props: &StartPreviewProps) -> Html {
         Preview::Ready(it) => (prose(&app.p(&it.0)), still(&it.1, app.lang(), &Marks::default(), &|_| "")),
     };
     let vault = app.services.vault.clone();
-    let onclick = app.on_with(move |_: MouseEvent| Msg::Offered(vec![vault.keep_text(POD_LIST.0, POD_LIST.1, Origin::Example)]));
+    let onclick = app.on_with(move |_: MouseEvent| Msg::Offered(vec![vault.keep_text(PREVIEW.0, PREVIEW.1, Origin::Example)]));
     html! {
         <button type="button" class="start-preview" {onclick}>
             <span class="start-preview-head">

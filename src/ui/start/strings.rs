@@ -49,7 +49,7 @@ pub const COLLECT_SHARING: Text = text!(
 );
 pub const COLLECT_SHELL: Text = text!("Shell", "使用的 Shell");
 pub const COLLECT_COMMAND: Text = text!("the collection command", "收集命令");
-pub const PREVIEW: Text = text!("Example: what that command gives", "示例：这条命令得到的结果");
+pub const PREVIEW: Text = text!("Example: the pods and manifests of a bookshop", "示例：一家网上书店的 Pod 和清单");
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");
 #[cfg(feature = "web")]

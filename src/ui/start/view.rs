@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::export::about;
-use crate::teach::examples::{EXAMPLES, Example};
+use crate::teach::examples::{EXAMPLES, Example, PREVIEW};
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::drill::gallery::gallery_offer;
@@ -75,10 +75,12 @@ fn input_kinds(app: &App) -> Html {
 
 /// The example cards. In the comparison dialog, the chosen example becomes the second output.
 pub fn examples(app: &App) -> Html {
+    // The start page draws the bookshop, and has nothing to compare yet.
+    let is_offered = |example: &&Example| app.state.overlay.is_some() || example.earlier.is_empty() && example.files != [PREVIEW];
     html! {
         <section class="start-examples" aria-labelledby="examples">
             <h2 id="examples">{ app.t(start::EXAMPLES) }</h2>
-            <div class="start-cards">{ for EXAMPLES.iter().map(|example| example_card(app, example)) }</div>
+            <div class="start-cards">{ for EXAMPLES.iter().filter(is_offered).map(|example| example_card(app, example)) }</div>
         </section>
     }
 }
@@ -108,9 +110,6 @@ fn example_card(app: &App, example: &'static Example) -> Html {
 fn open_example(app: &App, example: &Example) {
     let keep = |(name, text): &(&str, &str)| app.services.vault.keep_text(name, text, Origin::Example);
     app.send(Msg::Offered(example.files.iter().map(keep).collect()));
-    if app.state.overlay.is_none() && !example.earlier.is_empty() {
-        app.send(Msg::Compare(example.earlier.iter().map(keep).collect()));
-    }
 }
 
 fn class_offer(app: &App) -> Html {

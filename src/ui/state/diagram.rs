@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::layout::diagram::level::Level;
-use crate::layout::diagram::{DiagramRequest, close_chip};
+use crate::layout::diagram::level::{Level, found_chip};
+use crate::layout::diagram::{DiagramRequest, close_chip, faults_only, is_healthy_fold, node_groups};
 use crate::layout::request::{Grouping, ONLY, Picture, only_namespace};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -13,6 +13,10 @@ use crate::ui::state::view::View;
 
 /// A comparison unfolds this many of the objects that changed.
 const MAX_CHANGED: usize = 24;
+
+/// A search unfolds this many of its first matches.
+const MAX_REVEALED: usize = 12;
+const MAX_SEARCHED: usize = 2_000;
 
 /// The prefix of architecture chips among the toggled groups. Other views have groups with the same ids.
 const OPENED: &str = "open-";
@@ -44,13 +48,9 @@ impl crate::ui::route::Route {
 }
 
 impl AppState {
-    /// What the stage draws. The node level has a tile for every node once it is unfolded or grouped.
+    /// What the stage draws. The nodes are a level of the architecture.
     pub(crate) fn picture(&self) -> Option<Picture> {
-        let is_of_tiles = |chip: &PartId| matches!(chip, PartId::Group { by, .. } if by == Grouping::Role.as_str() || by.strip_prefix(OPENED) == Some("nodes"));
-        if self.view == View::Nodes && self.grouping == Grouping::Role && !self.toggled.iter().any(is_of_tiles) {
-            return Some(Picture::Architecture);
-        }
-        self.view.picture()
+        if self.view == View::Nodes { Some(Picture::Architecture) } else { self.view.picture() }
     }
 
     /// The level that is shown.
@@ -65,8 +65,28 @@ impl AppState {
         self.level()?.below(self.scene()?.parts.iter().find(|part| part.id == *selected)?)
     }
 
+    /// The way from the cluster to the level that is shown, without that.
+    pub(crate) fn levels_above(&self) -> Vec<Level> {
+        match self.level() {
+            None | Some(Level::Cluster) => Vec::new(),
+            Some(Level::Workload(id)) => {
+                vec![Level::Cluster, self.opened_product().unwrap_or(Level::Namespace(id.namespace.unwrap_or_default()))]
+            }
+            Some(_) => vec![Level::Cluster],
+        }
+    }
+
+    /// Does nothing while something covers the diagram, or in a lesson, which has no breadcrumb.
+    pub(super) fn go_up(&mut self) {
+        let is_covered = self.overlay.is_some() || self.class.is_some() || self.drill.is_some() || self.journey.is_some();
+        let has_levels = self.picture() == Some(Picture::Architecture) && (self.view != View::Lesson || self.whatif.is_some());
+        if let Some(level) = self.levels_above().pop().filter(|_| has_levels && !is_covered) {
+            self.open_level(level);
+        }
+    }
+
     /// The product from which the user has come.
-    pub(crate) fn opened_product(&self) -> Option<Level> {
+    fn opened_product(&self) -> Option<Level> {
         self.toggled.iter().filter_map(|chip| Level::of_chip(&opened_chip(chip)?)).find(|level| matches!(level, Level::Product(_)))
     }
 
@@ -85,9 +105,31 @@ impl AppState {
             moves: self.moves(),
             parts: self.choice_parts(),
             namespace: self.namespace().map(str::to_owned),
-            opened: self.toggled.iter().filter_map(opened_chip).chain((self.view == View::Nodes).then(|| Level::Nodes.chip())).collect(),
+            opened: self.opened_chips(),
             ..request
         })
+    }
+
+    /// What the user has unfolded, chosen or found.
+    fn opened_chips(&self) -> Vec<PartId> {
+        let mut chips: Vec<PartId> = self.toggled.iter().filter_map(opened_chip).collect();
+        if self.view == View::Nodes {
+            chips.push(Level::Nodes.chip());
+            chips.extend((self.grouping != Grouping::Role).then(|| node_groups::chip(self.grouping)));
+        }
+        chips.extend((self.shows_only_faults && self.offers_only_faults()).then(faults_only));
+        match self.found().zip(self.query()) {
+            Some((found, query)) => {
+                chips.extend(found.iter().take(MAX_SEARCHED).filter(|id| id.name.contains(query)).take(MAX_REVEALED).map(found_chip))
+            }
+            None => chips.extend(self.revealed.iter().map(found_chip)),
+        }
+        chips
+    }
+
+    /// Whether the diagram has faults to show by themselves.
+    pub(crate) fn offers_only_faults(&self) -> bool {
+        self.drawn_incident().is_some() && self.analysis.as_ref().is_some_and(|analysis| !analysis.brief.diagnosis.incidents.is_empty())
     }
 
     /// The incident that the architecture unfolds and numbers. There is none in a lesson, which must not give it away, in
@@ -104,6 +146,7 @@ impl AppState {
         let selected = self.selected.as_ref()?;
         let mut objects = self.objects_of_selected();
         match selected {
+            PartId::Group { by, .. } if by == "pod" => {}
             PartId::Group { .. } | PartId::Section { .. } => return None,
             PartId::Pod(id) => objects.push(id.clone()),
             PartId::Node(name) => objects.push(ObjectRef::node(name.as_str())),
@@ -190,10 +233,7 @@ impl AppState {
         if self.picture() == Some(Picture::Architecture) {
             self.open_level(name.map_or(Level::Cluster, Level::Namespace));
         } else {
-            let unfolded =
-                self.toggled.iter().filter(|chip| self.view == View::Nodes && opened_chip(chip).is_some()).cloned().collect::<Vec<_>>();
             self.filter(name);
-            self.toggled.extend(unfolded);
         }
     }
 
@@ -203,13 +243,19 @@ impl AppState {
     }
 
     pub(super) fn toggle(&mut self, group: PartId) {
+        if is_healthy_fold(&group) {
+            (self.shows_only_faults, self.look) = (!self.shows_only_faults, None);
+            return;
+        }
         if let Some(level) = Level::of_chip(&group) {
             return self.open_level(level);
         }
         match (Level::of_fold(&group), self.level()) {
             (Some(level), Some(Level::Cluster)) if level != Level::Cluster => return self.open_level(level),
             // The level stays when the rest is unfolded, even if the user has not chosen it.
-            (Some(_), Some(shown @ (Level::Nodes | Level::Product(_)))) if self.toggled.is_empty() => self.open_level(shown),
+            (Some(_), Some(shown @ (Level::Nodes | Level::Product(_)))) if self.toggled.is_empty() && self.view != View::Nodes => {
+                self.open_level(shown)
+            }
             _ => {}
         }
         let group = match group {

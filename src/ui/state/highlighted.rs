@@ -35,6 +35,18 @@ impl AppState {
         Emphasis { highlighted, found, searched: self.query().is_some(), steps: steps.unwrap_or_default(), marks, failed: None }
     }
 
+    /// For each step of an incident, its number in the diagram, if it has a card there. Without that diagram, all steps are numbered.
+    #[cfg(feature = "web")]
+    pub(crate) fn step_numbers(&self, incident: usize) -> Vec<Option<usize>> {
+        use crate::ui::diagram::chain::{number, places};
+        let steps = self.analysis.as_ref().map(|analysis| analysis.chain(incident)).unwrap_or_default();
+        let is_drawn = self.picture().is_some() && self.emphasis().steps == steps;
+        match self.scene().filter(|_| is_drawn).map(|scene| places(&scene, &steps)) {
+            Some(places) => (0..steps.len()).map(|step| number(&places, step)).collect(),
+            None => (1..=steps.len()).map(Some).collect(),
+        }
+    }
+
     /// The part that represents an object in the architecture.
     pub fn part_of(&self, object: &ObjectRef) -> Option<PartId> {
         self.analysis.as_ref()?.part_of(object)

@@ -39,6 +39,7 @@ impl AppState {
             }
         }
         self.find.clear();
+        self.revealed = Some(object.clone());
         self.select(Some(if object.kind == Kind::Node { PartId::Node(object.name) } else { PartId::Pod(object) }));
     }
 }

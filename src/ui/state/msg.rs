@@ -101,6 +101,8 @@ pub enum Msg {
     Group(Grouping),
     /// Folds or unfolds a group.
     Toggle(PartId),
+    /// Goes to the level above the one that is shown.
+    Up,
     /// The width and height available to the architecture, in CSS pixels.
     Room(u32, u32),
     /// Filters the diagrams to a namespace. `None` shows all.

@@ -14,7 +14,6 @@ use crate::model::part::PartId;
 use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
-use crate::ui::diagram::entrance::NARROW_WINDOW;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::lesson::homework::without_states;
@@ -130,8 +129,7 @@ impl AppState {
     /// The request for the current view's scene; `None` for the architecture and the table.
     pub fn layout_request(&self) -> Option<LayoutRequest> {
         let picture = self.picture().filter(|it| *it != Picture::Architecture)?;
-        let narrow = picture == Picture::Nodes && self.room.is_some_and(|(width, _)| (width as f32) < NARROW_WINDOW);
-        Some(LayoutRequest { picture, grouping: self.grouping, toggled: self.toggled.clone(), narrow })
+        Some(LayoutRequest { picture, grouping: self.grouping, toggled: self.toggled.clone(), narrow: false })
     }
 
     /// The request for the table's rows; `None` in other views.

@@ -55,6 +55,9 @@ pub struct ReportSummary<'a> {
     /// Whether the text names any node.
     #[cfg(feature = "web")]
     pub has_nodes: bool,
+    /// The properties by which its nodes differ.
+    #[cfg(feature = "web")]
+    pub groupings: Vec<crate::layout::request::Grouping>,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
     /// The key moments of the same incidents.
@@ -87,6 +90,8 @@ impl<'a> ReportSummary<'a> {
             is_unranked,
             weak: if is_unranked { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
+            #[cfg(feature = "web")]
+            groupings: crate::layout::diagram::node_groups::available(&report.cluster),
             #[cfg(feature = "web")]
             has_nodes: !report.cluster.nodes.is_empty()
                 || !report.cluster.topology.control_plane.is_empty()

@@ -122,10 +122,13 @@ impl<'a> Later<'a> {
                 break;
             }
             let Some(activity) = self.now.provenance.activity.get(&log.span) else { continue };
-            let last_error = facts_in(self.now, log).filter(is_same).map(|fact| fact.last_span).max();
-            let follows_errors = |line: &Span| Some(*line) > last_error;
+            let last_error = facts_in(self.now, log).filter(is_same).max_by_key(|fact| fact.last_span);
+            let follows_errors = |line: &Span| last_error.is_none_or(|fact| *line > fact.last_span);
+            // A dump's log has no times. The newer log supplies them if it reaches back to the errors.
+            let dated = last_error.and_then(|fact| self.now.provenance.series(fact.span)).filter(|_| series.last.is_none());
+            let timed = LoggedFault { series: dated.unwrap_or(&series), ..fault };
             let work = self.new_work(&fault, writer, log, activity).filter(follows_errors);
-            proof = proof.or(work).or_else(|| self.long_silence(&fault, log, activity).filter(follows_errors));
+            proof = proof.or(work).or_else(|| self.long_silence(&timed, log, activity).filter(follows_errors));
         }
         let name = WorkloadId::of(pod).name();
         proof.map_or_else(|| Outcome::Unproved(say!(lacks_log, name)), |line| Outcome::Works(line, say!(clean_log, name)))

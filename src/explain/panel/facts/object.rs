@@ -6,9 +6,10 @@ use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{containers, list, namespace_link, pair, pod_list, readiness, records, relations, seen};
 use crate::model::cluster::{Cluster, Other};
-use crate::model::identity::WorkloadId;
+use crate::model::identity::{UNKNOWN_KIND, WorkloadId, runs_pods, without_ids};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::model::query::replicas::{pods_behind, shown_selector};
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::spec::{Node, Selector, ServicePort, Spec};
@@ -34,7 +35,7 @@ const FIELDS: [(&str, &str); 12] = [
 pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
     let cluster = draft.cluster();
     let (other, spec) = (cluster.others.get(id), cluster.graph.spec(id));
-    draft.inspection().status = other.and_then(|it| status(cluster, it));
+    draft.inspection().status = other.and_then(|it| status(cluster, it)).or_else(|| pods_ready(cluster, pods));
     if let Some(spec) = spec {
         draft.add_section(declared(cluster, spec, other));
         for section in containers::of_template(spec) {
@@ -68,7 +69,21 @@ pub fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
             || owner.is_some_and(|it| it.kind == id.kind && it.name == id.name)
             || cluster.graph.workload_of(cluster, &pod.id).is_some_and(|it| it.id == *id)
     };
-    cluster.pods_in(id.namespace.as_deref()).filter(|pod| pod.id.name.starts_with(&id.name) && owns(pod)).collect()
+    // Only the names of its pods may show a workload.
+    let is_unlisted = !cluster.others.contains_key(id) && (id.kind.name() == UNKNOWN_KIND || id.kind != Kind::Pod && runs_pods(&id.kind));
+    let is_named_after = |pod: &Pod| {
+        let name = WorkloadId::around(pod).name();
+        is_unlisted && (name == id.name || id.name.contains('*') && without_ids(name).is_some_and(|pattern| pattern == id.name))
+    };
+    let start = id.name.split('*').next().unwrap_or_default();
+    cluster.pods_in(id.namespace.as_deref()).filter(|pod| pod.id.name.starts_with(start) && (owns(pod) || is_named_after(pod))).collect()
+}
+
+/// `None` if no pod shows its readiness.
+fn pods_ready(cluster: &Cluster, pods: &[&Pod]) -> Option<Value> {
+    let live = pods.iter().filter(|pod| !pod.is_done() && pod_status(pod) != "Terminating");
+    let states: Vec<bool> = live.filter_map(|pod| Some(pod.is_well()? && !on_lost_node(cluster, pod))).collect();
+    (!states.is_empty()).then(|| readiness(states.iter().filter(|is_ready| **is_ready).count() as u64, states.len() as u64))
 }
 
 fn status(cluster: &Cluster, it: &Other) -> Option<Value> {

@@ -38,7 +38,11 @@ pub fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
     }));
     records::add(draft, &pod.id, &pod.sightings, &[pod]);
     let tone = pod_tone(cluster, pod);
-    let status = pod.ready.as_ref().filter(|_| !is_over).map(|it| readiness(it.value.ready.into(), it.value.total.into()));
+    let status = pod.ready.as_ref().filter(|_| !is_over).map(|count| {
+        let (ready, all) = (count.value.ready, count.value.total);
+        let text = crate::phrase!("{ready}/{all} containers ready", "{ready}/{all} 个容器就绪", ready = ready, all = all);
+        Value { text, ..readiness(ready.into(), all.into()) }
+    });
     let inspection = draft.inspection();
     inspection.status = status.map(|it| if it.tone == Tone::Good { it.with_tone(tone) } else { it });
     inspection.is_down = tone == Tone::Bad || is_over;

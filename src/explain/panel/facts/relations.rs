@@ -77,6 +77,13 @@ pub fn offer_reach(draft: &mut Draft<'_>, id: &ObjectRef) {
             targets.extend(numbers.iter().map(|port| format!("{name}:{port}")));
         }
     }
+    // Without a Service or a policy, the text could not answer.
+    if targets.is_empty()
+        && draft.cluster().graph.of_kind("NetworkPolicy").is_empty()
+        && draft.cluster().others_of(&Kind::Service).next().is_none()
+    {
+        return;
+    }
     let inspection = draft.inspection();
     inspection.caller = Some(format!("{}/{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name)));
     inspection.targets = targets;

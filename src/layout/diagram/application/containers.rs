@@ -8,10 +8,10 @@ use crate::base::time::age;
 use crate::diagnose::families::probes::budget_of;
 use crate::explain::incident::State;
 use crate::explain::incident::stage::Stage;
-use crate::layout::card::Card;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::replicas::requests;
 use crate::layout::diagram::application::subject::Subject;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::pod_health;
 use crate::layout::scene::{Caption, Figure, Health, Setting, Symbol};
@@ -19,6 +19,7 @@ use crate::model::part::PartId;
 use crate::model::pod::{Container, is_token_path};
 use crate::model::probe::without_thresholds;
 use crate::model::quantity::milli;
+use crate::model::query::pods::pod_status;
 use crate::model::spec::{ContainerPort, Node};
 use crate::{phrase, text};
 
@@ -31,11 +32,7 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     containers.order_by_key(|container| !container.init);
     let mut panels: Vec<Panel> = containers.iter().map(|container| panel(subject, container)).collect();
     if panels.is_empty() {
-        let name = subject.item.card.captions.first().cloned();
-        panels.push(Panel::new(
-            Card { health: Health::Unknown, ..Card::new(subject.part("-"), name.into_iter().collect()) },
-            Symbol::Workload,
-        ));
+        panels.push(Panel::new(ObjectCard::new(subject.part("-"), subject.item.card.name.clone(), Symbol::Workload)));
     }
     // One container stands for the pod, and has the numbers of the steps.
     let speaker = subject.message.as_ref().and_then(|message| message.program);
@@ -73,26 +70,34 @@ fn stand_for_pod(subject: &Subject<'_>, panel: &mut Panel) {
     let card = &mut panel.card;
     card.objects = vec![subject.id.clone()];
     if let Some(pod) = &subject.pod {
-        card.id = PartId::Pod(pod.id.clone());
+        if pod.containers.len() < 2 {
+            card.id = PartId::Pod(pod.id.clone());
+        }
         let own = subject.report.cluster.pods.get(&pod.id).map_or(subject.item.card.health, |pod| pod_health(subject.report, pod));
         card.health = if card.health == Health::Unknown { own } else { card.health.max(own) };
         if pod.has_finished() || pod.containers.iter().all(|container| container.state.is_none() && container.restarts.is_none()) {
-            card.captions.extend(pod.status.as_ref().map(|status| Caption::Verbatim(status.value.clone())));
-            card.captions.extend(pod.ready.as_ref().map(|count| Caption::ReadyOf(count.value.ready, count.value.total)));
-            card.captions.extend(
-                pod.restarts
-                    .iter()
-                    .filter(|restarts| restarts.value.count > 0)
-                    .map(|restarts| Caption::Restarts(restarts.value.count, None)),
-            );
+            let status = pod.status.as_ref().map(|status| Caption::Verbatim(status.value.clone()));
+            let ready = pod.ready.as_ref().map(|count| count.value);
+            let ready =
+                ready.map(|n| phrase!("{ready} of {all} containers ready", "{ready}/{all} 个容器就绪", ready = n.ready, all = n.total));
+            let restarts = pod.restarts.as_ref().map(|restarts| restarts.value.count).filter(|count| *count > 0);
+            if pod.is_well() == Some(false) {
+                card.state = status.map(|status| if pod_status(pod) == "Running" { words(phrase!("not ready", "未就绪")) } else { status });
+            } else {
+                card.details.extend(status);
+            }
+            card.details.extend(ready.map(words).into_iter().chain(restarts.map(|count| Caption::Restarts(count, None))));
         }
     }
-    if subject.item.rank.is_some() && subject.item.card.health >= Health::Look && card.health < Health::Look && subject.pod.is_none() {
+    if subject.item.card.rank.is_some() && subject.item.card.is_faulty() && card.health < Health::Look && subject.pod.is_none() {
         card.health = Health::Look;
     }
     if subject.is_cause {
-        card.captions.extend(subject.item.brief.clone().map(Caption::Reason));
+        card.brief.clone_from(&subject.item.card.brief);
         card.health = card.health.max(subject.item.card.health);
+    }
+    if card.state.is_none() {
+        card.explain_colour(subject.report);
     }
     panel.settings.splice(..0, requests(&subject.report.cluster, std::slice::from_ref(subject.id)));
     let mut changes = subject.report.cluster.changes.iter().filter(|change| change.object == *subject.id && change.field == "STATUS");
@@ -150,16 +155,21 @@ fn panel(subject: &Subject<'_>, container: &Container) -> Panel {
         _ => Health::Broken,
     };
     let is_step = container.init && !container.sidecar;
-    let mut captions = vec![Caption::Name(container.name.clone())];
-    captions.push(words(if is_step { phrase!("init container", "Init 容器") } else { phrase!("container", "容器") }));
-    captions.extend([reason, state].into_iter().find(|word| !word.is_empty()).map(|word| Caption::Verbatim(word.to_owned())));
-    if health == Health::Look {
-        captions.push(words(if is_step { phrase!("not finished", "尚未结束") } else { phrase!("not ready", "未就绪") }));
+    let id = subject.part(&format!("container:{}", container.name));
+    let mut card = ObjectCard::new(id, Caption::Name(container.name.clone()), if is_step { Symbol::Job } else { Symbol::Workload });
+    card.health = health;
+    card.details.push(words(if is_step { phrase!("init container", "Init 容器") } else { phrase!("container", "容器") }));
+    let status = [reason, state].into_iter().find(|word| !word.is_empty()).map(|word| Caption::Verbatim(word.to_owned()));
+    match health {
+        Health::Broken => card.state = status,
+        Health::Look => {
+            card.state = Some(words(if is_step { phrase!("not finished", "尚未结束") } else { phrase!("not ready", "未就绪") }))
+        }
+        Health::Ok | Health::Unknown => card.details.extend(status),
     }
-    captions.extend(container.restarts.iter().filter(|count| count.value > 0).map(|count| Caption::Restarts(count.value, None)));
-    let card = Card { health, ..Card::new(subject.part(&format!("container:{}", container.name)), captions) };
+    card.details.extend(container.restarts.iter().filter(|count| count.value > 0).map(|count| Caption::Restarts(count.value, None)));
     let settings = if is_step && health == Health::Ok { Vec::new() } else { settings(subject, container, health) };
-    Panel { settings, ..Panel::new(card, if is_step { Symbol::Job } else { Symbol::Workload }) }
+    Panel { settings, ..Panel::new(card) }
 }
 
 pub(super) fn cannot_pull(subject: &Subject<'_>, container: &Container) -> bool {

@@ -6,11 +6,11 @@ use crate::base::i18n::Phrase;
 use crate::base::strings::shorten;
 use crate::explain::incident::start::sources;
 use crate::explain::words::ago;
-use crate::layout::card::Card;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
-use crate::layout::scene::{Health, Setting, Symbol};
+use crate::layout::scene::{Setting, Symbol};
 use crate::model::statement::{Carrier, Statement};
 use crate::phrase;
 
@@ -42,8 +42,7 @@ fn of_carrier(subject: &Subject<'_>, carrier: Carrier, title: Phrase) -> Option<
         return None;
     }
     let settings = lines.iter().rev().map(|line| line.setting().failing_if(line.text == subject.said())).collect();
-    let card = Card { health: Health::Unknown, ..Card::new(subject.part("history"), vec![words(title)]) };
-    Some(Panel { settings, ..Panel::new(card, Symbol::Config) })
+    Some(Panel { settings, ..Panel::new(ObjectCard::new(subject.part("history"), words(title), Symbol::Config)) })
 }
 
 /// The events with one reason, or the equal lines of a log.

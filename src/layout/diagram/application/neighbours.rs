@@ -3,15 +3,14 @@
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::explain::incident::dependencies::missing;
-use crate::layout::card::Card;
 use crate::layout::diagram::application::containers::{cannot_pull, containers};
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::cards::object;
 use crate::layout::diagram::map::inventory::Item;
-use crate::layout::diagram::map::symbol::of_object;
 use crate::layout::diagram::wires::Wire;
 use crate::layout::health::Readiness;
 use crate::layout::objects::{pod_image, template_image};
@@ -45,7 +44,7 @@ pub(super) fn incoming(subject: &Subject<'_>) -> Vec<Panel> {
     for arrow in subject.inventory.arrows.iter().filter(|arrow| subject.inventory.items.get(arrow.to).is_some_and(|item| item.is_open)) {
         let Some(item) = subject.inventory.items.get(arrow.from) else { continue };
         let to = match services.as_slice() {
-            [only] if arrow.is_call && item.symbol != Symbol::Service => only.card.id.clone(),
+            [only] if arrow.is_call && item.card.symbol != Symbol::Service => only.card.id.clone(),
             _ => subject.part(""),
         };
         panels.push(Panel { wire: Some(along(arrow, &item.card.id, &to)), ..of_item(item) });
@@ -54,9 +53,7 @@ pub(super) fn incoming(subject: &Subject<'_>) -> Vec<Panel> {
 }
 
 fn of_item(item: &Item) -> Panel {
-    let mut card = item.card.clone();
-    card.captions.extend(item.brief.clone().map(Caption::Reason));
-    Panel { settings: both_ends(item), ..Panel::new(card, item.symbol) }
+    Panel { settings: both_ends(item), ..Panel::new(item.card.clone()) }
 }
 
 /// What the broken reference of a card expects, and what exists.
@@ -76,7 +73,7 @@ fn is_miswired(subject: &Subject<'_>, service: &ObjectRef) -> bool {
 }
 
 fn service(subject: &Subject<'_>, id: &ObjectRef) -> Panel {
-    let mut panel = Panel::new(object(subject.report, id), Symbol::Service);
+    let mut panel = Panel::new(object(subject.report, id));
     // The settings of a Service do not matter to a fault that begins in its pods.
     if let Some(spec) = subject.report.cluster.graph.spec(id).filter(|_| !subject.is_cause) {
         let ports = spec
@@ -90,19 +87,20 @@ fn service(subject: &Subject<'_>, id: &ObjectRef) -> Panel {
         panel.settings.retain(|setting| !setting.value.en.is_empty());
     }
     // The Service shares the card of its workload on the other levels.
-    let brief = subject.item.brief.as_ref().filter(|_| !subject.is_cause);
+    let brief = subject.item.card.brief.as_ref().filter(|_| !subject.is_cause);
     let is_cause = |brief: &&Phrase| subject.report.findings_about(id).any(|root| root.subject == *id && root.brief() == Some(*brief));
     let cause = brief.filter(is_cause);
     let health = if is_miswired(subject, id) {
         (panel.settings, panel.card.health) = (both_ends(subject.item), Health::Broken);
         Health::Broken
     } else if subject.item.namesakes.contains(id) {
-        panel.card.captions.push(words(phrase!("joined by name", "按名称推断")));
+        panel.card.details.push(words(phrase!("joined by name", "按名称推断")));
         Health::Unknown
     } else {
         Health::Ok
     };
-    panel.card.captions.extend(cause.cloned().map(Caption::Reason));
+    panel.card.brief = cause.cloned();
+    panel.card.explain_colour(subject.report);
     Panel {
         wire: Some(wire(&panel.card.id, &subject.part(""), health, phrase!("sends requests to its pods", "把请求转发给它的 Pod"))),
         ..panel
@@ -120,15 +118,26 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
     if owner.kind == Kind::Pod && objects.len() < 2 && settings.is_empty() {
         return None;
     }
-    let mut captions: Vec<Caption> = item.card.captions.iter().take(if subject.pod.is_some() { 1 } else { 2 }).cloned().collect();
+    let is_listed = cluster.others.contains_key(&owner);
+    let id = if is_listed { PartId::Pod(owner.clone()) } else { subject.part("owner") };
+    let mut card = ObjectCard::new(id, item.card.name.clone(), item.card.symbol);
     // Several pods whose owner the text does not show have no kind.
     if owner.kind != Kind::Pod || objects.len() < 2 {
-        captions.insert(1, Caption::Verbatim(owner.kind.short_name().to_owned()));
+        card.details.push(Caption::Verbatim(owner.kind.short_name().to_owned()));
     }
-    captions.dedup();
-    let is_listed = cluster.others.contains_key(&owner);
-    let is_counted = item.count.all > u32::from(!is_listed);
-    captions.extend(is_counted.then(|| item.count.caption()));
+    if subject.pod.is_none() {
+        let declared = item.card.details.iter().filter(|detail| matches!(detail, Caption::Verbatim(_)) && !card.details.contains(detail));
+        card.details.extend(declared.cloned().collect::<Vec<_>>());
+    }
+    // One described pod says nothing about the others.
+    if is_listed || item.card.count.all > 1 {
+        (card.health, card.count) = (item.card.health, item.card.count);
+        card.state = item.card.state.clone().filter(|_| subject.pod.is_none() || !card.lacks_pods());
+    }
+    card.objects = objects;
+    if card.state.is_none() && !card.lacks_pods() {
+        card.explain_colour(subject.report);
+    }
     settings.extend(revisions(subject));
     for change in Rollouts::new(cluster).of(&owner).into_iter().flat_map(|rollout| &rollout.differences).take(MAX_CHANGES) {
         let Some([before, after]) = change.values().map(|values| values.map(|value| value.unwrap_or("–"))) else { continue };
@@ -137,11 +146,8 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
             Setting::new(label, format!("{before} → {after}")).failing_if(change.after.iter().any(|value| subject.is_quoted(value.span))),
         );
     }
-    let id = if is_listed { PartId::Pod(owner) } else { subject.part("owner") };
-    // One described pod says nothing about the others.
-    let health = if is_listed || is_counted { item.card.health } else { Health::Unknown };
-    let wire = Some(wire(&id, &subject.part(""), Health::Ok, phrase!("owns", "管理")));
-    Some(Panel { card: Card { health, objects, ..Card::new(id, captions) }, symbol: item.symbol, settings, wire })
+    let wire = Some(wire(&card.id, &subject.part(""), Health::Ok, phrase!("owns", "管理")));
+    Some(Panel { card, settings, wire })
 }
 
 /// The `ReplicaSets` of a rollout, each with its ready pods and its image.
@@ -174,9 +180,8 @@ pub(super) fn needed(subject: &Subject<'_>) -> Vec<Panel> {
     for arrow in subject.inventory.arrows.iter().filter(|arrow| subject.inventory.items.get(arrow.from).is_some_and(|item| item.is_open)) {
         let Some(item) = subject.inventory.items.get(arrow.to) else { continue };
         let mut panel = of_item(item);
-        if let Some(Caption::Words(why)) = &arrow.label {
-            panel.card.captions.insert(1, words(why.clone()));
-            panel.card.captions.dedup();
+        if let Some(why @ Caption::Words(_)) = &arrow.label {
+            panel.card.state = Some(why.clone());
         }
         if item.card.objects.is_empty() {
             name_registry(subject, &mut panel.card);
@@ -189,15 +194,9 @@ pub(super) fn needed(subject: &Subject<'_>) -> Vec<Panel> {
         let id = ObjectRef { kind, namespace: subject.id.namespace.clone(), name: name.to_owned() };
         let lack = key.map_or_else(|| phrase!("does not exist", "不存在"), |key| phrase!("has no key {key}", "没有键 {key}", key = key));
         let presence = if key.is_some() { Drawn::Seen } else { Drawn::Absent };
-        let card = Card { health: Health::Broken, presence, ..object(subject.report, &id) };
+        let card = ObjectCard { health: Health::Broken, presence, state: Some(words(lack.clone())), ..object(subject.report, &id) };
         panels.retain(|panel| panel.card.id != card.id);
-        let wire = Some(wire(&frame, &card.id, Health::Broken, lack.clone()));
-        panels.insert(
-            0,
-            Panel {
-                card, symbol: of_object(&id), settings: vec![Setting::worded(phrase!("Fault", "故障"), lack).failing_if(true)], wire
-            },
-        );
+        panels.insert(0, Panel { wire: Some(wire(&frame, &card.id, Health::Broken, lack)), ..Panel::new(card) });
         if let Some(near) = near_match(subject, &id) {
             panels.retain(|panel| panel.card.id != near.card.id);
             panels.insert(1, near);
@@ -216,15 +215,12 @@ fn near_match(subject: &Subject<'_>, missing: &ObjectRef) -> Option<Panel> {
         .iter()
         .find(|spec| spec.id != *missing && subject.is_quoted(spec.span))?;
     let mut card = object(subject.report, &near.id);
-    card.captions.insert(
-        1,
-        words(if near.id.name == missing.name {
-            phrase!("exists in {namespace}", "存在于 {namespace}", namespace = near.namespace()?)
-        } else {
-            phrase!("exists, similar name", "存在，名称相近")
-        }),
-    );
-    Some(Panel::new(card, of_object(&near.id)))
+    card.state = Some(words(if near.id.name == missing.name {
+        phrase!("exists in {namespace}", "存在于 {namespace}", namespace = near.namespace()?)
+    } else {
+        phrase!("exists, similar name", "存在，名称相近")
+    }));
+    Some(Panel::new(card))
 }
 
 /// The keys that the pod reads from a ConfigMap or a Secret.
@@ -236,9 +232,10 @@ fn keys(subject: &Subject<'_>, target: &Item) -> Option<Setting> {
 }
 
 /// An image without a host comes from the runtime's default registry, which the text does not show.
-fn name_registry(subject: &Subject<'_>, card: &mut Card) {
+fn name_registry(subject: &Subject<'_>, card: &mut ObjectCard) {
     let image = containers(subject).into_iter().find(|container| cannot_pull(subject, container)).and_then(|container| container.image);
     let host = image.as_ref().and_then(|image| image.value.split_once('/')).map(|(host, _)| host).filter(|host| host.contains(['.', ':']));
-    card.captions.truncate(2);
-    card.captions.splice(..0, host.map(|host| Caption::Name(host.to_owned())));
+    if let Some(host) = host {
+        card.details = vec![std::mem::replace(&mut card.name, Caption::Name(host.to_owned()))];
+    }
 }

@@ -2,29 +2,27 @@
 
 use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
-use crate::layout::card::Card;
-use crate::layout::diagram::chips::{PAD, folded, group};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{PAD, group};
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::wires::Wire;
 use crate::layout::geometry::Rect;
-use crate::layout::scene::{Caption, Face, Format, Health, Setting, Shape, Symbol};
+use crate::layout::scene::{Caption, Face, Format, Health, Setting, Shape};
 use crate::model::part::PartId;
-use crate::phrase;
 
 /// Room for the arrow from one panel to the next.
 const ARROW: f32 = 26.0;
 
 pub(super) struct Panel {
-    pub card: Card,
-    pub symbol: Symbol,
+    pub card: ObjectCard,
     pub settings: Vec<Setting>,
     /// Its arrow to or from the pod, or to another panel.
     pub wire: Option<Wire>,
 }
 
 impl Panel {
-    pub fn new(card: Card, symbol: Symbol) -> Self {
-        Self { card, symbol, settings: Vec::new(), wire: None }
+    pub fn new(card: ObjectCard) -> Self {
+        Self { card, settings: Vec::new(), wire: None }
     }
 }
 
@@ -40,7 +38,6 @@ pub(super) fn draw_column(
     panels: &[Panel],
     area: Rect,
     (most, plain): (usize, usize),
-    extra_gap: f32,
 ) {
     let mut shown: Vec<(usize, &Panel)> = panels.iter().enumerate().collect();
     shown.order_by_key(|(_, panel)| std::cmp::Reverse(panel.card.health.max(Health::Unknown)));
@@ -51,7 +48,7 @@ pub(super) fn draw_column(
         if previous.is_some_and(|wire| wire.to == panel.card.id) {
             y += ARROW - PAD;
         }
-        let (mut card, mut h, mut others) = (panel.card.clone(), 0.0, 0);
+        let (mut card, mut h, mut others) = (panel.card.card(), 0.0, 0);
         for setting in &panel.settings {
             others += usize::from(!setting.is_failing);
             if setting.is_failing || others <= plain {
@@ -60,13 +57,12 @@ pub(super) fn draw_column(
             }
         }
         h += Face::panel_head(&card.captions, area.w) + if h > 0.0 { 4.0 } else { 0.0 };
-        canvas.add(parent, Rect { y, h, ..area }, Shape::App(Face::new(panel.symbol, Format::Panel)), &card);
-        (y, previous) = (y + h + PAD + extra_gap, panel.wire.as_ref());
+        canvas.add(parent, Rect { y, h, ..area }, Shape::App(Face::new(panel.card.symbol, Format::Panel)), &card);
+        (y, previous) = (y + h + PAD, panel.wire.as_ref());
     }
     if !rest.is_empty() {
-        let chip =
-            folded(group("panels", name), phrase!("{n} more", "另有 {n} 个", n = rest.len()), rest.iter().map(|(_, panel)| &panel.card));
-        canvas.add(parent, Rect { y, h: Face::SMALL, ..area }, Shape::Chip, &chip);
+        let chip = ObjectCard::more(group("panels", name), rest.iter().map(|(_, panel)| &panel.card), 0);
+        canvas.add(parent, Rect { y, h: Face::SMALL, ..area }, Shape::Chip, &chip.card());
     }
 }
 
@@ -81,8 +77,8 @@ impl Band for Strip {
         while settings.len() > level {
             settings.remove(settings.iter().position(|setting| !setting.is_failing).unwrap_or(0));
         }
-        let panel = Panel { settings, ..Panel::new(whole.card.clone(), whole.symbol) };
-        draw_column(&mut canvas, None, "", &[panel], Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, (1, level), 0.0);
+        let panel = Panel { settings, ..Panel::new(whole.card.clone()) };
+        draw_column(&mut canvas, None, "", &[panel], Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, (1, level));
         canvas
     }
 

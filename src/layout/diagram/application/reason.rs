@@ -27,7 +27,7 @@ pub(in crate::layout::diagram) fn add_reason(report: &Ranked<'_>, inventory: &mu
     let Some(at) = inventory.find(report, &root.subject) else { return };
     let failing = inventory.items.get(at).map(|item| settings(report, inventory, focus, item)).unwrap_or_default();
     if let Some(item) = inventory.items.get_mut(at) {
-        let lacks_words = failing.is_empty() && item.brief.is_none() && focus.request.height > 0;
+        let lacks_words = failing.is_empty() && item.card.brief.is_none() && focus.request.height > 0;
         item.reason = if lacks_words { vec![cause(root)] } else { failing };
     }
 }

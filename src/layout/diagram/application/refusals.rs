@@ -6,10 +6,10 @@ use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::diagnose::families::pending::{counts, deciding_reason};
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
-use crate::layout::card::Card;
 use crate::layout::diagram::application::neighbours::wire;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::nodes::capacity::requested;
 use crate::layout::scene::{Figure, Health, Setting, Symbol};
@@ -33,11 +33,11 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
         };
         let total = refusal.of.map(|n| phrase!("0 of {n} ‹node fits|nodes fit›", "{n} 个节点都不合适", n = n));
         let health = if reason.what == deciding { Health::Broken } else { Health::Unknown };
-        let captions = std::iter::once(title.clone()).chain(total).map(words).collect();
-        let card = Card { health, ..Card::new(subject.part(&format!("refusal:{}", panels.len())), captions) };
+        let mut card = ObjectCard::new(subject.part(&format!("refusal:{}", panels.len())), words(title.clone()), Symbol::Node);
+        (card.health, card.state) = (health, total.map(words));
         let mut settings = vec![Setting::new(phrase!("Scheduler", "调度器"), reason.words).failing_if(reason.what == deciding)];
         settings.extend(details(subject, pod, reason));
-        panels.push(Panel { wire: Some(wire(&subject.part(""), &card.id, health, title)), card, symbol: Symbol::Node, settings });
+        panels.push(Panel { wire: Some(wire(&subject.part(""), &card.id, health, title)), card, settings });
     }
     panels
 }

@@ -6,9 +6,9 @@ use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::base::time::age;
 use crate::diagnose::finding::Severity;
-use crate::layout::card::Card;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::{is_serving, pod_health};
 use crate::layout::scene::{Figure, Health, Setting, Symbol};
@@ -42,8 +42,8 @@ pub(super) fn working(subject: &Subject<'_>) -> Option<Panel> {
     }
     let title = phrase!("{n} other ‹pod is|pods are› ready", "另有 {n} 个 Pod 已就绪", n = objects.len());
     let settings = requests(&subject.report.cluster, &objects).into_iter().collect();
-    let card = Card { objects, ..Card::new(subject.part("working"), vec![words(title)]) };
-    Some(Panel { settings, ..Panel::new(card, Symbol::Group) })
+    let card = ObjectCard { objects, health: Health::Ok, ..ObjectCard::new(subject.part("working"), words(title), Symbol::Group) };
+    Some(Panel { settings, ..Panel::new(card) })
 }
 
 /// The last requests in the logs of these pods.
@@ -86,8 +86,8 @@ pub(super) fn differences(subject: &Subject<'_>) -> Option<Panel> {
                 .failing_if(field.after.iter().any(|value| subject.is_quoted(value.span))),
         );
     }
-    let card = Card { health: Health::Unknown, ..Card::new(subject.part("differences"), vec![words(phrase!("What differs", "差异"))]) };
-    (!settings.is_empty()).then(|| Panel { settings, ..Panel::new(card, Symbol::Service) })
+    let card = ObjectCard::new(subject.part("differences"), words(phrase!("What differs", "差异")), Symbol::Service);
+    (!settings.is_empty()).then(|| Panel { settings, ..Panel::new(card) })
 }
 
 fn difference(label: Phrase, own: &str, others: &str) -> Setting {

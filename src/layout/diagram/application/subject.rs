@@ -40,9 +40,8 @@ pub(super) struct Subject<'a> {
     quoted: Vec<Span>,
 }
 
-/// The workload that a paste is about: its only one, the only one that it describes, one that no node takes, or one that has
-/// the whole incident.
-pub(in crate::layout::diagram) fn evident<'a>(
+/// The text's only workload, or its pod that fails.
+pub(in crate::layout::diagram) fn only_workload<'a>(
     report: &Ranked<'_>,
     inventory: &'a Inventory,
     focus: &'a Focus<'_>,
@@ -51,34 +50,17 @@ pub(in crate::layout::diagram) fn evident<'a>(
     if !focus.is_plain() || !focus.alike.is_empty() || focus.is_about_node() {
         return None;
     }
-    let mut workloads = inventory.items.iter().filter(|item| item.position.is_some());
-    let only = workloads.next().filter(|_| workloads.next().is_none()).and_then(|item| item.card.objects.first());
+    let mut workloads =
+        inventory.items.iter().filter(|item| item.position.is_some() || item.card.symbol.is_workload() && item.card.is_faulty());
+    let only = workloads.next().filter(|_| workloads.next().is_none())?;
     let failing = focus.findings.iter().map(|(finding, _)| &finding.subject).find(|id| id.kind == Kind::Pod);
-    let id = failing.or(only)?;
+    let id = failing.or(only.card.objects.first()).filter(|_| cluster.nodes.is_empty() || failing.is_some())?;
     let pod = pod_of(cluster, id);
     if pod.as_ref().and_then(|pod| pod.component.as_ref()).is_some_and(|component| component.role.is_core()) {
         return None;
     }
-    if focus.objects.first() == Some(id) && pod.as_deref().and_then(refusal).is_some() {
-        return Some(id);
-    }
-    if generic::applies(report) {
-        let has_failed_stage = sources(cluster, id).1.iter().any(|statement| stage_of(statement).is_some_and(|(_, fails)| fails));
-        return (has_failed_stage && !id.is_stand_in() || pod.is_some_and(|pod| !pod.containers.is_empty())).then_some(id);
-    }
-    let card = inventory.find(report, id);
-    let focused = inventory.positions(&|item| item.rank.is_some() && item.symbol.is_workload());
-    let is_described = pod.as_ref().is_some_and(|pod| !pod.containers.is_empty() && pod.status.is_some());
-    if focus.objects.first() == Some(id) && focused.len() == 1 && is_described {
-        return Some(id);
-    }
-    let is_only_described = || {
-        let mut described = cluster.pods.values().filter(|pod| !pod.containers.is_empty());
-        pod.is_some_and(|pod| !pod.containers.is_empty() || !pod.events.is_empty())
-            && described.all(|other| inventory.find(report, &other.id) == card)
-    };
-    let has_map = || cluster.graph.workloads().nth(1).is_some();
-    (only.is_some() && (cluster.nodes.is_empty() || failing.is_some()) || !has_map() && is_only_described()).then_some(id)
+    // A message that names no pod has nothing to draw here, unless it describes the containers.
+    (!generic::applies(report, focus) || pod.is_some_and(|pod| !pod.containers.is_empty())).then_some(id)
 }
 
 /// A pod that only events name has nothing but those.

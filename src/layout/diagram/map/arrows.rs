@@ -48,10 +48,18 @@ pub(super) fn add<'r>(all: &mut Inventory, report: &Ranked<'r>, focus: &Focus<'r
     let mut builder = Builder { all, report, focus };
     builder.add_blockers(links);
     let is_other = |it: &&Link| it.relation != Relation::BlockedBy;
-    // The second round finds the references of the cards that the first has added, such as the class of a claim.
+    // The second round finds the references of the cards that the first has added, such as the class of a claim. The last
+    // joins the cards that the second has added.
     let mut rest: Vec<&Link> = links.iter().filter(is_other).collect();
-    for _ in 0..2 {
+    for _ in 0..3 {
         rest.retain(|link| !builder.add_link(link));
+    }
+    // What blocks a card in another incident has its arrow too, once both are drawn.
+    for link in links.iter().filter(|link| !is_other(link)) {
+        if let Some((from, to)) = builder.all.find(report, &link.from).zip(builder.all.find(report, &link.wanted)) {
+            let fails = builder.all.items.get(from).is_some_and(|item| item.card.is_faulty());
+            builder.join(link, from, to, fails);
+        }
     }
     all.arrows.order_by_key(|it| (it.from, it.to, std::cmp::Reverse(it.health >= Health::Look)));
     all.arrows.dedup_by(|next, kept| {
@@ -86,10 +94,10 @@ impl Builder<'_, '_> {
             let rank = self.focus.objects.len();
             for (at, id) in [(from, &link.from), (to, &link.wanted)] {
                 let Some(item) = self.all.items.get_mut(at) else { continue };
-                item.list(id);
+                item.card.list(id);
                 item.card.presence = Drawn::Seen;
                 item.card.health = item.card.health.max(Health::Look);
-                item.rank = item.rank.or(Some(rank));
+                item.card.rank = item.card.rank.or(Some(rank));
             }
             self.join(link, from, to, true);
         }
@@ -103,7 +111,7 @@ impl Builder<'_, '_> {
         self.all.items.get(at).is_some_and(|it| it.is_open)
     }
 
-    /// Adds the arrows of a link. Returns `false` if its holder has no card yet.
+    /// Adds the arrows of a link. Returns `false` if its holder or its only target has no card yet.
     fn add_link(&mut self, link: &Link) -> bool {
         let ends = link.ends();
         let from = match self.all.find(self.report, &link.from) {
@@ -126,12 +134,14 @@ impl Builder<'_, '_> {
             let to = match self.all.find(self.report, id) {
                 Some(to) => to,
                 None if self.needs_card(link, from, id, fails) => self.all.add_object(self.report, id, Some(from)),
+                None if ends.len() == 1 => return false,
                 None => continue,
             };
             let producer = self.report.cluster.graph.operators.producer(id);
             if let Some(item) = self.all.items.get_mut(to).filter(|_| producer.is_some()) {
-                item.list(id);
-                item.rank = item.rank.or(producer.filter(|producer| fails && self.focus.has(producer)).map(|_| self.focus.objects.len()));
+                item.card.list(id);
+                item.card.rank =
+                    item.card.rank.or(producer.filter(|producer| fails && self.focus.has(producer)).map(|_| self.focus.objects.len()));
             }
             self.join(link, from, to, fails);
         }
@@ -145,7 +155,7 @@ impl Builder<'_, '_> {
             None if self.is_open(from) && link.relation != Relation::Controls => self.all.add_object(self.report, &link.wanted, Some(from)),
             None => return,
         };
-        let is_failing = |at: usize| self.all.items.get(at).is_some_and(|item| self.focus.rank(&item.card).or(item.rank).is_some());
+        let is_failing = |at: usize| self.all.items.get(at).is_some_and(|item| self.focus.rank(&item.card).or(item.card.rank).is_some());
         let fails = self.focus.incident.is_some() && is_failing(from) && is_failing(to);
         self.join(link, from, to, fails);
     }
@@ -154,7 +164,7 @@ impl Builder<'_, '_> {
     fn needs_card(&self, link: &Link, from: usize, id: &ObjectRef, fails: bool) -> bool {
         match link.relation {
             Relation::Calls | Relation::CallsOutside | Relation::Routes => true,
-            Relation::Connects => self.all.items.get(from).is_some_and(|it| it.card.health >= Health::Look),
+            Relation::Connects => self.all.items.get(from).is_some_and(|it| it.card.is_faulty()),
             Relation::Selects => false,
             _ => fails || self.is_open(from) && !is_given(id) || object_health(self.report, id, Health::Ok) >= Health::Look,
         }
@@ -207,19 +217,16 @@ impl Builder<'_, '_> {
 
     fn join(&mut self, link: &Link, from: usize, to: usize, fails: bool) {
         let Some(target) = self.all.items.get_mut(to).filter(|_| from != to) else { return };
-        let target = &mut **target;
         let card = &mut target.card;
         if matches!(link.state, State::Broken(Break::Missing(_))) && card.id == PartId::Pod(link.wanted.clone()) {
-            card.captions.truncate(2);
-            card.captions.insert(card.captions.len().min(1), words(phrase!("does not exist", "不存在")));
-            card.captions.dedup();
+            card.state = Some(words(phrase!("does not exist", "不存在")));
             if fails {
                 (card.presence, card.health) = (Drawn::Absent, Health::Broken);
             }
-        } else if fails && !target.symbol.is_workload() {
+        } else if fails && !card.symbol.is_workload() {
             card.health = card.health.max(Health::Look);
         }
-        let is_seen = card.presence == Drawn::Seen || target.symbol == Symbol::Outside;
+        let is_seen = card.presence == Drawn::Seen || card.symbol == Symbol::Outside;
         let sound = if is_seen && link.broken().is_none() { Health::Ok } else { Health::Unknown };
         let health = if fails { Health::Broken } else { sound };
         let is_call =

@@ -4,19 +4,22 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::layout::architecture::cards::{Detail, group_card_without_objects};
-use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::card::pods::of_pods;
 use crate::layout::diagram::chips::words;
+use crate::layout::diagram::map::symbol;
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
-use crate::layout::objects::ready_health;
+use crate::layout::objects::{object_ref, pod_image, ready_health, template_image};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::layout::traffic::routes::{hosts, is_way_in};
 use crate::layout::workloads::gather::Draft;
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
+use crate::model::identity::UNKNOWN_KIND;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
+use crate::model::query::pods::pod_status;
 use crate::model::records::record_of_pod;
 use crate::model::spec::Form;
 use crate::phrase;
@@ -28,122 +31,119 @@ pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
     draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
 }
 
-/// The count of a workload's pods, with those that it wants and has not created. The text shows all pods if the ready ones agree.
-pub(super) fn readiness(report: &Ranked<'_>, draft: &Draft<'_>, pods: &[&Pod]) -> Readiness {
-    let count = Readiness::of(report, pods.iter().copied());
-    let replicas = draft.listed.and_then(|it| it.replicas()).filter(|it| count.all > 0 && it.ready == u64::from(count.ready));
-    Readiness { all: replicas.and_then(|it| u32::try_from(it.wanted).ok()).unwrap_or_default().max(count.all), ..count }
+pub(super) fn workload_id(namespace: &str, draft: &Draft<'_>) -> ObjectRef {
+    let kind = draft.place.kind.clone().unwrap_or_else(|| Kind::parse(UNKNOWN_KIND));
+    object_ref(kind, Some(namespace).filter(|name| !name.is_empty()), &draft.place.name)
 }
 
-/// The card of a workload. It has the id of its object if that was pasted, else that of its worst pod.
-pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, count: Readiness) -> Option<Card> {
+/// The card of a workload. A single pod stands for itself, unless its workload was pasted.
+pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -> Option<ObjectCard> {
     let mut pods = pods_of(draft);
-    let sets = draft.sets.values().filter_map(|it| it.listed);
-    let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|it| it.id.clone()).collect();
-    let mut card = match group_card_without_objects(report, &pods, None, Detail::Restarts) {
-        Some(card) => card,
-        None => declared(report, owners.first()?),
+    let sets = draft.sets.values().filter_map(|set| set.listed);
+    let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|owner| owner.id.clone()).collect();
+    let mut card = if pods.is_empty() { without_pods(report, draft, owners.first()?) } else { with_pods(report, draft, id, &pods) };
+    card.name = Caption::Name(draft.place.name.clone());
+    card.id = match pods.as_slice() {
+        [] => card.id,
+        [only] if draft.listed.is_none() => PartId::Pod(only.id.clone()),
+        _ if id.kind == Kind::Node => PartId::Product(id.name.clone()),
+        _ => PartId::Pod(id.clone()),
     };
-    if let Some(title) = card.captions.first_mut() {
-        *title = Caption::Name(draft.place.name.clone());
-    }
-    if let (true, Some(it)) = (pods.is_empty(), draft.listed.and_then(|it| it.replicas()).filter(|_| !is_manifest(&report.cluster, &card)))
-    {
-        let [ready, wanted] = [it.ready, it.wanted].map(|count| u32::try_from(count).unwrap_or(u32::MAX));
-        card.health = if wanted == 0 { Health::Unknown } else { ready_health(ready, wanted) };
-        let state = match wanted {
-            0 if draft.place.kind == Some(Kind::DaemonSet) => words(phrase!("matches no node", "没有匹配的节点")),
-            0 => Caption::ScaledToZero,
-            _ => Caption::ReadyOf(ready, wanted),
-        };
-        card.captions.insert(1, state);
-    }
-    for caption in card.captions.iter_mut().filter(|it| matches!(it, Caption::ReadyOf(..)) && count.all > 0) {
-        *caption = count.caption();
-    }
-    if count.unreachable > 0 {
-        card.health = card.health.max(ready_health(count.ready, count.all));
-    }
-    // The pods that a lost node or an old revision leaves behind do not break a workload whose other pods serve.
-    if count.ready > 0 {
-        card.health = card.health.min(Health::Look);
-    }
-    let runs = |pod: &Pod| pod.status.as_ref().is_some_and(|it| it.value == "Running");
-    if let [only] = pods.as_slice()
-        && runs(only)
-    {
-        card.captions.truncate(if card.health == Health::Ok || count.unreachable > 0 { 1 } else { 2 });
-        card.captions.insert(1, count.caption());
-    }
-    for caption in &mut card.captions {
-        if let Caption::StatusRestarts(status, 0) = caption {
-            *caption = Caption::Verbatim(std::mem::take(status));
-        }
-    }
-    if pods.len() > 1 {
-        card.put_status_first();
-    }
-    if pods.len() > MAX_PODS {
-        pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));
-    }
-    let record = match pods.first() {
+    card.record = match pods.first() {
         Some(pod) => record_of_pod(pod),
         None => owners.first().and_then(|id| report.cluster.record_of(id)),
     };
-    card.captions.extend(record.map(|record| Caption::Component(record.id.to_owned())));
+    let image = pods.first().and_then(|pod| pod_image(pod)).or_else(|| draft.listed.and_then(template_image));
+    card.symbol = symbol::of_workload(id, image, card.record);
     card.health = owners.iter().fold(card.health, |health, id| object_health(report, id, health));
-    card.id = draft.listed.map_or(card.id, |it| PartId::Pod(it.id.clone()));
-    card.objects = owners.into_iter().chain(pods.iter().take(MAX_PODS).map(|it| it.id.clone())).collect();
+    if pods.len() > MAX_PODS {
+        pods.sort_by_cached_key(|pod| Reverse(pod_health(report, pod)));
+    }
+    card.objects = owners.into_iter().chain(pods.iter().take(MAX_PODS).map(|pod| pod.id.clone())).collect();
     Some(card)
 }
 
-/// The card of a workload without pods. Its icon shows its kind, so its detail is its schedule or its number of replicas.
-fn declared(report: &Ranked<'_>, id: &ObjectRef) -> Card {
-    let mut card = object(report, id);
-    let spec = report.cluster.graph.spec(id).filter(|it| it.form == Form::Manifest || id.kind == Kind::CronJob).map(|it| &it.root);
-    let schedule = spec.and_then(|it| it.text_at("spec.schedule")).map(|it| Caption::Verbatim(it.to_owned()));
-    let replicas = spec
-        .and_then(|it| it.select("spec.replicas|instances").first()?.int())
-        .filter(|it| *it != 1)
-        .map(|it| Caption::Verbatim(format!("×{it}")));
-    // No icon shows the kind of a custom resource.
-    card.captions.splice(if id.kind.is_custom() { 2..2 } else { 1..2 }, schedule.or(replicas));
+fn with_pods(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef, pods: &[&Pod]) -> ObjectCard {
+    // A Deployment replaces a pod as soon as that is deleted, so it no longer lacks this one.
+    let is_deleted = |pod: &&Pod| id.kind == Kind::Deployment && !pod.merely_runs() && pod_status(pod) == "Terminating";
+    let (replaced, current): (Vec<&Pod>, Vec<&Pod>) = pods.iter().copied().partition(is_deleted);
+    let counted = if current.is_empty() { pods } else { &current };
+    let mut card = of_pods(report, PartId::Pod(id.clone()), Caption::Name(String::new()), symbol::of_object(id), counted);
+    // The text shows all pods if the ready ones agree. Those that the workload wants and has not created then count too.
+    let replicas =
+        draft.listed.and_then(|owner| owner.replicas()).filter(|own| card.count.all > 0 && own.ready == u64::from(card.count.ready));
+    card.count.all = card.count.all.max(replicas.and_then(|own| u32::try_from(own.wanted).ok()).unwrap_or_default());
+    if card.count.unreachable > 0 {
+        card.health = card.health.max(ready_health(card.count.ready, card.count.all));
+    }
+    if !card.is_faulty() && replaced.iter().any(|pod| pod_health(report, pod) >= Health::Look) {
+        let n = replaced.len();
+        card.health = Health::Look;
+        card.state = Some(words(phrase!("{n} old ‹pod|pods› Terminating", "{n} 个旧 Pod 处于 Terminating", n = n)));
+    }
+    // The pods that a lost node or an old revision leaves behind do not break a workload whose other pods serve.
+    if card.count.ready > 0 {
+        card.health = card.health.min(Health::Look);
+    }
     card
 }
 
-pub(in crate::layout::diagram) fn is_manifest(cluster: &Cluster, card: &Card) -> bool {
-    card.objects.first().and_then(|id| cluster.graph.spec(id)).is_some_and(|it| it.form == Form::Manifest)
+/// Its icon shows its kind, so its detail is its schedule or its number of replicas.
+fn without_pods(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -> ObjectCard {
+    let mut card = object(report, id);
+    // No icon shows the kind of a custom resource.
+    if !id.kind.is_custom() {
+        card.details.clear();
+    }
+    let spec = report.cluster.graph.spec(id).filter(|spec| spec.form == Form::Manifest || id.kind == Kind::CronJob).map(|spec| &spec.root);
+    let schedule = spec.and_then(|spec| spec.text_at("spec.schedule")).map(str::to_owned);
+    let replicas = spec.and_then(|spec| spec.select("spec.replicas|instances").first()?.int()).filter(|count| *count != 1);
+    card.details.extend(schedule.or(replicas.map(|count| format!("×{count}"))).map(Caption::Verbatim));
+    let Some(own) = draft.listed.and_then(|owner| owner.replicas()).filter(|_| !is_manifest(&report.cluster, &card)) else { return card };
+    let [ready, all] = [own.ready, own.wanted].map(|count| u32::try_from(count).unwrap_or(u32::MAX));
+    card.health = if all == 0 { Health::Unknown } else { ready_health(ready, all) };
+    match all {
+        0 if id.kind == Kind::DaemonSet => card.state = Some(words(phrase!("matches no node", "没有匹配的节点"))),
+        0 => card.state = Some(Caption::ScaledToZero),
+        _ => card.count = Readiness { ready, all, ..Readiness::default() },
+    }
+    card
+}
+
+pub(in crate::layout::diagram) fn is_manifest(cluster: &Cluster, card: &ObjectCard) -> bool {
+    card.objects.first().and_then(|id| cluster.graph.spec(id)).is_some_and(|spec| spec.form == Form::Manifest)
 }
 
 /// The card of any object. A route is titled with its host, and an object that was not pasted is drawn as a placeholder.
-pub(in crate::layout::diagram) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
+pub(in crate::layout::diagram) fn object(report: &Ranked<'_>, id: &ObjectRef) -> ObjectCard {
+    let mut card = ObjectCard::new(PartId::Pod(id.clone()), Caption::Name(id.name.clone()), symbol::of_object(id));
+    card.objects.push(id.clone());
+    if id.is_outside_host() {
+        return card;
+    }
     let cluster = &report.cluster;
-    let (listed, spec) = (cluster.others.get(id), cluster.graph.spec(id));
-    let kind = id.kind.short_name();
-    let all_hosts: BTreeSet<&str> = cluster.graph.links_from(id).iter().flat_map(|it| cluster.graph.hosts(it)).collect();
+    let (listed, kind) = (cluster.others.get(id), id.kind.short_name());
+    let all_hosts: BTreeSet<&str> = cluster.graph.links_from(id).iter().flat_map(|link| cluster.graph.hosts(link)).collect();
     let host =
         all_hosts.first().map(|first| if all_hosts.len() > 1 { format!("{first} +{}", all_hosts.len() - 1) } else { (*first).to_owned() });
-    let printed = listed.filter(|_| is_way_in(&id.kind)).map(hosts).filter(|it| it.contains('.'));
-    let mut captions = match host.or(printed) {
-        _ if id.is_outside_host() => {
-            return Card {
-                health: Health::Unknown,
-                objects: vec![id.clone()],
-                ..Card::new(PartId::Pod(id.clone()), vec![Caption::Name(id.name.clone())])
-            };
-        }
-        Some(host) => vec![Caption::Name(host), Caption::Verbatim(format!("{kind} {}", id.name))],
-        None if id.is_stand_in() => vec![Caption::Verbatim(kind.to_owned()), words(phrase!("name not shown", "未显示名称"))],
-        None => vec![Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())],
+    let printed = listed.filter(|_| is_way_in(&id.kind)).map(hosts).filter(|host| host.contains('.'));
+    let (name, detail) = match host.or(printed) {
+        Some(host) => (Caption::Name(host), Caption::Verbatim(format!("{kind} {}", id.name))),
+        None if id.is_stand_in() => (Caption::Verbatim(kind.to_owned()), words(phrase!("name not shown", "未显示名称"))),
+        None => (Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())),
     };
-    captions.extend(
-        listed.and_then(|it| it.at("status.phase")).filter(|it| !it.value.is_empty()).map(|it| Caption::Verbatim(it.value.clone())),
-    );
+    (card.name, card.details) = (name, vec![detail]);
     // That an object exists does not show that it works.
-    let health = object_health(report, id, Health::Unknown);
-    let is_seen = listed.is_some() || spec.is_some() || health >= Health::Look;
-    let presence = if is_seen { Drawn::Seen } else { Drawn::NotShown };
-    Card { health, presence, objects: vec![id.clone()], ..Card::new(PartId::Pod(id.clone()), captions) }
+    card.health = object_health(report, id, Health::Unknown);
+    let phase = listed.and_then(|listed| listed.at("status.phase")).filter(|phase| !phase.value.is_empty());
+    match phase.map(|phase| (phase.value.as_str(), Caption::Verbatim(phase.value.clone()))) {
+        Some(("Bound" | "Active", phase)) => card.details.push(phase),
+        other => card.state = other.map(|(_, phase)| phase),
+    }
+    if listed.is_none() && cluster.graph.spec(id).is_none() && !card.is_faulty() {
+        card.presence = Drawn::NotShown;
+    }
+    card
 }
 
 /// Whether the object is created automatically in every namespace.

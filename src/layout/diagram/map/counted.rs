@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::group;
 use crate::layout::diagram::map::cards::pods_of;
-use crate::layout::diagram::map::inventory::{Inventory, Item, WORKLOAD_ENDINGS};
+use crate::layout::diagram::map::inventory::{Inventory, Item};
+use crate::layout::diagram::map::services::WORKLOAD_ENDINGS;
 use crate::layout::health::{Ranked, Readiness, pod_health};
-use crate::layout::scene::{Health, Symbol};
+use crate::layout::scene::{Caption, Health, Symbol};
 use crate::layout::workloads::gather::{Draft, Drafts, gather_in};
 use crate::model::cluster::Cluster;
 use crate::model::records::record_of_pod;
@@ -34,9 +35,9 @@ pub(super) fn item(report: &Ranked<'_>, namespace: &str, drafts: &Drafts<'_>) ->
             pods.extend(own);
         }
     }
-    let card = Card { health: Health::Ok, ..Card::new(group("counted", namespace), Vec::new()) };
-    let count = Readiness::of(report, pods.into_iter());
-    (!positions.is_empty()).then(|| Item { counted: positions, count, ..Item::new(card, namespace, Symbol::Workload) })
+    let mut card = ObjectCard::new(group("counted", namespace), Caption::Name(String::new()), Symbol::Workload);
+    (card.health, card.count) = (Health::Ok, Readiness::of(report, pods.into_iter()));
+    (!positions.is_empty()).then(|| Item { counted: positions, ..Item::new(card, namespace) })
 }
 
 /// A Service may join a workload by its name.

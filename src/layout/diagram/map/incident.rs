@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
-use crate::diagnose::finding::{Confidence, Finding, Severity};
-use crate::layout::card::Card;
+use crate::diagnose::finding::{Finding, Severity};
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
@@ -14,7 +14,7 @@ use crate::layout::diagram::map::cards::is_manifest;
 use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::layout::diagram::opening::is_live;
 use crate::layout::health::Ranked;
-use crate::layout::scene::{Caption, Drawn, Health, Symbol};
+use crate::layout::scene::{Drawn, Health, Symbol};
 use crate::layout::site::Site;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -48,11 +48,18 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
             all.find(report, id)
         });
         match found.and_then(|at| all.items.get_mut(at)) {
-            Some(item) => item.list(id),
+            Some(item) => item.card.list(id),
             None => {
                 let at = all.add_object(report, id, near.filter(|_| focus.has(id)));
                 all.items.get_mut(at).into_iter().for_each(|it| it.layer = Layer::Application);
             }
+        }
+    }
+    for id in &focus.found {
+        all.unfold(report, id.namespace.as_deref().unwrap_or_default());
+        if let Some(item) = all.find(report, id).and_then(|at| all.items.get_mut(at)) {
+            item.card.is_found = true;
+            item.card.list(id);
         }
     }
 }
@@ -62,13 +69,10 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     let in_focus: BTreeSet<usize> = focus.objects.iter().flat_map(|id| all.listings.of(id)).collect();
     for (at, item) in all.items.iter_mut().enumerate() {
         if item.is_unique() || in_focus.contains(&at) || focus.request.parts.contains(&item.card.id) {
-            item.rank = focus.rank(&item.card).or(item.rank);
+            item.card.rank = focus.rank(&item.card).or(item.card.rank);
         }
-        if item.card.presence == Drawn::NotShown
-            && item.card.captions.len() <= 2
-            && !item.card.captions.iter().any(|caption| matches!(caption, Caption::Words(_)))
-        {
-            item.card.captions.push(words(phrase!("not shown", "未展示")));
+        if item.card.presence == Drawn::NotShown && item.card.state.is_none() && !item.card.objects.iter().any(ObjectRef::is_stand_in) {
+            item.card.details.push(words(phrase!("not shown", "未展示")));
         }
     }
     let Some((root, _)) = focus.findings.first() else { return };
@@ -79,35 +83,33 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     for (place, id) in affected.iter().chain(members.flat_map(Finding::objects)).enumerate() {
         let Some(at) = all.find(report, id) else { continue };
         let Some((item, flag)) = all.items.get_mut(at).zip(is_affected.get_mut(at)) else { continue };
-        item.rank = item.rank.or(Some(focus.objects.len() + place));
+        item.card.rank = item.card.rank.or(Some(focus.objects.len() + place));
         if place < affected.len() {
             *flag = true;
             item.card.health = item.card.health.max(Health::Look);
-            item.list(id);
+            item.card.list(id);
         }
     }
-    let cause = all.find(report, &root.subject);
-    for root in std::iter::once(root).chain(&focus.alike).filter(|root| root.severity > Severity::Info) {
+    let cause = all.find(report, &root.subject).filter(|_| root.absent_part().is_none());
+    for root in std::iter::once(root).chain(&focus.alike).filter(|root| root.severity > Severity::Info && root.absent_part().is_none()) {
         mark_root(all, report, focus, root);
     }
     mark_subjects(all, report, focus);
     add_unreferenced(all, report, focus, cause);
     colour_arrows(all, focus, &is_affected, cause);
     label_calls(all, report, focus);
-    let mut ranked: Vec<_> = all.items.iter_mut().filter(|it| it.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
-    ranked.order_by_key(|it| it.rank);
+    let mut ranked: Vec<_> = all.items.iter_mut().filter(|it| it.card.rank.is_some_and(|rank| rank < focus.objects.len())).collect();
+    ranked.order_by_key(|it| it.card.rank);
     for item in ranked.into_iter().take(MAX_CALLOUTS) {
         item.callout = callout(&report.cluster, focus, item.holders());
     }
-    for (item, is_affected) in all.items.iter_mut().zip(is_affected) {
-        // A fault that is as severe as the open one keeps its colour.
-        let is_as_severe = |id: &ObjectRef| report.findings_about(id).any(|finding| finding.severity >= root.severity);
-        if item.rank.is_none() && item.card.health >= Health::Look && !item.card.objects.iter().any(is_as_severe) {
-            item.is_muted = true;
-        }
-        // Ready pods do not explain an amber card.
-        if is_affected && item.brief.is_none() && is_all_ready(&item.card) {
-            item.card.captions.insert(1, words(phrase!("affected", "受影响")));
+    // Red is for causes. A workload that only suffers from this one is amber, even if none of its pods is ready.
+    let call = root.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref());
+    let callee = call.filter(|call| call.is_callee_at_fault).and_then(|call| all.find(report, &call.to));
+    for (at, item) in all.items.iter_mut().enumerate().filter(|(_, item)| item.card.rank.is_some() && item.card.health == Health::Broken) {
+        let has_cause = item.card.alarms(report).any(|(id, finding)| finding.essentials().is_some() && finding.subject == *id);
+        if item.card.symbol.is_workload() && item.card.brief.is_none() && !has_cause && ![cause, callee].contains(&Some(at)) {
+            item.card.health = Health::Look;
         }
     }
     show_add_ons(all, cause);
@@ -118,37 +120,20 @@ fn mark_root(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, root: 
     let is_mild = focus.incident.is_none_or(|incident| incident.affected.is_empty()) && root.severity < Severity::Critical;
     for id in std::iter::once(&root.subject).chain(root.peers()) {
         let Some(item) = all.find(report, id).and_then(|at| all.items.get_mut(at)) else { continue };
-        let is_ready = item.count.ready > 0;
+        let is_ready = item.card.count.ready > 0;
         let is_victim = !root.peers().is_empty();
         let breaks_nothing = is_mild && (is_ready || is_victim || !is_live(&report.cluster) || is_manifest(&report.cluster, &item.card));
         item.card.health = item.card.health.max(if breaks_nothing { Health::Look } else { Health::Broken });
-        item.rank = item.rank.or(Some(focus.objects.len()));
-        item.brief = root.brief().cloned();
-        // The large words replace the STATUS, which often says the same.
-        for caption in item.card.captions.iter_mut().filter(|_| root.brief().is_some()) {
-            if let Caption::StatusRestarts(_, count @ 1..) = *caption {
-                *caption = Caption::Restarts(count, None);
-            }
-        }
+        item.card.rank = item.card.rank.or(Some(focus.objects.len()));
+        item.card.brief = root.brief().cloned();
     }
 }
 
-fn is_all_ready(card: &Card) -> bool {
-    matches!(card.captions.get(1), Some(Caption::ReadyOf(ready, all)) if ready == all)
-}
-
-/// A card without a state of its own is as bad as the finding about it. Ready pods do not explain a red card, so it says what fails.
+/// A card without a state of its own is as bad as the finding about it.
 fn mark_subjects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
     for (finding, _) in focus.findings.iter().filter(|(finding, _)| finding.severity > Severity::Info) {
         let Some(item) = all.find(report, &finding.subject).and_then(|at| all.items.get_mut(at)) else { continue };
         item.card.health = item.card.health.max(Health::Look);
-        let is_logged =
-            finding.subject.kind != Kind::Service && finding.evidence.marks.as_ref().is_some_and(|marks| marks.log_line.is_some());
-        if is_logged && is_all_ready(&item.card) {
-            item.card.captions.insert(1, words(phrase!("ready, logs errors", "已就绪，日志报错")));
-        } else if finding.confidence == Confidence::Possible && item.brief.is_none() && is_all_ready(&item.card) {
-            item.card.captions.insert(1, words(phrase!("possibly affected", "可能受影响")));
-        }
     }
 }
 
@@ -156,7 +141,7 @@ fn mark_subjects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
 fn add_unreferenced(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, cause: Option<usize>) {
     for (finding, _) in &focus.findings {
         let cards = || finding.objects().take(8).filter_map(|id| all.find(report, id));
-        let with = |is_wanted: &dyn Fn(Symbol) -> bool| cards().find(|at| all.items.get(*at).is_some_and(|it| is_wanted(it.symbol)));
+        let with = |is_wanted: &dyn Fn(Symbol) -> bool| cards().find(|at| all.items.get(*at).is_some_and(|it| is_wanted(it.card.symbol)));
         let pair = with(&Symbol::is_workload).zip(with(&|it| matches!(it, Symbol::Config | Symbol::Secret | Symbol::Volume)));
         let is_of_pod = finding.objects().take(8).any(|id| id.kind == Kind::Pod);
         if let Some((from, to)) = pair.filter(|(from, to)| is_of_pod && all.arrows.iter().all(|it| it.from != *from && it.to != *to)) {
@@ -166,14 +151,11 @@ fn add_unreferenced(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>,
     }
     // Workloads that fail alike may use different registries.
     let puller = cause.filter(|_| focus.targets(Site::Registry) && focus.alike.is_empty()).and_then(|at| Some((at, all.items.get(at)?)));
-    if let Some((from, item)) = puller.filter(|(_, it)| it.symbol.is_workload()) {
+    if let Some((from, item)) = puller.filter(|(_, it)| it.card.symbol.is_workload()) {
         let id = PartId::Component { product: "registry".to_owned(), node: String::new() };
-        let card = Card {
-            health: Health::Unknown,
-            presence: Drawn::NotShown,
-            ..Card::new(id, vec![words(phrase!("Image registry", "镜像仓库"))])
-        };
-        let registry = Item { rank: Some(focus.objects.len()), layer: item.layer, ..Item::new(card, &item.namespace, Symbol::Outside) };
+        let mut card = ObjectCard::new(id, words(phrase!("Image registry", "镜像仓库")), Symbol::Outside);
+        (card.presence, card.rank) = (Drawn::NotShown, Some(focus.objects.len()));
+        let registry = Item { layer: item.layer, ..Item::new(card, &item.namespace) };
         let (to, fails) = (all.add(registry), phrase!("pull fails", "拉取失败"));
         let arrow = Arrow::known(from, to, fails.clone(), None);
         all.arrows.push(Arrow { health: Health::Broken, label: Some(words(fails)), is_call: false, ..arrow });
@@ -184,16 +166,16 @@ fn add_unreferenced(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>,
 fn colour_arrows(all: &mut Inventory, focus: &Focus<'_>, is_affected: &[bool], cause: Option<usize>) {
     for arrow in all.arrows.iter_mut().filter(|it| it.health < Health::Look) {
         let Some((from, to)) = all.items.get(arrow.from).zip(all.items.get(arrow.to)) else { continue };
-        if from.rank.is_none() || to.rank.is_none() {
+        if from.card.rank.is_none() || to.card.rank.is_none() {
             continue;
         }
         let calls_failing = arrow.is_call && is_affected.get(arrow.from) == Some(&true) && to.card.health >= Health::Look;
         let is_joined = from.card.health.max(to.card.health) >= Health::Look && focus.joins(&from.card.objects, &to.card.objects);
         // A finding about many victims names them all, which says nothing about the calls between them.
-        let are_peers = from.symbol.is_workload()
-            && to.symbol.is_workload()
+        let are_peers = from.card.symbol.is_workload()
+            && to.card.symbol.is_workload()
             && !to.card.objects.iter().any(|it| it.kind == Kind::Service && focus.has(it));
-        let guards = from.symbol == Symbol::Guard && cause == Some(arrow.from) && from.card.health >= Health::Look;
+        let guards = from.card.symbol == Symbol::Guard && cause == Some(arrow.from) && from.card.health >= Health::Look;
         if is_joined && !are_peers || guards || calls_failing && (cause == Some(arrow.to) || to.card.health == Health::Broken) {
             arrow.health = Health::Broken;
         } else if calls_failing {
@@ -207,7 +189,7 @@ fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
     for (finding, _) in &focus.findings {
         let Some(call) = finding.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref()) else { continue };
         let Some((from, to)) = all.find(report, &call.from).zip(all.find(report, &call.to)) else { continue };
-        let is_at_cause = [from, to].iter().any(|at| all.items.get(*at).is_some_and(|item| item.rank == Some(0)));
+        let is_at_cause = [from, to].iter().any(|at| all.items.get(*at).is_some_and(|item| item.card.rank == Some(0)));
         let has_label = all.arrows.iter().any(|arrow| arrow.health == Health::Broken && arrow.label.is_some());
         if from != to && all.arrows.iter().all(|arrow| (arrow.from, arrow.to) != (from, to)) {
             all.arrows.push(Arrow::known(from, to, finding.title.clone(), None));
@@ -219,19 +201,19 @@ fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
         }
         // The caller logs the error, but the words of the cause belong on the server that it is about.
         if let Some(caller) = all.items.get_mut(from).filter(|_| call.is_callee_at_fault && finding.brief().is_some()) {
-            caller.brief = None;
+            caller.card.brief = None;
         }
         let Some(callee) = all.items.get_mut(to) else { continue };
-        callee.rank = callee.rank.or(Some(focus.objects.len()));
+        callee.card.rank = callee.card.rank.or(Some(focus.objects.len()));
         if call.is_callee_at_fault {
             callee.card.health = callee.card.health.max(if is_at_cause { Health::Broken } else { Health::Look });
-            callee.list(&call.to);
+            callee.card.list(&call.to);
             match finding.brief() {
-                Some(brief) => callee.brief = Some(brief.clone()),
-                None if callee.brief.is_none() => callee.card.captions.insert(1, words(call.label.clone())),
+                Some(brief) => callee.card.brief = Some(brief.clone()),
+                None if callee.card.brief.is_none() => callee.card.state = Some(words(call.label.clone())),
                 None => {}
             }
-            callee.dots.clear();
+            callee.card.dots.clear();
         }
     }
 }
@@ -241,6 +223,6 @@ fn show_add_ons(all: &mut Inventory, cause: Option<usize>) {
     let failing = all.arrows.iter().filter(|it| it.health >= Health::Look).flat_map(|it| [it.from, it.to]);
     let cause = cause.filter(|at| all.items.get(*at).is_some_and(|it| it.layer == Layer::AddOn || it.callout.is_some()));
     for at in failing.chain(cause).collect::<Vec<_>>() {
-        all.items.get_mut(at).into_iter().filter(|it| it.rank.is_some()).for_each(|it| it.layer = Layer::Application);
+        all.items.get_mut(at).into_iter().filter(|it| it.card.rank.is_some()).for_each(|it| it.layer = Layer::Application);
     }
 }

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::base::order::equal_range;
-use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::model::object_ref::ObjectRef;
 
 /// The card of each object.
@@ -37,7 +37,7 @@ impl CardIndex {
 pub(super) struct Listings(Vec<(u64, usize)>);
 
 impl Listings {
-    pub fn new<'a>(cards: impl Iterator<Item = &'a Card>) -> Self {
+    pub fn new<'a>(cards: impl Iterator<Item = &'a ObjectCard>) -> Self {
         let mut all: Vec<_> = cards.enumerate().flat_map(|(at, card)| card.objects.iter().map(move |id| (digest(id), at))).collect();
         all.sort_unstable_by_key(|(digest, _)| *digest);
         Self(all)

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::explain::components::peer;
-use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
@@ -14,7 +14,7 @@ use crate::model::part::PartId;
 use crate::model::records::record;
 use crate::phrase;
 
-const API_SERVER: &str = "kube-apiserver";
+pub(super) const API_SERVER: &str = "kube-apiserver";
 /// With more workloads for one record, the record does not say which of them is called.
 const MAX_TARGETS: usize = 2;
 
@@ -24,7 +24,7 @@ pub(super) fn connect(all: &mut Inventory, members: &mut Vec<usize>, outside: bo
     for (at, item) in
         members.iter().filter_map(|at| Some((*at, all.items.get(*at)?))).filter(|(_, item)| !item.has_finished() && !item.is_hook)
     {
-        if let Some(record) = item.record() {
+        if let Some(record) = item.card.record {
             by_record.entry((item.namespace.clone(), record.id)).or_default().push(at);
         }
     }
@@ -49,7 +49,7 @@ pub(super) fn connect(all: &mut Inventory, members: &mut Vec<usize>, outside: bo
 
 /// Adds the API server if a part of a product calls it, and returns the one arrow that leads there from the product's frame.
 pub(super) fn call_api_server(all: &mut Inventory, parts: &[usize], members: &mut Vec<usize>, frame: &PartId) -> Option<Wire> {
-    parts.iter().filter_map(|at| all.items.get(*at)?.record()).find(|record| record.talks_to(API_SERVER))?;
+    parts.iter().filter_map(|at| all.items.get(*at)?.card.record).find(|record| record.talks_to(API_SERVER))?;
     let at = add_peer(all, members, API_SERVER);
     let purpose = Some(words(phrase!("typical connection", "通常的连接")));
     Some(Wire { purpose, ..Wire::new(frame, &all.items.get(at)?.card.id, Health::Unknown) })
@@ -57,8 +57,7 @@ pub(super) fn call_api_server(all: &mut Inventory, parts: &[usize], members: &mu
 
 /// A failing webhook is called by the API server.
 pub(super) fn call_webhook(all: &mut Inventory, members: &mut Vec<usize>) {
-    let is_webhook =
-        |item: &Item| item.card.health >= Health::Look && matches!(&item.card.id, PartId::Pod(id) if id.kind.name().contains("Webhook"));
+    let is_webhook = |item: &Item| item.card.is_faulty() && matches!(&item.card.id, PartId::Pod(id) if id.kind.name().contains("Webhook"));
     let Some(to) = members.iter().copied().find(|at| all.items.get(*at).is_some_and(|item| is_webhook(item))) else { return };
     let from = add_peer(all, members, API_SERVER);
     all.arrows.push(arrow(from, to, Health::Broken, phrase!("calls the webhook before it stores an object", "保存对象之前调用该 Webhook")));
@@ -66,6 +65,10 @@ pub(super) fn call_webhook(all: &mut Inventory, members: &mut Vec<usize>) {
 
 fn arrow(from: usize, to: usize, health: Health, purpose: Phrase) -> Arrow {
     Arrow { from, to, health, label: None, purpose: words(purpose), is_call: false }
+}
+
+pub(super) fn peer_id(product: &str) -> PartId {
+    PartId::Component { product: product.to_owned(), node: String::new() }
 }
 
 fn add_peer(all: &mut Inventory, members: &mut Vec<usize>, id: &str) -> usize {
@@ -76,9 +79,7 @@ fn add_peer(all: &mut Inventory, members: &mut Vec<usize>, id: &str) -> usize {
         "container-runtime" => ("runtime", Symbol::Node),
         _ => (id, Some(Symbol::of_product(id)).filter(|symbol| *symbol != Symbol::Other).unwrap_or(Symbol::Outside)),
     };
-    let part = PartId::Component { product: product.to_owned(), node: String::new() };
-    let card = Card { health: Health::Unknown, ..Card::new(part, vec![words(name)]) };
-    let at = all.add(Item { is_outside: true, ..Item::new(card, "", symbol) });
+    let at = all.add(Item { is_outside: true, ..Item::new(ObjectCard::new(peer_id(product), words(name), symbol), "") });
     members.push(at);
     at
 }

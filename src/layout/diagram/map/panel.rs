@@ -2,35 +2,34 @@
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{PAD, folded, group, more_width, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{PAD, group, more_width, words};
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::diagram::map::plan::Plan;
 use crate::layout::diagram::map::selection::Selection;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::health::Readiness;
 use crate::layout::scene::{Caption, Edge, Health, Shape};
+use crate::model::part::PartId;
 use crate::{phrase, text};
 
 /// How many pods of these cards are ready, or else how many workloads they are.
 pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Option<Caption> {
-    let add = |sum: Readiness, it: Readiness| Readiness {
-        ready: sum.ready + it.ready,
-        unreachable: sum.unreachable + it.unreachable,
-        unknown: sum.unknown + it.unknown,
-        all: sum.all.saturating_add(it.all),
-        is_of_excerpt: sum.is_of_excerpt || it.is_of_excerpt,
-    };
-    let count = items.clone().filter(|it| it.card.health != Health::Unknown).map(|it| it.count).fold(Readiness::default(), add);
-    let workloads = u32::try_from(items.filter(|it| it.symbol.is_workload() && !it.is_hook).count()).unwrap_or(u32::MAX);
+    let count =
+        items.clone().filter(|it| it.card.health != Health::Unknown).map(|it| it.card.count).fold(Readiness::default(), Readiness::plus);
+    let workloads = u32::try_from(items.filter(|it| it.card.symbol.is_workload() && !it.is_hook).count()).unwrap_or(u32::MAX);
     if count.all > 0 { Some(count.caption()) } else { (workloads > 0).then_some(Caption::Workloads(workloads)) }
 }
 
-/// Draws the frame with its cards, and the outsiders beyond it.
-pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card) -> Canvas {
+/// Draws the frame with its cards, and the outsiders beyond it. `around` is the part that holds all of them on the cluster level.
+pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card, around: Option<&PartId>) -> Canvas {
     let (mut canvas, by) = (Canvas::default(), Point { x: 0.0, y: -plan.top() });
     let (frame, width) = (plan.frame.shifted(by), plan.size.w);
-    let band = canvas.add(None, frame, Shape::Band, heading);
-    draw_plan(&mut canvas, (band, None), selection, plan, by);
+    let whole = Rect { x: 0.0, y: 0.0, w: width, h: plan.height() };
+    let outer = around.map(|id| canvas.add(None, whole, Shape::Band, &Card::new(id.clone(), Vec::new())));
+    canvas.disable_focus_from(0);
+    let band = canvas.add(outer, frame, Shape::Band, heading);
+    draw_plan(&mut canvas, (band, outer), selection, plan, by);
     let rest = selection.items.get(plan.cards.len()..).unwrap_or_default();
     let first_beyond = |x: f32| plan.cards.iter().map(|(card, _)| card.x).filter(|own| *own >= x).reduce(f32::min);
     let (before, after) = (first_beyond(0.0).filter(|x| *x < frame.x), first_beyond(frame.right()));
@@ -39,20 +38,21 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card) -> Canvas
     for (name, x, title) in titles {
         let Some(x) = x else { continue };
         let line = Rect { x, y: frame.y + 7.0, w: 100.0, h: 18.0 };
-        canvas.add(None, line, Shape::Section, &Card::new(group("area", name), vec![words(title.phrase())]));
+        canvas.add(outer, line, Shape::Section, &Card::new(group("area", name), vec![words(title.phrase())]));
     }
     if !rest.is_empty() {
-        let n = rest.len();
-        let title = if rest.iter().all(|item| item.is_hook) {
-            phrase!("{n} Helm ‹hook|hooks›", "{n} 个 Helm 钩子", n = n)
+        let (n, id, cards) = (rest.len(), group("workloads", &selection.namespace), rest.iter().map(|item| &item.card));
+        let more = if selection.has_only_faults && !rest.iter().any(|item| item.card.matters()) {
+            ObjectCard::without_faults(&selection.namespace, cards)
+        } else if rest.iter().all(|item| item.is_hook) {
+            ObjectCard::fold(id, phrase!("{n} Helm ‹hook|hooks›", "{n} 个 Helm 钩子", n = n), cards)
         } else {
-            phrase!("{n} more", "另有 {n} 个", n = n)
+            ObjectCard::more(id, cards, 0)
         };
-        let more = folded(group("workloads", &selection.namespace), title, rest.iter().map(|it| &it.card));
         // A frame beside outsiders may be too narrow for the chip.
         let w = after.map_or(more_width(frame.w), |x| more_width(width).min(width - x));
         let x = after.unwrap_or(frame.right() - PAD - w);
-        canvas.add(Some(band).filter(|_| after.is_none()), Rect { x, y: frame.y + 4.0, w, h: 26.0 }, Shape::Chip, &more);
+        canvas.add(if after.is_none() { Some(band) } else { outer }, Rect { x, y: frame.y + 4.0, w, h: 26.0 }, Shape::Chip, &more.card());
     }
     canvas
 }
@@ -65,6 +65,10 @@ pub(in crate::layout::diagram) fn draw_plan(
     plan: &Plan,
     by: Point,
 ) {
+    for (title, line) in &plan.titles {
+        let id = group("area", &format!("{}/{}", selection.namespace, title.en()));
+        canvas.add(Some(parents.0), line.shifted(by), Shape::Section, &Card::new(id, vec![words(title.phrase())]));
+    }
     for (item, (rect, head)) in selection.items.iter().zip(&plan.cards) {
         item.draw(canvas, if item.is_outside { parents.1 } else { Some(parents.0) }, rect.shifted(by), *head);
     }

@@ -4,15 +4,14 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::base::order::SharedSort;
-use crate::layout::card::Card;
-use crate::layout::diagram::chips::{group, merged, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::layout::diagram::map::names;
 use crate::layout::diagram::map::shared::Shared;
-use crate::layout::scene::{Caption, Drawn, Health, Symbol};
-use crate::model::records::drawn_role;
+use crate::layout::scene::{Drawn, Health, Symbol};
 use crate::phrase;
 
 /// This many victims with a shared target become a group.
@@ -27,8 +26,9 @@ pub(in crate::layout::diagram) struct Selection {
     pub arrows: Vec<Arrow>,
     /// How many of the first cards show the focus: its objects, their way to the entry, and what they depend on.
     pub essential: usize,
-    /// How many of the first cards may be drawn. The others are Helm's hooks.
+    /// How many of the first cards may be drawn. The others are Helm's hooks, or have no fault.
     pub unfolded: usize,
+    pub has_only_faults: bool,
 }
 
 impl Selection {
@@ -39,11 +39,10 @@ impl Selection {
         for item in items.iter_mut().filter(|it| it.namespace != namespace && !it.namespace.is_empty()) {
             if item.card.objects.first().is_none_or(|it| it.namespace.is_some()) {
                 item.is_outside = true;
-                let Item { card, namespace, .. } = &mut **item;
-                card.captions.insert(card.captions.len().min(1), located(namespace));
+                item.card = item.away_from_home();
             }
         }
-        for item in items.iter_mut().filter(|item| item.symbol == Symbol::Outside || is_cluster_wide(item) && !namespace.is_empty()) {
+        for item in items.iter_mut().filter(|item| item.card.symbol == Symbol::Outside || is_cluster_wide(item) && !namespace.is_empty()) {
             item.is_outside = true;
         }
         let inside = |it: &Arrow| Some(Arrow { from: *places.get(&it.from)?, to: *places.get(&it.to)?, ..it.clone() });
@@ -53,62 +52,60 @@ impl Selection {
             arrows: all.arrows.iter().filter_map(inside).collect(),
             essential: 0,
             unfolded: 0,
+            has_only_faults: focus.shows_only_faults(),
         };
         if focus.incident.is_some() && !focus.is_opened(&group("victims", namespace)) {
             selection.group_victims(focus);
         }
         selection.sort();
-        selection.fold_hooks(focus.is_opened(&group("workloads", namespace)));
+        selection.fold(focus.is_opened(&group("workloads", namespace)));
         names::drop_shared_prefix(&mut selection.items);
-        for item in selection.items.iter_mut().filter(|item| !matches!(item.symbol, Symbol::Database | Symbol::Queue | Symbol::Job)) {
-            if let Some(role) = item.record().and_then(|record| drawn_role(record.product())) {
-                item.symbol = Symbol::Role(role);
-            }
-        }
         selection
     }
 
-    /// Moves the hooks without a fault to the end.
-    fn fold_hooks(&mut self, is_opened: bool) {
-        let is_folded = |at: &usize| {
-            !is_opened && *at >= self.essential && self.items.get(*at).is_some_and(|item| item.is_hook && item.card.health < Health::Look)
-        };
-        let (hooks, others): (Vec<usize>, Vec<usize>) = (0..self.items.len()).partition(is_folded);
-        self.unfolded = if others.is_empty() { hooks.len() } else { others.len() };
-        self.reorder(&[others, hooks].concat());
+    /// Moves what is folded to the end: the hooks without a fault, or everything without one.
+    fn fold(&mut self, is_opened: bool) {
+        let is_minor = |item: &Item| !item.card.matters() && (self.has_only_faults || item.is_hook && !is_opened);
+        let is_folded = |at: &usize| *at >= self.essential && self.items.get(*at).is_some_and(|item| is_minor(item));
+        let (folded, others): (Vec<usize>, Vec<usize>) = (0..self.items.len()).partition(is_folded);
+        self.unfolded = if others.is_empty() && !self.has_only_faults { folded.len() } else { others.len() };
+        self.reorder(&[others, folded].concat());
     }
 
     /// Replaces the many workloads that fail in the open incident by one card.
     fn group_victims(&mut self, focus: &Focus<'_>) {
         let is_victim = |it: &Item| {
-            it.rank.is_some() && it.symbol.is_workload() && it.count.ready < it.count.all && (focus.alike.is_empty() || it.brief.is_none())
+            let card = &it.card;
+            card.rank.is_some()
+                && card.symbol.is_workload()
+                && card.count.ready < card.count.all
+                && !card.is_found
+                && (focus.alike.is_empty() || card.brief.is_none())
         };
         let victims: BTreeSet<usize> = (0..).zip(&self.items).filter(|(_, it)| is_victim(it)).map(|(at, _)| at).collect();
         let mut callers: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
         for arrow in self.arrows.iter().filter(|it| victims.contains(&it.from)) {
             callers.entry(arrow.to).or_default().insert(arrow.from);
         }
-        let is_cause = |at: &usize| self.items.get(*at).is_some_and(|it| it.rank == Some(0));
+        let is_cause = |at: &usize| self.items.get(*at).is_some_and(|it| it.card.rank == Some(0));
         let members = match callers.into_values().max_by_key(BTreeSet::len) {
             Some(shared) if shared.len() >= MIN_WITH_TARGET => shared,
             _ if victims.len() >= MIN_WITHOUT_TARGET => victims.into_iter().filter(|it| !is_cause(it)).collect(),
             _ => return,
         };
         let of_members = || members.iter().filter_map(|at| self.items.get(*at));
-        let cards: Vec<&Card> = of_members().map(|it| &it.card).collect();
-        let title = phrase!("{n} workloads", "{n} 个工作负载", n = members.len());
-        let mut card = merged(group("victims", &self.namespace), words(title), &cards);
+        let title = words(phrase!("{n} workloads", "{n} 个工作负载", n = members.len()));
+        let mut card = ObjectCard::group(group("victims", &self.namespace), title, Symbol::Group, of_members().map(|it| &it.card));
+        (card.is_fold, card.dots) = (true, Vec::new());
+        // The state of the worst would be taken for that of all.
+        card.state.take_if(|state| of_members().any(|it| it.card.state.as_ref() != Some(state)));
         let spaces: BTreeSet<&str> = of_members().map(|it| it.namespace.as_str()).collect();
-        match spaces.first() {
-            _ if spaces.len() > 1 => card.captions.push(words(phrase!("in {n} namespaces", "分布在 {n} 个命名空间", n = spaces.len()))),
-            Some(only) if *only != self.namespace => card.captions.push(located(only)),
-            _ => {}
+        if spaces.len() > 1 {
+            card.details.push(words(phrase!("in {n} namespaces", "分布在 {n} 个命名空间", n = spaces.len())));
+        } else {
+            card.home = of_members().next().and_then(|it| it.card.home.clone());
         }
-        let sum = |count: fn(&Item) -> u32| of_members().map(|it| count(it)).fold(0, u32::saturating_add);
-        card.captions.extend([Caption::PodsReady(sum(|it| it.count.ready), sum(|it| it.count.all)), Caption::Fold(true)]);
-        let (rank, is_outside) = (of_members().filter_map(|it| it.rank).min(), of_members().all(|it| it.is_outside));
-        let brief = of_members().find_map(|it| it.brief.clone());
-        let item = Item { rank, brief, is_outside, ..Item::new(card, &self.namespace, Symbol::Group) };
+        let item = Item { is_outside: of_members().all(|it| it.is_outside), ..Item::new(card, &self.namespace) };
         let order: Vec<usize> = (0..=self.items.len()).filter(|it| !members.contains(it)).collect();
         let joined = |at: usize| if members.contains(&at) { self.items.len() } else { at };
         let mut arrows: Vec<Arrow> =
@@ -121,7 +118,7 @@ impl Selection {
         self.reorder(&order);
     }
 
-    /// The focus comes first, with its shortest way to an entry and its neighbours. Then come other faults, and then the rest by its
+    /// The focus comes first, with its shortest way to an entry. Then come other faults, its neighbours, and the rest by its
     /// distance from all these, so that the first cards are connected.
     fn sort(&mut self) {
         let count = self.items.len();
@@ -136,24 +133,25 @@ impl Selection {
             let is_minor = it.namespace != self.namespace || it.card.presence == Drawn::NotShown || it.layer != Layer::Application;
             let degree = callers.get(*at).map_or(0, Vec::len) + targets.get(*at).map_or(0, Vec::len);
             (
-                it.rank.unwrap_or(usize::MAX),
+                it.card.rank.unwrap_or(usize::MAX),
                 Reverse(it.card.health.max(Health::Unknown)),
                 is_minor,
-                it.symbol != Symbol::Entry,
+                it.card.symbol != Symbol::Entry,
                 Reverse(degree),
-                matches!(it.symbol, Symbol::Database | Symbol::Queue),
-                it.symbol == Symbol::Job,
+                matches!(it.card.symbol, Symbol::Database | Symbol::Queue),
+                it.card.symbol == Symbol::Job,
             )
         });
         let mut order = Order::default();
-        order.extend(by_importance.iter().filter(|(_, it)| it.rank.is_some()).map(|(at, _)| *at));
+        order.extend(by_importance.iter().filter(|(_, it)| it.card.rank.is_some()).map(|(at, _)| *at));
         let focused = order.list.clone();
-        let is_entry = |at: usize| self.items.get(at).is_some_and(|it| it.symbol == Symbol::Entry);
+        let is_entry = |at: usize| self.items.get(at).is_some_and(|it| it.card.symbol == Symbol::Entry);
         order.extend(way_to_entry(&focused, &callers, &is_entry));
         order.extend(focused.first().into_iter().flat_map(|at| of(&targets, *at)));
+        order.extend(by_importance.iter().filter(|(_, it)| it.card.is_found).map(|(at, _)| *at));
         self.essential = order.list.len();
+        order.extend(by_importance.iter().filter(|(_, it)| it.card.is_faulty()).map(|(at, _)| *at));
         order.extend(focused.iter().flat_map(|at| [of(&targets, *at), of(&callers, *at)]).flatten());
-        order.extend(by_importance.iter().filter(|(_, it)| it.card.health >= Health::Look).map(|(at, _)| *at));
         let mut visited = 0;
         for (start, _) in &by_importance {
             order.extend([*start]);
@@ -163,6 +161,12 @@ impl Selection {
             }
         }
         self.reorder(&order.list);
+    }
+
+    pub fn remove(&mut self, at: usize) {
+        self.reorder(&(0..self.items.len()).filter(|other| *other != at).collect::<Vec<_>>());
+        self.essential -= usize::from(at < self.essential);
+        self.unfolded -= usize::from(at < self.unfolded);
     }
 
     /// Keeps the cards in `order`.
@@ -177,11 +181,6 @@ impl Selection {
 
 fn is_cluster_wide(item: &Item) -> bool {
     item.card.objects.first().is_some_and(|id| id.kind.namespaced() == Some(false))
-}
-
-/// The caption of a card from another namespace.
-fn located(namespace: &str) -> Caption {
-    words(phrase!("in {namespace}", "位于 {namespace}", namespace = namespace))
 }
 
 /// A list without duplicates.

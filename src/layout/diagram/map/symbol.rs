@@ -3,8 +3,9 @@
 use crate::base::kind::Kind;
 use crate::layout::scene::Symbol;
 use crate::layout::traffic::routes::is_way_in;
-use crate::model::identity::stores::{DATABASES, QUEUES};
+use crate::model::identity::stores::{DATABASES, QUEUES, names_store};
 use crate::model::object_ref::ObjectRef;
+use crate::model::records::{Record, drawn_role};
 
 /// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
 const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
@@ -28,10 +29,24 @@ pub(in crate::layout::diagram) fn of_object(id: &ObjectRef) -> Symbol {
     }
 }
 
-/// A database or a queue, by the last word of a name or an image, as in `orders-db` and `postgres:16`.
+/// What a workload runs says more than its kind, except for a Job.
+pub(super) fn of_workload(id: &ObjectRef, image: Option<&str>, record: Option<&Record>) -> Symbol {
+    let own = of_object(id);
+    if own == Symbol::Job {
+        return own;
+    }
+    let store = of_kind(&id.kind).or(image.and_then(of_name)).or_else(|| of_name(&id.name));
+    let role = record.and_then(|record| drawn_role(record.product())).map(Symbol::Role);
+    store.or(role).unwrap_or(if own.is_workload() { own } else { Symbol::Workload })
+}
+
+/// A database or a queue, by a name or an image, as in `orders-db`, `postgres-main` and `postgres:16`.
 pub(super) fn of_name(name: &str) -> Option<Symbol> {
-    let word = name.split(':').next()?.rsplit(['-', '_']).next()?;
-    DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue))
+    let name = name.split(':').next()?;
+    let of_word = |word: &str| DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue));
+    // At the beginning, only the name of a product counts: `queue-master` reads a queue.
+    let first = name.split(['-', '_']).next().filter(|word| !["cache", "queue"].contains(word) && names_store(name) == Some(true));
+    name.rsplit(['-', '_']).next().and_then(of_word).or_else(|| of_word(first?))
 }
 
 pub(super) fn of_port(port: &str) -> Option<Symbol> {
@@ -39,7 +54,7 @@ pub(super) fn of_port(port: &str) -> Option<Symbol> {
 }
 
 /// A database or a queue, by the kind or the API group of a custom resource.
-pub(super) fn of_kind(kind: &Kind) -> Option<Symbol> {
+fn of_kind(kind: &Kind) -> Option<Symbol> {
     let name = kind.is_custom().then(|| kind.name().to_ascii_lowercase())?;
     name.split('.').find_map(|part| of_name(part.trim_end_matches("cluster")))
 }

@@ -1,4 +1,4 @@
-//! Sorts the cluster's add-ons into the areas of their roles, with one block for each product.
+//! Sorts the cluster's add-ons into the areas of their roles, with one card for each product.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use crate::base::i18n::Text;
 use crate::base::order::SharedSort;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{merged, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::words;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::diagram::overview::{fold, middle};
-use crate::layout::scene::{Caption, Health, Symbol};
+use crate::layout::scene::{Caption, Symbol};
 use crate::model::component::{Placement, Role};
 use crate::model::part::{PartId, Section};
 use crate::model::product::Product;
@@ -53,18 +53,18 @@ pub(in crate::layout::diagram) struct Area {
     pub name: &'static str,
     pub title: Text,
     pub place: Place,
-    pub blocks: Vec<Block>,
+    pub cards: Vec<ObjectCard>,
 }
 
 /// For each card, its product; `None` for an application. A database that an application calls in its own namespace is a part of it.
 pub(in crate::layout::diagram) fn products(inventory: &Inventory) -> Vec<Option<&'static Product>> {
-    let recognised: Vec<_> = inventory.items.iter().map(|item| product(item.record()?.product())).collect();
+    let recognised: Vec<_> = inventory.items.iter().map(|item| product(item.card.record?.product())).collect();
     let mut products = recognised.clone();
     for arrow in inventory.arrows.iter().filter(|arrow| arrow.is_call && matches!(recognised.get(arrow.from), Some(None))) {
         let Some((from, to)) = inventory.items.get(arrow.from).zip(inventory.items.get(arrow.to)) else { continue };
-        if from.symbol.is_workload()
+        if from.card.symbol.is_workload()
             && from.namespace == to.namespace
-            && to.symbol == Symbol::Database
+            && to.card.symbol == Symbol::Database
             && let Some(product) = products.get_mut(arrow.to)
         {
             *product = None;
@@ -77,7 +77,7 @@ pub(in crate::layout::diagram) fn products(inventory: &Inventory) -> Vec<Option<
 pub(in crate::layout::diagram) fn parts_of(inventory: &Inventory, id: &str) -> Vec<usize> {
     let network = product(id).and_then(|whole| whole.cni);
     let is_part = |own: &Product| own.id == id || network.is_some() && own.cni == network;
-    inventory.positions(&|item| item.record().and_then(|record| product(record.product())).is_some_and(is_part))
+    inventory.positions(&|item| item.card.record.and_then(|record| product(record.product())).is_some_and(is_part))
 }
 
 /// The workloads of each product, by its id.
@@ -90,7 +90,7 @@ pub(in crate::layout::diagram) fn by_product<'a>(inventory: &'a Inventory, produ
     let mut workloads = Workloads::new();
     for (item, product) in inventory.items.iter().zip(products).filter(|(item, _)| !item.has_finished()) {
         let Some(product) = product else { continue };
-        let agent = product.cni.filter(|_| product.role == Role::CniController && item.card.health < Health::Look);
+        let agent = product.cni.filter(|_| product.role == Role::CniController && !item.card.is_faulty());
         workloads.entry(agent.and_then(|network| agents.get(network)).unwrap_or(&product.id)).or_default().push(item);
     }
     workloads
@@ -107,11 +107,11 @@ pub(in crate::layout::diagram) fn gather(workloads: &Workloads<'_>) -> Vec<Area>
             let peers = record(id).map_or(0, |record| record.peers.split_whitespace().count());
             (position(id).unwrap_or(usize::MAX), Reverse(peers + items.len()))
         });
-        let mut blocks: Vec<Block> = members.into_iter().map(|(id, items)| block(id, items)).collect();
-        put_caller_first(&mut blocks);
-        blocks.order_by_key(Block::urgency);
-        if !blocks.is_empty() {
-            areas.push(Area { name, title, place, blocks });
+        let mut cards: Vec<ObjectCard> = members.into_iter().map(|(id, items)| card(id, items)).collect();
+        put_caller_first(&mut cards);
+        cards.order_by_key(ObjectCard::urgency);
+        if !cards.is_empty() {
+            areas.push(Area { name, title, place, cards });
         }
     }
     areas
@@ -122,60 +122,47 @@ fn is_node_agent(id: &str) -> bool {
     product(id).is_some_and(|product| product.placement == Placement::PerNode) && drawn_role(id) != Some(Role::LoadBalancer)
 }
 
-fn block(id: &str, items: &[&Item]) -> Block {
-    let mut items = items.to_vec();
-    items.order_by_key(|item| (item.rank.unwrap_or(usize::MAX), Reverse(item.card.health)));
-    let cards: Vec<&Card> = items.iter().map(|item| &item.card).collect();
-    let named = naming_record(id, items.iter().map(|item| item.record()));
-    let card = merged(PartId::Product(id.to_owned()), Caption::Product(named.to_owned()), &cards);
-    let mut block = Block::of_items(card, Symbol::of_product(id), &items);
-    let lacks_pods = block.card.health >= Health::Look && items.iter().any(|item| item.count.ready < item.count.all);
-    block.card.captions.truncate(if lacks_pods { 2 } else { 1 });
-    // If all pods are ready, or only seem to be, the count does not explain the colour.
-    if let Some(worst) = items.first().filter(|item| item.card.health >= Health::Look) {
-        if let ([_], 1..) = (items.as_slice(), worst.count.unreachable) {
-            block.card.captions.splice(1.., [worst.count.caption()]);
-        }
-        block.card.captions.extend(worst.card.captions.iter().find(|caption| matches!(caption, Caption::Restarts(..))).cloned());
-    }
-    block.card.captions.push(Caption::Component(named.to_owned()));
-    block.add_reason(&items);
-    block
+fn card(id: &str, items: &[&Item]) -> ObjectCard {
+    let named = naming_record(id, items.iter().map(|item| item.card.record));
+    let cards = items.iter().map(|item| &item.card);
+    let card = ObjectCard::group(PartId::Product(id.to_owned()), Caption::Product(named.to_owned()), Symbol::of_product(id), cards);
+    ObjectCard { record: record(named), ..card }
 }
 
-/// Moves a caller of the first block above it, so that a short arrow joins them.
-fn put_caller_first(blocks: &mut Vec<Block>) {
-    if let Some(at) = blocks.first().and_then(|first| blocks.iter().position(|block| calls(block, first))) {
-        let caller = blocks.remove(at);
-        blocks.insert(0, caller);
+/// Moves a caller of the first card above it, so that a short arrow joins them.
+fn put_caller_first(cards: &mut Vec<ObjectCard>) {
+    if let Some(at) = cards.first().and_then(|first| cards.iter().position(|card| calls(card, first))) {
+        let caller = cards.remove(at);
+        cards.insert(0, caller);
     }
 }
 
-pub(super) fn calls(from: &Block, to: &Block) -> bool {
-    matches!(&to.card.id, PartId::Product(id) if talks_to(from, id))
+pub(super) fn calls(from: &ObjectCard, to: &ObjectCard) -> bool {
+    matches!(&to.id, PartId::Product(id) if talks_to(from, id))
 }
 
-pub(super) fn talks_to(block: &Block, peer: &str) -> bool {
-    matches!(block.card.captions.first(), Some(Caption::Product(id)) if record(id).is_some_and(|record| record.talks_to(peer)))
+pub(super) fn talks_to(card: &ObjectCard, peer: &str) -> bool {
+    matches!(&card.name, Caption::Product(id) if record(id).is_some_and(|record| record.talks_to(peer)))
 }
 
 /// The band that takes the place of the namespaces if the cluster has only add-ons.
 pub(super) fn instead_of_namespaces(areas: &[&Area]) -> Shelf {
     let captions = [phrase!("Add-ons", "插件"), phrase!("no applications are listed", "未列出任何应用")].map(words);
-    let mut blocks: Vec<Block> = areas.iter().flat_map(|area| area.blocks.clone()).collect();
-    blocks.order_by_key(Block::urgency);
-    Shelf { title: Card::new(middle(), captions.into()), blocks, fold: fold("namespaces") }
+    let mut cards: Vec<ObjectCard> = areas.iter().flat_map(|area| area.cards.clone()).collect();
+    cards.order_by_key(ObjectCard::urgency);
+    Shelf { title: Card::new(middle(), captions.into()), cards, fold: fold("namespaces") }
 }
 
 /// One band for these areas. Each shows its first product before any shows its second.
 pub(super) fn shelf(areas: &[&Area], remark: Option<Caption>) -> Shelf {
-    let title = if let [only] = areas { only.title } else { text!("Cluster services", "集群服务") };
-    let mut blocks: Vec<(usize, &Block)> = areas.iter().flat_map(|area| area.blocks.iter().enumerate()).collect();
-    blocks.order_by_key(|(position, block)| (block.urgency(), *position));
+    let mut cards: Vec<(usize, &ObjectCard)> = areas.iter().flat_map(|area| area.cards.iter().enumerate()).collect();
+    cards.order_by_key(|(position, card)| (card.urgency(), *position));
+    let mut shelf = services(cards.into_iter().map(|(_, card)| card.clone()).collect());
+    shelf.title.captions.extend(remark);
+    shelf
+}
+
+pub(in crate::layout::diagram) fn services(cards: Vec<ObjectCard>) -> Shelf {
     let id = PartId::Section { of: String::new(), section: Section::ClusterServices };
-    Shelf {
-        title: Card::new(id, std::iter::once(words(title.phrase())).chain(remark).collect()),
-        blocks: blocks.into_iter().map(|(_, block)| block.clone()).collect(),
-        fold: fold("platform"),
-    }
+    Shelf { title: Card::new(id, vec![words(phrase!("Cluster services", "集群服务"))]), cards, fold: fold("platform") }
 }

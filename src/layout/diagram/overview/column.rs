@@ -2,9 +2,9 @@
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{GAP, group, words};
 use crate::layout::diagram::overview::areas::{Area, TRAFFIC, calls, talks_to};
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::components::Components;
 use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::diagram::overview::{fold, known, middle};
@@ -37,24 +37,24 @@ impl Column<'_> {
     }
 
     fn area_height(&self, area: &Area, count: usize) -> f32 {
-        let (shown, rest) = area.blocks.split_at(count);
-        let blocks: f32 = shown.iter().enumerate().map(|(at, block)| self.size_of(block).1 + self.gap_after(shown, at)).sum();
-        TITLE + blocks + if rest.is_empty() { 0.0 } else { Face::ROW + GAP / 2.0 }
+        let (shown, rest) = area.cards.split_at(count);
+        let cards: f32 = shown.iter().enumerate().map(|(at, card)| self.size_of(card).1 + self.gap_after(shown, at)).sum();
+        TITLE + cards + if rest.is_empty() { 0.0 } else { Face::ROW + GAP / 2.0 }
     }
 
-    /// The head and the height of a block.
-    fn size_of(&self, block: &Block) -> (Head, f32) {
-        let head = Block::shared_head([block], self.scale.head, self.scale.column);
-        (head, block.height(head, self.scale.column))
+    /// The head and the height of a card.
+    fn size_of(&self, card: &ObjectCard) -> (Head, f32) {
+        let head = ObjectCard::shared_head([card], self.scale.head, self.scale.column);
+        (head, card.height(head, self.scale.column))
     }
 
-    fn gap_after(&self, blocks: &[Block], at: usize) -> f32 {
-        if called_next(blocks, at).is_some() { self.scale.down.max(18.0) } else { self.scale.down }
+    fn gap_after(&self, cards: &[ObjectCard], at: usize) -> f32 {
+        if called_next(cards, at).is_some() { self.scale.down.max(18.0) } else { self.scale.down }
     }
 
-    /// How many blocks each area shows. The longest is folded first.
+    /// How many cards each area shows. The longest is folded first.
     fn counts(&self, limit: f32) -> Vec<usize> {
-        let mut counts: Vec<usize> = self.areas.iter().map(|area| area.blocks.len()).collect();
+        let mut counts: Vec<usize> = self.areas.iter().map(|area| area.cards.len()).collect();
         while self.height(&counts) > limit {
             let Some(longest) = counts.iter_mut().rev().max().filter(|count| **count > 0) else { break };
             *longest -= 1;
@@ -66,9 +66,9 @@ impl Column<'_> {
         let (counts, pods_top) = (self.counts(limit), head_height + self.scale.arrow);
         let (mut y, mut spare) = (0.0, (limit - self.height(&counts)).max(0.0));
         for (area, count) in self.areas.iter().zip(counts) {
-            let (shown, rest) = area.blocks.split_at(count);
+            let (shown, rest) = area.cards.split_at(count);
             // What talks to pods belongs beside them.
-            let reaches_pods = shown.iter().any(|block| talks_to(block, "pods"));
+            let reaches_pods = shown.iter().any(|card| talks_to(card, "pods"));
             if reaches_pods || area.name == TRAFFIC {
                 let shift = (pods_top + GAP - y).clamp(0.0, spare);
                 (y, spare) = (y + shift, spare - shift);
@@ -79,32 +79,32 @@ impl Column<'_> {
                 wires.push(known(&group("area", area.name), &middle(), text!("requests from outside", "来自外部的请求")));
             }
             y += TITLE;
-            for (at, block) in shown.iter().enumerate() {
-                let (head, h) = self.size_of(block);
+            for (at, card) in shown.iter().enumerate() {
+                let (head, h) = self.size_of(card);
                 let rect = line(y, h);
-                block.draw(canvas, None, rect, head);
-                wires.extend(wire_across(block, rect, head_height, pods_top));
-                wires.extend(called_next(shown, at).map(|next| known(&block.card.id, &next.card.id, text!("connects to", "连接"))));
+                card.draw(canvas, None, rect, head);
+                wires.extend(wire_across(card, rect, head_height, pods_top));
+                wires.extend(called_next(shown, at).map(|next| known(&card.id, &next.id, text!("connects to", "连接"))));
                 y = rect.bottom() + self.gap_after(shown, at);
             }
             if !rest.is_empty() {
-                Block::rest(fold(area.name), rest).draw_row(canvas, None, line(y - GAP / 2.0, Face::ROW));
+                ObjectCard::more(fold(area.name), rest, 0).draw_row(canvas, None, line(y - GAP / 2.0, Face::ROW));
                 y += Face::ROW + GAP / 2.0;
             }
         }
     }
 }
 
-fn called_next(blocks: &[Block], at: usize) -> Option<&Block> {
-    let block = blocks.get(at)?;
-    blocks.get(at + 1).filter(|next| calls(block, next))
+fn called_next(cards: &[ObjectCard], at: usize) -> Option<&ObjectCard> {
+    let card = cards.get(at)?;
+    cards.get(at + 1).filter(|next| calls(card, next))
 }
 
-/// The arrow to the band beside a block. Its other connections are drawn when it is selected.
-fn wire_across(block: &Block, rect: Rect, head_height: f32, pods_top: f32) -> Option<Wire> {
-    if rect.y + MIN_OVERLAP <= head_height && talks_to(block, "kube-apiserver") {
-        return Some(known(&block.card.id, &Components::id(), text!("calls the API server", "调用 API Server")));
+/// The arrow to the band beside a card. Its other connections are drawn when it is selected.
+fn wire_across(card: &ObjectCard, rect: Rect, head_height: f32, pods_top: f32) -> Option<Wire> {
+    if rect.y + MIN_OVERLAP <= head_height && talks_to(card, "kube-apiserver") {
+        return Some(known(&card.id, &Components::id(), text!("calls the API server", "调用 API Server")));
     }
     let is_beside_pods = rect.bottom() - MIN_OVERLAP >= pods_top;
-    (is_beside_pods && talks_to(block, "pods")).then(|| known(&block.card.id, &middle(), text!("connects to pods", "连接 Pod")))
+    (is_beside_pods && talks_to(card, "pods")).then(|| known(&card.id, &middle(), text!("connects to pods", "连接 Pod")))
 }

@@ -2,17 +2,19 @@
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{GAP, HIGH, group, merged, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{GAP, HIGH, group, words};
+use crate::layout::diagram::control::CORE;
 use crate::layout::diagram::overview::areas::Workloads;
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::known;
 use crate::layout::diagram::overview::scale::Scale;
-use crate::layout::diagram::overview::shelf::draw_in_heading;
+use crate::layout::diagram::overview::shelf::{Shelf, draw_in_heading};
 use crate::layout::diagram::wires::{Route, Wire};
 use crate::layout::geometry::Rect;
-use crate::layout::scene::{Caption, Drawn, Head, Shape, Symbol};
+use crate::layout::scene::{Caption, Drawn, Head, Health, Shape};
 use crate::model::hosting::{Hosting, hosting};
 use crate::model::part::{PartId, Section};
+use crate::model::records::record;
 use crate::report::Report;
 use crate::{phrase, text};
 
@@ -26,7 +28,7 @@ const ROW_GAP: f32 = 16.0;
 pub(super) struct Components {
     title: Card,
     /// The API server, etcd, the scheduler and the controllers, then the chip that opens their nodes.
-    blocks: Vec<Block>,
+    cards: Vec<ObjectCard>,
 }
 
 /// Whether the four components are side by side. Otherwise, the scheduler is above the controllers.
@@ -53,29 +55,52 @@ impl Components {
         group("control-plane", "")
     }
 
-    pub fn new(report: &Report, strip: &[Card], workloads: &Workloads<'_>) -> Self {
-        let strip: Vec<Card> = strip.iter().map(|card| from_pods(card, workloads).unwrap_or_else(|| card.clone())).collect();
+    /// Empty if the text says nothing about it, unless the request `needs` it.
+    pub fn new(report: &Report, strip: &[ObjectCard], workloads: &Workloads<'_>, needs: bool) -> Self {
+        let mut cards: Vec<ObjectCard> = strip.iter().map(|card| from_pods(card, workloads).unwrap_or_else(|| card.clone())).collect();
         let hosting = hosting(&report.cluster);
-        let is_unseen = strip.first().is_none_or(|api_server| api_server.presence == Drawn::NotShown);
+        let is_unseen = cards.iter().take(CORE.len()).all(|card| card.presence == Drawn::NotShown);
         let remark = hosting.map(Hosting::phrase).or_else(|| is_unseen.then(|| phrase!("its pods are not listed", "未列出其 Pod")));
         let captions = std::iter::once(Caption::Section(Section::ControlPlane)).chain(remark.map(words)).collect();
-        Self { title: Card::new(Self::id(), captions), blocks: strip.into_iter().map(block).collect() }
+        if is_unseen && hosting.is_none() && !needs {
+            cards.clear();
+        }
+        for card in &mut cards {
+            let PartId::Product(id) = &card.id else { continue };
+            card.record = record(id);
+            card.details.retain(|_| card.health >= Health::Look);
+            // Every cluster has these components, whether or not it lists their pods.
+            if card.presence == Drawn::NotShown {
+                card.presence = Drawn::Inferred;
+            }
+        }
+        Self { title: Card::new(Self::id(), captions), cards }
     }
 
-    /// Manifests show no control plane.
+    /// The four components in one line.
+    pub fn shelf(&self) -> Shelf {
+        let cards = [2, 3, 0, 1].into_iter().filter_map(|at| self.cards.get(at)).cloned().collect();
+        let title = Card::new(Self::id(), vec![words(phrase!("Control plane", "控制平面"))]);
+        Shelf { title, cards, fold: group("control-plane", "+") }
+    }
+
+    pub fn has_fault(&self) -> bool {
+        self.cards.iter().take(CORE.len()).any(ObjectCard::is_faulty)
+    }
+
     pub fn is_empty(&self) -> bool {
-        self.blocks.is_empty()
+        self.cards.is_empty()
     }
 
     pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, width: f32, scale: Scale) {
         let area = Rect { x, y: 0.0, w: width, h: Self::height(width, scale) };
-        let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.blocks.as_slice() else { return };
+        let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.cards.as_slice() else { return };
         let band = canvas.add(None, area, Shape::Band, &self.title);
         let first = Rect { x: x + scale.pad, y: scale.heading, w: 0.0, h: 0.0 };
         if is_one_row(width, scale) {
             let w = scale.card_width(width, 4);
-            let line = [scheduler, controllers, api_server, etcd].map(Block::clone);
-            Block::draw_line(canvas, band, &line, Rect { w, ..first }, scale.head.for_name("", w, 1), scale.across);
+            let line = [scheduler, controllers, api_server, etcd].map(ObjectCard::clone);
+            ObjectCard::draw_line(canvas, band, &line, Rect { w, ..first }, scale.head.for_name("", w, 1), scale.across);
         } else {
             let (inner, columns) = (width - 2.0 * scale.pad, if width < MIN_THREE_COLUMNS { 2.0 } else { 3.0 });
             let w = ((inner - (columns - 1.0) * scale.arrow) / columns).min(MAX_WIDTH).floor();
@@ -96,10 +121,10 @@ impl Components {
                 etcd.draw(canvas, Some(band), Rect { x: middle.x + step, ..middle }, head);
             }
         }
-        let watches = |client: &Block| known(&client.card.id, &api_server.card.id, text!("watches objects", "监视对象"));
+        let watches = |client: &ObjectCard| known(&client.id, &api_server.id, text!("watches objects", "监视对象"));
         let route = if is_one_row(width, scale) { Route::Over } else { Route::Free };
         wires.extend([watches(controllers), Wire { route, ..watches(scheduler) }]);
-        wires.push(known(&api_server.card.id, &etcd.card.id, text!("reads, writes", "读写")));
+        wires.push(known(&api_server.id, &etcd.id, text!("reads, writes", "读写")));
         if let [chip] = nodes {
             draw_in_heading(canvas, band, chip);
         }
@@ -107,20 +132,8 @@ impl Components {
 }
 
 /// A component whose pods are listed, but not their nodes.
-fn from_pods(unseen: &Card, workloads: &Workloads<'_>) -> Option<Card> {
+fn from_pods(unseen: &ObjectCard, workloads: &Workloads<'_>) -> Option<ObjectCard> {
     let (PartId::Product(id), Drawn::NotShown) = (&unseen.id, unseen.presence) else { return None };
-    let cards: Vec<&Card> = workloads.get(id.as_str())?.iter().map(|item| &item.card).collect();
-    Some(merged(unseen.id.clone(), unseen.captions.first()?.clone(), &cards))
-}
-
-fn block(mut card: Card) -> Block {
-    let PartId::Product(id) = card.id.clone() else { return Block::new(card, Symbol::Node) };
-    // Every cluster has these components, whether or not it lists their pods.
-    if card.presence == Drawn::NotShown {
-        card.presence = Drawn::Inferred;
-        card.captions.truncate(1);
-    }
-    let symbol = Symbol::of_product(&id);
-    card.captions.insert(1, Caption::Component(id));
-    Block::new(card, symbol)
+    let cards = workloads.get(id.as_str())?.iter().map(|item| &item.card);
+    Some(ObjectCard::group(unseen.id.clone(), unseen.name.clone(), unseen.symbol, cards))
 }

@@ -1,9 +1,9 @@
 //! The namespaces of a small cluster as frames of cards, which share the columns of the bands above and below.
 
 use crate::layout::canvas::Canvas;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::map::panel;
 use crate::layout::diagram::map::plan::{Plan, Style};
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::diagram::overview::tile::Tile;
 use crate::layout::geometry::{Point, Rect};
@@ -71,7 +71,7 @@ impl<'a> Grid<'a> {
     /// The frames, if they are all side by side.
     pub fn only_row(&self) -> Option<Vec<PartId>> {
         let [row] = self.rows.as_slice() else { return None };
-        Some(row.iter().map(|frame| frame.tile.heading.card.id.clone()).collect())
+        Some(row.iter().map(|frame| frame.tile.heading.id.clone()).collect())
     }
 
     fn card_width(&self) -> f32 {
@@ -83,32 +83,32 @@ impl<'a> Grid<'a> {
         self.scale.across - 2.0 * self.scale.pad
     }
 
-    /// All cards have one head.
-    fn head(&self) -> Head {
-        Block::shared_head(self.rows.iter().flatten().flat_map(|frame| &frame.tile.cards), self.scale.head, self.card_width())
+    /// The cards of one line have one head.
+    fn head(&self, line: &[ObjectCard]) -> Head {
+        ObjectCard::shared_head(line, self.scale.head, self.card_width())
     }
 
-    fn row_height(&self, row: &[Frame<'_>], head: Head) -> f32 {
+    fn row_height(&self, row: &[Frame<'_>]) -> f32 {
         let content = |frame: &Frame<'_>| match frame.plan {
             Some(plan) => plan.size.h,
             None => {
                 let lines = frame.tile.cards.chunks(frame.columns);
-                lines.map(|line| Block::line_height(line, head, self.card_width()) + self.scale.down).sum::<f32>() - self.scale.down
+                lines.map(|line| ObjectCard::line_height(line, self.head(line), self.card_width()) + self.scale.down).sum::<f32>()
+                    - self.scale.down
             }
         };
         self.scale.heading + row.iter().map(content).fold(0.0, f32::max) + self.scale.pad
     }
 
     pub fn height(&self) -> f32 {
-        let head = self.head();
-        self.rows.iter().map(|row| self.row_height(row, head) + self.gap()).sum::<f32>() - self.gap()
+        self.rows.iter().map(|row| self.row_height(row) + self.gap()).sum::<f32>() - self.gap()
     }
 
     pub fn draw(&self, canvas: &mut Canvas, band: usize, corner: Point) {
-        let (scale, head, w) = (self.scale, self.head(), self.card_width());
+        let (scale, w) = (self.scale, self.card_width());
         let mut y = corner.y;
         for row in &self.rows {
-            let (h, mut x) = (self.row_height(row, head), corner.x);
+            let (h, mut x) = (self.row_height(row), corner.x);
             for (at, frame) in row.iter().enumerate() {
                 let width = frame.columns as f32 * (w + scale.across) - self.gap();
                 let rect = Rect { x, y, w: if at + 1 == row.len() { corner.x + self.width - x } else { width }, h };
@@ -118,8 +118,14 @@ impl<'a> Grid<'a> {
                     panel::draw_plan(canvas, (parent, Some(parent)), map, plan, Point { x, y: top });
                 } else {
                     for line in frame.tile.cards.chunks(frame.columns) {
-                        top += Block::draw_line(canvas, parent, line, Rect { x: x + scale.pad, y: top, w, h: 0.0 }, head, scale.across)
-                            + scale.down;
+                        top += ObjectCard::draw_line(
+                            canvas,
+                            parent,
+                            line,
+                            Rect { x: x + scale.pad, y: top, w, h: 0.0 },
+                            self.head(line),
+                            scale.across,
+                        ) + scale.down;
                     }
                 }
                 x += width + self.gap();

@@ -2,9 +2,9 @@
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{GAP, HEADING, PAD, column_width, group, per_row, words};
 use crate::layout::diagram::map::plan::Style;
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::grid::{self, Grid};
 use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::diagram::overview::shelf::draw_in_heading;
@@ -16,7 +16,7 @@ use crate::model::part::PartId;
 use crate::phrase;
 
 const MIN_TILE_WIDTH: f32 = 250.0;
-const MIN_HEIGHT: f32 = 200.0;
+const MIN_LIST_WIDTH: f32 = 200.0;
 const MAX_TILES: usize = 120;
 /// The rows of all tiles together. More would make the page slow.
 const MAX_LINES: usize = 200;
@@ -28,6 +28,8 @@ pub(super) struct Namespaces {
     tiles: Vec<Tile>,
     /// How many of the first tiles have applications.
     applications: usize,
+    /// Whether another namespace is unfolded above them.
+    are_others: bool,
 }
 
 /// The first tiles, each in the detail that fits.
@@ -38,8 +40,17 @@ struct Arrangement<'a> {
 }
 
 impl Namespaces {
-    pub fn new(tiles: Vec<Tile>) -> Self {
-        Self { applications: tiles.iter().filter(|tile| !tile.is_system).count(), tiles }
+    pub fn new(tiles: Vec<Tile>, are_others: bool) -> Self {
+        Self { applications: tiles.iter().filter(|tile| !tile.is_system).count(), tiles, are_others }
+    }
+
+    pub fn id(&self) -> PartId {
+        if self.are_others { group("namespaces", "others") } else { middle() }
+    }
+
+    /// Whether one of them has a fault, or what the user searches for.
+    pub fn matter(&self) -> bool {
+        self.tiles.iter().any(|tile| tile.heading.matters())
     }
 
     pub fn is_empty(&self) -> bool {
@@ -53,15 +64,15 @@ impl Namespaces {
 
     /// The height at which every application is listed.
     pub fn wanted_height(&self, width: f32) -> f32 {
-        self.arrange(Size { w: width, h: f32::INFINITY }).height().max(if self.is_empty() { 2.0 * HEADING } else { MIN_HEIGHT })
+        self.arrange(Size { w: width, h: f32::INFINITY }).height()
     }
 
     fn arrange(&self, room: Size) -> Arrangement<'_> {
         let mut plan = Arrangement { of: self, room, details: Vec::new() };
         let applications = self.tiles.iter().take(self.applications.min(MAX_TILES));
-        let workloads: usize = applications.clone().map(|tile| tile.rows.len()).sum();
+        let workloads: usize = applications.clone().map(|tile| tile.rows().len()).sum();
         for tile in applications {
-            let focused = tile.rows.iter().take(FIRST_ROWS).filter(|row| row.rank.is_some()).count();
+            let focused = tile.rows().iter().take(FIRST_ROWS).filter(|row| row.matters()).count();
             let rows = match focused {
                 _ if is_dominant(tile, workloads) => FIRST_ROWS - 1,
                 0 => 0,
@@ -77,9 +88,18 @@ impl Namespaces {
         plan
     }
 
+    /// A wide tile continues a long list in further columns. Below a map, height is scarce, so it does that with any list.
+    fn lists_in(&self, tile: &Tile, width: f32) -> usize {
+        let least_rows = if self.are_others { 1 } else { FIRST_ROWS };
+        per_row(width, tile.row_width.clamp(MIN_LIST_WIDTH, MIN_TILE_WIDTH)).min(tile.rows().len().div_ceil(least_rows)).max(1)
+    }
+
     fn title(&self) -> Card {
         let captions = match self.applications {
-            0 => [phrase!("Namespaces", "命名空间"), phrase!("no applications are listed", "未列出任何应用")],
+            0 if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other system pods", "其他系统 Pod"))]),
+            _ if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other namespaces", "其他命名空间"))]),
+            0 if self.is_empty() => return Card::new(middle(), vec![words(phrase!("No pods are listed", "未列出 Pod"))]),
+            0 => [phrase!("System pods", "系统 Pod"), phrase!("no applications are listed", "未列出任何应用")],
             n => [phrase!("Your applications", "你的应用"), phrase!("{n} ‹namespace|namespaces›", "{n} 个命名空间", n = n)],
         };
         Card::new(middle(), captions.map(words).into())
@@ -87,7 +107,7 @@ impl Namespaces {
 
     /// Whether the cluster is small enough to try its workloads as cards.
     pub fn has_cards(&self) -> bool {
-        self.tiles.iter().all(|tile| !tile.cards.is_empty())
+        self.tiles.iter().all(|tile| tile.has_room && !tile.cards.is_empty())
     }
 
     /// The band with all workloads as cards, and the parts at which the arrows from above and below end.
@@ -115,7 +135,7 @@ impl Namespaces {
         while plan.details.len() < self.tiles.len().min(MAX_TILES) && plan.add(0) {}
         plan.use_maps(Style::Plain);
         plan.grow(MAX_ROWS, true);
-        let h = plan.height().max(canvas.bottom() - area.y).max(2.0 * HEADING);
+        let h = if self.is_empty() { plan.height() } else { plan.height().max(canvas.bottom() - area.y).max(2.0 * HEADING) };
         let system = words(phrase!("Other system pods", "其他系统 Pod"));
         let band = canvas.add(None, Rect { h, ..area }, Shape::Band, &self.title());
         for (at, ((tile, detail), rect)) in self.tiles.iter().zip(&plan.details).zip(plan.places()).enumerate() {
@@ -124,15 +144,13 @@ impl Namespaces {
                 let line = Rect { y: rect.y - SUBHEADING, w: 160.0, h: SUBHEADING - 3.0, ..rect };
                 canvas.add(Some(band), line, Shape::Section, &Card::new(group("area", "system"), vec![system.clone()]));
             }
-            tile.draw(canvas, band, rect, detail, lists_in(tile, rect.w));
+            tile.draw(canvas, band, rect, detail, self.lists_in(tile, rect.w));
         }
-        let rest: Vec<Block> = self.tiles.iter().skip(plan.details.len()).map(|tile| tile.heading.clone()).collect();
+        let rest = self.tiles.get(plan.details.len()..).unwrap_or_default();
         if !rest.is_empty() {
-            let mut chip = Block::rest(fold("namespaces"), &rest);
+            let mut chip = ObjectCard::more(fold("namespaces"), rest.iter().map(|tile| &tile.heading), 0);
             if plan.details.len() >= self.applications && area.w > 2.0 * MIN_TILE_WIDTH {
-                chip.card
-                    .captions
-                    .splice(..1, [words(phrase!("+{n} system ‹namespace|namespaces›", "另有 {n} 个系统命名空间", n = rest.len()))]);
+                chip.name = words(phrase!("+{n} system ‹namespace|namespaces›", "另有 {n} 个系统命名空间", n = rest.len()));
             }
             draw_in_heading(canvas, band, &chip);
         }
@@ -141,12 +159,7 @@ impl Namespaces {
 
 /// Whether it has most of these workloads.
 fn is_dominant(tile: &Tile, workloads: usize) -> bool {
-    tile.rows.len() > FIRST_ROWS && 5 * tile.rows.len() > 3 * workloads
-}
-
-/// A wide tile continues a long list in further columns.
-fn lists_in(tile: &Tile, width: f32) -> usize {
-    per_row(width, tile.row_width.min(MIN_TILE_WIDTH)).min(tile.rows.len().div_ceil(FIRST_ROWS)).max(1)
+    tile.rows().len() > FIRST_ROWS && 5 * tile.rows().len() > 3 * workloads
 }
 
 impl Arrangement<'_> {
@@ -172,7 +185,7 @@ impl Arrangement<'_> {
     fn grow(&mut self, most: usize, of_system: bool) {
         for rows in 3..=most {
             for (at, tile) in self.of.tiles.iter().enumerate().take(self.details.len()).filter(|(_, tile)| tile.is_system == of_system) {
-                let rows = rows.min(tile.rows.len());
+                let rows = rows.min(tile.rows().len());
                 if matches!(self.details.get(at), Some(Detail::Rows(shown)) if *shown < rows) {
                     self.change(at, Detail::Rows(rows));
                 }
@@ -205,12 +218,12 @@ impl Arrangement<'_> {
         let inner = self.room.w - 2.0 * PAD;
         let (mut places, mut details, mut top) = (Vec::new(), self.details.iter(), HEADING);
         for section in self.of.tiles.chunk_by(|one, next| one.is_system == next.is_system) {
-            let workloads: usize = section.iter().take(MAX_TILES).map(|tile| tile.rows.len()).sum();
+            let workloads: usize = section.iter().take(MAX_TILES).map(|tile| tile.rows().len()).sum();
             let others = section.iter().take(MAX_TILES).filter(|tile| !is_dominant(tile, workloads)).count();
             let mut ends = vec![top; per_row(inner, MIN_TILE_WIDTH).min(others).max(1)];
             let w = column_width(inner, ends.len(), GAP);
             for (tile, detail) in section.iter().zip(&mut details) {
-                let sized = |x: f32, y: f32, w: f32| Rect { x, y, w, h: tile.height(detail, w, lists_in(tile, w)) };
+                let sized = |x: f32, y: f32, w: f32| Rect { x, y, w, h: tile.height(detail, self.of.lists_in(tile, w)) };
                 if matches!(detail, Detail::Map(_)) || is_dominant(tile, workloads) {
                     let rect = sized(PAD, ends.iter().copied().fold(top, f32::max), inner);
                     ends.fill(rect.bottom() + GAP);

@@ -1,17 +1,16 @@
 //! The nodes on the cluster level.
 
-use crate::layout::architecture::nodes::heading;
 use crate::layout::card::Card;
 use crate::layout::diagram::Survey;
+use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
 use crate::layout::diagram::map::inventory::Inventory;
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::nodes::capacity::meters;
-use crate::layout::scene::{Caption, Health, Symbol};
+use crate::layout::scene::Caption;
 use crate::model::component::Role;
 use crate::model::part::PartId;
 use crate::model::product::Product;
@@ -23,41 +22,43 @@ use crate::phrase;
 const MAX_DETAILED: usize = 120;
 
 pub(super) fn shelf(report: &Ranked<'_>, survey: &Survey, focus: &Focus<'_>) -> Shelf {
-    let members = report.cluster.topology.control_plane.iter().map(|member| heading(report, &member.node));
-    let cards = survey.workers.iter().map(|(_, card)| card.clone()).chain(members);
     // The names of static pods reveal only the control plane's nodes.
     let is_listed = !report.cluster.nodes.is_empty() || !report.cluster.on_node.is_empty();
-    let mut blocks: Vec<Block> =
-        cards.filter(|_| is_listed).map(|card| Block { rank: focus.rank(&card), ..Block::new(card, Symbol::Node) }).collect();
-    blocks.sort_by_cached_key(Block::urgency);
-    for block in blocks.iter_mut().take(MAX_DETAILED) {
-        add_details(report, &mut block.card);
+    let mut cards = Vec::new();
+    for card in survey.workers.iter().chain(&survey.members).filter(|card| is_listed || card.is_faulty()) {
+        let brief = card.objects.first().and_then(|id| focus.words_for(id));
+        cards.push(ObjectCard { rank: focus.rank(card), is_found: focus.is_found(card), brief, ..card.clone() });
     }
-    Shelf { title: Card::new(group("nodes", ""), vec![words(phrase!("Nodes", "节点"))]), blocks, fold: Level::Nodes.chip() }
+    cards.sort_by_cached_key(ObjectCard::urgency);
+    focus.fold_healthy(&mut cards, "nodes");
+    for card in cards.iter_mut().take(MAX_DETAILED) {
+        add_details(report, card);
+    }
+    Shelf { title: Card::new(group("nodes", ""), vec![words(phrase!("Nodes", "节点"))]), cards, fold: Level::Nodes.chip() }
 }
 
-fn add_details(report: &Ranked<'_>, card: &mut Card) {
+fn add_details(report: &Ranked<'_>, card: &mut ObjectCard) {
     let (cluster, PartId::Node(name)) = (&report.cluster, &card.id) else { return };
-    card.captions.truncate(if card.health >= Health::Look { 2 } else { 1 });
     if cluster.topology.control_plane.iter().any(|member| member.node == *name) {
-        card.captions.push(words(phrase!("control plane", "控制平面")));
+        card.details.push(words(phrase!("control plane", "控制平面")));
     }
     let count = Readiness::of(report, cluster.pods_on(name));
     if count.all > count.unknown {
-        card.captions.push(Caption::PodsReady(count.ready, count.all));
+        card.details.push(Caption::PodsReady(count.ready, count.all));
     }
     let offered = |resource: &str| Some(format_quantity(resource, allocatable(cluster.nodes.get(name)?, resource)?));
     if let Some((cpu, memory)) = offered("cpu").zip(offered("memory")) {
-        card.captions.push(words(phrase!("{cpu} CPU, {memory}", "{cpu} CPU，{memory}", cpu = cpu, memory = memory)));
+        card.details.push(words(phrase!("{cpu} CPU, {memory}", "{cpu} CPU，{memory}", cpu = cpu, memory = memory)));
     }
     let bars = cluster.nodes.get(name).map(|node| meters(report, node)).unwrap_or_default();
-    card.captions.extend(bars.into_iter().filter(|bar| bar.resource != "pods").map(|bar| bar.caption));
+    card.details.extend(bars.into_iter().filter(|bar| bar.resource != "pods").map(|bar| bar.caption));
 }
 
 /// The number of nodes, from the agents that each of them runs once.
 pub(super) fn estimate(inventory: &Inventory, products: &[Option<&Product>]) -> Option<Caption> {
     let is_agent = |product: &Product| matches!(product.role, Role::KubeProxy | Role::Cni);
-    let agents = inventory.items.iter().zip(products).filter(|(item, product)| product.is_some_and(is_agent) && !item.count.is_of_excerpt);
-    let n = agents.map(|(item, _)| item.count.all).max().filter(|n| *n > 1)?;
+    let agents =
+        inventory.items.iter().zip(products).filter(|(item, product)| product.is_some_and(is_agent) && !item.card.count.is_of_excerpt);
+    let n = agents.map(|(item, _)| item.card.count.all).max().filter(|n| *n > 1)?;
     Some(words(phrase!("about {n} nodes, judging by the agents", "按代理数量估计约 {n} 个节点", n = n)))
 }

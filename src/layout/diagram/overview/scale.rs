@@ -24,6 +24,8 @@ impl Scale {
     /// For a large cluster, whose workloads are rows.
     pub const DENSE: Self =
         Self { head: Head::Low, min_width: 168.0, pad: PAD, heading: HEADING, across: GAP, down: GAP, arrow: 24.0, column: 188.0 };
+    /// Beside an unfolded namespace, a card without a fault is one line.
+    pub const LINES: Self = Self { head: Head::Line, ..Self::DENSE };
     const ROOMY: Self =
         Self { head: Head::Tall, min_width: 196.0, pad: 16.0, heading: 40.0, across: 48.0, down: 18.0, arrow: 34.0, column: 208.0 };
     const SNUG: Self =

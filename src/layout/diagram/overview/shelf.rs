@@ -1,62 +1,77 @@
-//! A band across the cluster level, with rows of equal blocks.
+//! A band across the cluster level, with rows of equal cards.
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{MAX_STRIP, NARROW, PAD, SMALL, column_width, per_row, strip_width};
-use crate::layout::diagram::overview::block::Block;
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{GAP, HIGH, MAX_STRIP, NARROW, PAD, SMALL, column_width, strip_width};
 use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::geometry::Rect;
-use crate::layout::measure::caption_ems;
+use crate::layout::measure::{BOLD, caption_ems};
 use crate::layout::scene::{Face, Head, Shape};
 use crate::model::part::PartId;
 
 /// The limits for a card of one line.
 const MIN_LINE_WIDTH: f32 = 140.0;
 const MAX_STRIP_CARD: f32 = 280.0;
-/// Fewer blocks than this do not grow to fill their row.
+/// The room for a title beside the cards.
+const MAX_STRIP_TITLE: f32 = 124.0;
+/// Fewer cards than this do not grow to fill their row.
 const MIN_COLUMNS: usize = 2;
 
 pub(in crate::layout::diagram) struct Shelf {
     pub title: Card,
-    pub blocks: Vec<Block>,
-    /// The id of the chip for the blocks without room.
+    pub cards: Vec<ObjectCard>,
+    /// The id of the chip for the cards without room.
     pub fold: PartId,
 }
 
 impl Shelf {
-    /// With 0 `rows`, one row shows each block in one line.
+    /// With 0 `rows`, one row shows each card in one line.
     pub fn draw(&self, rows: usize, width: f32, scale: Scale) -> Canvas {
         let mut canvas = Canvas::default();
-        if self.blocks.is_empty() {
+        if self.cards.is_empty() {
             return canvas;
         }
         let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, &self.title);
-        let is_strip = rows == 0 && per_row(strip_width(width), MIN_LINE_WIDTH) >= self.blocks.len() && width >= NARROW;
-        let inner = if is_strip { strip_width(width) + PAD - scale.pad } else { width - 2.0 * scale.pad };
-        let (columns, gap) = if is_strip { (self.blocks.len().max(MIN_COLUMNS), scale.down) } else { self.columns(rows, width, scale) };
-        let (shown, rest) = self.blocks.split_at(self.blocks.len().min(columns * rows.max(1)));
-        let w = column_width(inner, columns, gap).min(if is_strip { MAX_STRIP_CARD } else { inner });
-        let (top, below) = if is_strip { (scale.down.min(PAD), scale.down.min(PAD)) } else { (scale.heading, scale.pad) };
-        let x = width - scale.pad - inner;
-        let mut y = top;
-        for line in shown.chunks(columns) {
-            let head = Block::shared_head(line, if rows == 0 { Head::Line } else { scale.head }, w);
-            let h = if is_strip && scale != Scale::DENSE { MAX_STRIP - 2.0 * PAD } else { 0.0 };
-            y += Block::draw_line(&mut canvas, band, line, Rect { x, y, w, h }, head, gap) + scale.down;
+        if rows == 0 && self.draw_strip(&mut canvas, band, width) {
+            return canvas;
         }
-        canvas.stretch(band, y - scale.down + below);
+        let (columns, gap) = self.columns(rows, width, scale);
+        let (shown, rest) = self.cards.split_at(self.cards.len().min(columns * rows.max(1)));
+        let w = column_width(width - 2.0 * scale.pad, columns, gap);
+        let mut y = scale.heading;
+        for line in shown.chunks(columns) {
+            let head = ObjectCard::shared_head(line, if rows == 0 { Head::Line } else { scale.head }, w);
+            y += ObjectCard::draw_line(&mut canvas, band, line, Rect { x: scale.pad, y, w, h: 0.0 }, head, gap) + scale.down;
+        }
+        canvas.stretch(band, y - scale.down + scale.pad);
         if !rest.is_empty() {
-            draw_in_heading(&mut canvas, band, &Block::rest(self.fold.clone(), rest));
+            draw_in_heading(&mut canvas, band, &ObjectCard::more(self.fold.clone(), rest, 0));
         }
         canvas
     }
 
+    /// Draws all cards beside the title. Returns `false` if they do not fit.
+    fn draw_strip(&self, canvas: &mut Canvas, band: usize, width: f32) -> bool {
+        let w = column_width(strip_width(width), self.cards.len(), GAP).min(MAX_STRIP_CARD);
+        let head = ObjectCard::shared_head(&self.cards, Head::Line, w);
+        let h = ObjectCard::line_height(&self.cards, head, w).max(Face::SMALL + 4.0);
+        let has_short_title = self.title.captions.first().is_some_and(|title| caption_ems(title) * BOLD <= MAX_STRIP_TITLE);
+        let fits = width >= NARROW && w >= MIN_LINE_WIDTH && h <= HIGH && has_short_title;
+        if fits {
+            let margin = ((MAX_STRIP - h) / 2.0).min(GAP);
+            ObjectCard::draw_line(canvas, band, &self.cards, Rect { x: width - PAD - strip_width(width), y: margin, w, h }, head, GAP);
+            canvas.stretch(band, h + 2.0 * margin);
+        }
+        fits
+    }
+
     /// The number of columns and their gap. They are those of the other bands, unless closer ones save a row.
     fn columns(&self, rows: usize, width: f32, scale: Scale) -> (usize, f32) {
-        let (count, shared) = (self.blocks.len(), scale.columns(width));
+        let (count, shared) = (self.cards.len(), scale.columns(width));
         let close = Scale { across: scale.down, min_width: scale.min_width.min(Head::MIN_TALL_WIDTH), ..scale };
         let most = close.columns(width);
-        if scale != Scale::DENSE && count.div_ceil(shared) <= count.div_ceil(most) {
+        if scale.across > GAP && count.div_ceil(shared) <= count.div_ceil(most) {
             return (shared, scale.across);
         }
         let shown = count.min(most * rows.max(1));
@@ -64,9 +79,9 @@ impl Shelf {
     }
 }
 
-/// Draws a folded block at the right end of a band's heading.
-pub(super) fn draw_in_heading(canvas: &mut Canvas, band: usize, block: &Block) {
+/// Draws a folded card at the right end of a band's heading.
+pub(super) fn draw_in_heading(canvas: &mut Canvas, band: usize, card: &ObjectCard) {
     let Some(area) = canvas.part(band).map(|part| part.rect) else { return };
-    let w = (block.card.captions.first().map_or(0.0, caption_ems) * SMALL + 46.0).ceil();
-    block.draw_row(canvas, Some(band), Rect { x: area.right() - PAD - w, y: area.y + 4.0, w, h: Face::ROW });
+    let w = ((caption_ems(&card.name) + card.state.as_ref().map_or(0.0, |state| caption_ems(state) + 1.0)) * SMALL + 52.0).ceil();
+    card.draw_row(canvas, Some(band), Rect { x: area.right() - PAD - w, y: area.y + 4.0, w, h: Face::ROW });
 }

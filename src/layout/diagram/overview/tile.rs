@@ -1,19 +1,19 @@
 //! A namespace on the cluster level: one line, a list of its workloads, or a small map of their calls.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::SharedSort;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::chips::{PAD, SMALL, TILE_HEADING, group, merged, words};
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{PAD, SMALL, TILE_HEADING, group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::cards::is_manifest;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::diagram::map::plan::{Plan, Style};
 use crate::layout::diagram::map::selection::Selection;
 use crate::layout::diagram::map::{MAX_SMALL, panel};
-use crate::layout::diagram::overview::block::Block;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::caption_ems;
 use crate::layout::scene::{Caption, Drawn, Face, Health, Shape, Symbol};
@@ -35,10 +35,11 @@ const INSET: f32 = 3.0;
 
 pub(super) struct Tile {
     name: String,
-    pub heading: Block,
-    pub rows: Vec<Block>,
-    /// The same workloads as cards. Empty in a large cluster.
-    pub cards: Vec<Block>,
+    pub heading: ObjectCard,
+    /// Empty if only its heading can be drawn.
+    pub cards: Vec<ObjectCard>,
+    /// Whether the cluster is small enough to draw them as cards instead of rows.
+    pub has_room: bool,
     /// The number of further workloads, which are all healthy.
     counted: usize,
     /// The width at which no row is shortened.
@@ -56,78 +57,89 @@ pub(super) enum Detail {
     Map(Plan),
 }
 
-/// The applications first, and among them the faulty and the large.
-pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Option<&Product>], focus: &Focus<'_>) -> Vec<Tile> {
-    let own_product = |at: usize| products.get(at).copied().flatten();
-    // The load balancer of an add-on belongs to it.
-    let is_balancer = |at: usize| inventory.items.get(at).is_some_and(|item| item.symbol == Symbol::Entry && item.card.objects.is_empty());
-    let exposed: BTreeMap<usize, usize> =
-        inventory.arrows.iter().filter(|arrow| is_balancer(arrow.from)).map(|arrow| (arrow.from, arrow.to)).collect();
-    let product = |at: usize| own_product(exposed.get(&at).copied().unwrap_or(at));
+/// The cards of each namespace, without those that the cluster level draws elsewhere, and whether it has such cards.
+type Members<'a> = BTreeMap<&'a str, (Vec<(usize, &'a Item)>, bool)>;
+
+/// For each card, its product. The load balancer of an add-on belongs to it.
+pub(super) fn owners(inventory: &Inventory, products: &[Option<&'static Product>]) -> Vec<Option<&'static Product>> {
+    let is_balancer =
+        |at: usize| inventory.items.get(at).is_some_and(|item| item.card.symbol == Symbol::Entry && item.card.objects.is_empty());
+    let mut owners = products.to_vec();
+    for arrow in inventory.arrows.iter().filter(|arrow| is_balancer(arrow.from)) {
+        if let Some(owner) = owners.get_mut(arrow.from) {
+            *owner = products.get(arrow.to).copied().flatten();
+        }
+    }
+    owners
+}
+
+/// The name of a namespace. Its count would mislead if some of its workloads are drawn elsewhere, so the title says that.
+pub(super) fn title(name: &str, is_partial: bool) -> Caption {
+    match name {
+        "" => Caption::NamespaceNotTold,
+        _ if is_partial => words(phrase!("Rest of {name}", "{name} 的其余部分", name = name)),
+        _ => Caption::Name(name.to_owned()),
+    }
+}
+
+/// The applications first, and among them the faulty and the large. `unfolded` are the positions of the cards that a map has.
+pub(super) fn gather(
+    cluster: &Cluster,
+    inventory: &Inventory,
+    owners: &[Option<&Product>],
+    unfolded: &[usize],
+    focus: &Focus<'_>,
+) -> Vec<Tile> {
     // Beside real nodes, this level shows what runs. A manifest may be no more than an example in a log.
-    let is_quoted = |item: &Item| {
-        !cluster.nodes.is_empty() && item.count.all == 0 && item.card.health < Health::Look && is_manifest(cluster, &item.card)
-    };
-    let mut namespaces: BTreeMap<&str, Vec<(usize, &Item)>> = BTreeMap::new();
-    for (at, item) in inventory.items.iter().enumerate().filter(|(_, item)| is_listed(item) && !is_quoted(item)) {
-        namespaces.entry(&item.namespace).or_default().push((at, item));
+    let is_quoted =
+        |item: &Item| !cluster.nodes.is_empty() && item.card.count.all == 0 && !item.card.matters() && is_manifest(cluster, &item.card);
+    let (mut namespaces, mut of_products, mut with_add_ons) = (Members::new(), BTreeSet::new(), BTreeSet::new());
+    for (at, (item, owner)) in inventory.items.iter().zip(owners).enumerate().filter(|(_, (item, _))| is_listed(item) && !is_quoted(item)) {
+        let name = item.namespace.as_str();
+        let (members, is_partial) = namespaces.entry(name).or_default();
+        // An add-on has a card of its own, which opens into its parts.
+        if owner.is_some() || unfolded.binary_search(&at).is_ok() {
+            *is_partial |= item.card.count.all > 0;
+        } else {
+            members.push((at, item));
+        }
+        with_add_ons.extend(owner.map(|_| name));
+        of_products.extend(owner.filter(|product| product.namespaces.contains(&name)).map(|_| name));
     }
     let mut tiles = Vec::new();
-    for (name, mut members) in namespaces {
-        let has_application = members.iter().any(|(at, item)| item.symbol.is_workload() && !item.has_finished() && product(*at).is_none());
-        let has_add_ons = members.iter().any(|(at, _)| product(*at).is_some());
-        let is_of_product = members.iter().filter_map(|(at, _)| product(*at)).any(|product| product.namespaces.contains(&name));
-        let is_system = is_system_namespace(name) || is_of_product || !has_application && has_add_ons;
-        // An add-on has a card of its own, which opens into its parts.
-        members.retain(|(at, _)| product(*at).is_none());
-        if is_system && !members.iter().any(|(_, item)| item.symbol.is_workload() || item.card.health >= Health::Look) {
+    for (name, (members, is_partial)) in namespaces {
+        let has_application = members.iter().any(|(_, item)| item.card.symbol.is_workload() && !item.has_finished());
+        let is_system = is_system_namespace(name) || of_products.contains(name) || !has_application && with_add_ons.contains(name);
+        if members.is_empty() || is_system && !members.iter().any(|(_, item)| item.card.symbol.is_workload() || item.card.matters()) {
             continue;
         }
-
-        tiles.push((
-            Tile {
-                name: name.to_owned(),
-                heading: heading(name, &members),
-                rows: Vec::new(),
-                cards: Vec::new(),
-                counted: 0,
-                row_width: 0.0,
-                is_system,
-                map: None,
-            },
-            members,
-        ));
+        let cards = members.iter().map(|(_, item)| &item.card);
+        let heading = ObjectCard::group(group("namespace", name), title(name, is_partial), Symbol::Namespace, cards);
+        let heading = ObjectCard { brief: None, ..heading };
+        let tile =
+            Tile { name: name.to_owned(), heading, cards: Vec::new(), has_room: false, counted: 0, row_width: 0.0, is_system, map: None };
+        tiles.push((tile, members));
     }
     tiles.sort_by_cached_key(|(tile, members)| {
         (tile.is_system, tile.heading.urgency(), Reverse(members.iter().map(|(_, item)| item.workloads()).sum::<usize>()))
     });
     let large_tiles = tiles.iter().filter(|(_, members)| members.len() > MAX_ROWS).count();
     let running = tiles.iter().flat_map(|(_, members)| members).filter(|(_, item)| !item.has_finished());
-    let has_cards = tiles.len() <= MAX_LISTED && running.map(|(_, item)| item.workloads().max(1)).sum::<usize>() <= MAX_CARDS;
-    for (tile, members) in tiles.iter_mut().take(MAX_LISTED) {
-        let (finished, running): (Vec<_>, Vec<_>) = members.iter().copied().partition(|(_, item)| item.has_finished());
-        let mut listed: Vec<&Item> = running.into_iter().map(|(_, item)| item).filter(|item| !item.card.objects.is_empty()).collect();
+    let has_room = tiles.len() <= MAX_LISTED && running.map(|(_, item)| item.workloads()).sum::<usize>() <= MAX_CARDS;
+    for (tile, members) in tiles.iter_mut().take(MAX_LISTED).filter(|(tile, _)| tile.heading.matters() || !focus.shows_only_faults()) {
+        let (finished, running): (Vec<_>, Vec<_>) =
+            members.iter().map(|(_, item)| *item).partition(|item| item.has_finished() && !item.card.is_found);
+        let mut listed: Vec<&Item> = running.into_iter().filter(|item| !item.card.objects.is_empty() || item.card.is_faulty()).collect();
         tile.counted = members.iter().map(|(_, item)| item.counted.len()).sum();
         if large_tiles > MAX_WIDE_TILES {
             tile.counted += keep_one_list(&mut listed);
         }
-        let mut rows: Vec<(Block, &Item)> = listed.into_iter().map(|item| (row(item), item)).collect();
-        rows.order_by_key(|(row, _)| (row.urgency(), row.symbol != Symbol::Entry, Reverse(row.card.objects.len())));
-        let jobs = finished_jobs(&tile.name, &finished);
-        if has_cards {
-            tile.cards = rows.iter().map(|(row, item)| card(row, item)).chain(jobs.clone()).collect();
-        }
-        tile.rows = rows.into_iter().map(|(row, _)| row).chain(jobs).collect();
-        // A workload that is named after its namespace needs no second line.
-        if let [only] = tile.rows.as_slice()
-            && only.card.health < Health::Look
-            && only.card.captions.first() == tile.heading.card.captions.first()
-        {
-            tile.rows.clear();
-        }
-        let names = tile.rows.iter().filter_map(|row| row.card.captions.first());
-        tile.row_width = names.map(caption_ems).fold(0.0, f32::max) * SMALL + BESIDE_NAME;
-        if !tile.is_system && members.len() <= MAX_SMALL && finished.len() < 2 {
+        listed.order_by_key(|item| (item.card.urgency(), item.card.symbol != Symbol::Entry, Reverse(item.card.objects.len())));
+        tile.cards = listed.into_iter().map(|item| item.card.clone()).chain(finished_jobs(&tile.name, &finished)).collect();
+        focus.fold_healthy(&mut tile.cards, &tile.name);
+        tile.has_room = has_room;
+        tile.row_width = tile.cards.iter().map(|card| caption_ems(&card.name)).fold(0.0, f32::max) * SMALL + BESIDE_NAME;
+        if !tile.is_system && members.len() <= MAX_SMALL && finished.len() < 2 && unfolded.is_empty() && !focus.shows_only_faults() {
             let places: Vec<usize> = members.iter().map(|(at, _)| *at).collect();
             tile.map =
                 Some(Selection::new(inventory, &tile.name, &places, focus)).filter(|map| map.arrows.iter().any(|arrow| arrow.is_call));
@@ -138,7 +150,7 @@ pub(super) fn gather(cluster: &Cluster, inventory: &Inventory, products: &[Optio
 
 /// Removes the healthy workloads for which one list has no room, and returns their number.
 fn keep_one_list(items: &mut Vec<&Item>) -> usize {
-    let is_plain = |item: &Item| item.card.health == Health::Ok && item.rank.is_none() && item.symbol.is_workload();
+    let is_plain = |item: &Item| item.card.health == Health::Ok && !item.card.matters() && item.card.symbol.is_workload();
     items.sort_by_cached_key(|item| (is_plain(item), Reverse(item.card.objects.len())));
     let kept = items.partition_point(|item| !is_plain(item)).max(MAX_ROWS).min(items.len());
     items.drain(kept..).count()
@@ -146,59 +158,30 @@ fn keep_one_list(items: &mut Vec<&Item>) -> usize {
 
 /// Workloads, entries and whatever has a fault. The namespace's own map has the rest.
 fn is_listed(item: &Item) -> bool {
-    let is_part = item.symbol.is_workload() || item.symbol == Symbol::Entry;
-    is_part && item.card.presence != Drawn::NotShown || item.card.health >= Health::Look
+    let is_part = item.card.symbol.is_workload() || item.card.symbol == Symbol::Entry;
+    is_part && item.card.presence != Drawn::NotShown || item.card.is_faulty() || item.card.is_found
 }
 
-fn heading(name: &str, members: &[(usize, &Item)]) -> Block {
-    let mut items: Vec<&Item> = members.iter().map(|(_, item)| *item).collect();
-    items.order_by_key(|item| Reverse(item.card.health));
-    let title = if name.is_empty() { Caption::NamespaceNotTold } else { Caption::Name(name.to_owned()) };
-    let cards: Vec<&Card> = items.iter().map(|item| &item.card).collect();
-    let mut block = Block::of_items(merged(group("namespace", name), title, &cards), Symbol::Namespace, &items);
-    block.add_reason(&items);
-    block
-}
-
-/// A row says what is wrong, or else what the workload does.
-fn row(item: &Item) -> Block {
-    let detail = |caption: &Caption| match caption {
-        Caption::StatusRestarts(status, _) | Caption::Verbatim(status) if item.card.health != Health::Ok && status != "Running" => {
-            Some(Caption::Verbatim(status.clone()))
-        }
-        Caption::Component(_) | Caption::ScaledToZero => Some(caption.clone()),
-        Caption::Words(_) if item.count.all == 0 && item.symbol.is_workload() => Some(caption.clone()),
-        _ => None,
-    };
-    let own = &item.card;
-    let captions = own.captions.first().cloned().into_iter().chain(own.captions.iter().skip(1).filter_map(detail)).collect();
-    let card = Card { health: own.health, presence: own.presence, objects: own.objects.clone(), ..Card::new(own.id.clone(), captions) };
-    Block::of_items(card, item.symbol, &[item])
-}
-
-/// A card has room for all details of its workload, and for the large words of a cause.
-fn card(row: &Block, item: &Item) -> Block {
-    let mut block = row.clone();
-    block.card.captions = item.captions();
-    block
-}
-
-fn finished_jobs(namespace: &str, jobs: &[(usize, &Item)]) -> Option<Block> {
-    let cards: Vec<&Card> = jobs.iter().map(|(_, item)| &item.card).collect();
-    let title = words(phrase!("{n} finished ‹Job|Jobs›", "{n} 个已完成的 Job", n = jobs.len()));
-    (!jobs.is_empty()).then(|| Block::new(merged(group("jobs", namespace), title, &cards), Symbol::Job))
+fn finished_jobs(namespace: &str, jobs: &[&Item]) -> Option<ObjectCard> {
+    if let [] | [_] = jobs {
+        return jobs.first().map(|only| only.card.clone());
+    }
+    let title = words(phrase!("{n} finished Jobs", "{n} 个已完成的 Job", n = jobs.len()));
+    Some(ObjectCard::group(group("jobs", namespace), title, Symbol::Job, jobs.iter().map(|item| &item.card)))
 }
 
 impl Tile {
-    /// Its heading where it has cards, which show the large words themselves.
+    /// Its heading above its workloads, which show their states themselves.
     pub fn frame(&self) -> Card {
-        let mut card = self.heading.card.clone();
-        card.captions.retain(|caption| !matches!(caption, Caption::Reason(_)));
-        card
+        ObjectCard { state: None, ..self.heading.clone() }.card()
     }
 
-    fn heading_height(&self, width: f32) -> f32 {
-        TILE_HEADING + self.heading.card.captions.iter().map(|caption| caption.own_height(width)).sum::<f32>()
+    /// Its workloads as rows. A healthy one that is named after its namespace needs no second line.
+    pub fn rows(&self) -> &[ObjectCard] {
+        match self.cards.as_slice() {
+            [only] if !only.matters() && only.name == self.heading.name => &[],
+            all => all,
+        }
     }
 
     pub fn as_map(&self, style: Style, width: f32) -> Option<Detail> {
@@ -206,39 +189,36 @@ impl Tile {
     }
 
     /// `columns` is the number of lists side by side.
-    pub fn height(&self, detail: &Detail, width: f32, columns: usize) -> f32 {
+    pub fn height(&self, detail: &Detail, columns: usize) -> f32 {
         match detail {
-            Detail::Map(plan) if plan.style != Style::Small => TILE_HEADING + 2.0 * INSET + plan.size.h + PAD,
-            Detail::Map(plan) => self.heading_height(width) + INSET + plan.size.h + PAD,
-            Detail::Rows(count) => match self.rows.len().div_ceil(columns).min(*count) {
-                0 => self.heading_height(width),
-                lines => self.heading_height(width) + lines as f32 * Face::ROW + INSET,
+            Detail::Map(plan) => TILE_HEADING + 2.0 * INSET + plan.size.h + PAD,
+            Detail::Rows(count) => match self.rows().len().div_ceil(columns).min(*count) {
+                0 => TILE_HEADING,
+                lines => TILE_HEADING + lines as f32 * Face::ROW + INSET,
             },
         }
     }
 
     pub fn draw(&self, canvas: &mut Canvas, band: usize, rect: Rect, detail: &Detail, columns: usize) {
-        if let (Detail::Map(plan), Some(map)) = (detail, &self.map) {
-            // Cards of one line have no room for the large words.
-            let heading = if plan.style == Style::Small { self.heading.card.clone() } else { self.frame() };
-            let tile = canvas.add(Some(band), rect, Shape::Band, &heading);
-            return panel::draw_plan(canvas, (tile, Some(tile)), map, plan, Point { x: rect.x, y: rect.bottom() - PAD - plan.size.h });
-        }
-        let tile = canvas.add(Some(band), rect, Shape::Band, &self.heading.card);
-        match detail {
-            Detail::Rows(lines @ 1..) if !self.rows.is_empty() => self.draw_rows(canvas, tile, rect, *lines, columns),
+        let is_folded = matches!(detail, Detail::Rows(0)) || self.rows().is_empty();
+        let tile = canvas.add(Some(band), rect, Shape::Band, &if is_folded { self.heading.card() } else { self.frame() });
+        match (detail, &self.map) {
+            (Detail::Map(plan), Some(map)) => {
+                panel::draw_plan(canvas, (tile, Some(tile)), map, plan, Point { x: rect.x, y: rect.bottom() - PAD - plan.size.h });
+            }
+            (Detail::Rows(lines), _) if !is_folded => self.draw_rows(canvas, tile, rect, *lines, columns),
             _ => self.heading.draw_dots(canvas, tile, Rect { w: rect.w - INSET, h: TILE_HEADING, ..rect }),
         }
     }
 
     fn draw_rows(&self, canvas: &mut Canvas, tile: usize, rect: Rect, lines: usize, columns: usize) {
-        let lines = lines.min(self.rows.len().div_ceil(columns));
-        let has_more = self.counted > 0 || self.rows.len() > lines * columns;
-        let (shown, rest) = self.rows.split_at(self.rows.len().min(lines * columns - usize::from(has_more)));
-        let more = has_more.then(|| Block::more(group("workloads", &self.name), rest, self.counted));
+        let lines = lines.min(self.rows().len().div_ceil(columns));
+        let has_more = self.counted > 0 || self.rows().len() > lines * columns;
+        let (shown, rest) = self.rows().split_at(self.rows().len().min(lines * columns - usize::from(has_more)));
+        let more = has_more.then(|| ObjectCard::more(group("workloads", &self.name), rest, self.counted));
         let w = ((rect.w - 2.0 * INSET) / columns as f32).floor();
         for (at, row) in shown.iter().chain(&more).enumerate() {
-            let (x, y) = (rect.x + INSET + (at / lines) as f32 * w, rect.y + self.heading_height(rect.w) + (at % lines) as f32 * Face::ROW);
+            let (x, y) = (rect.x + INSET + (at / lines) as f32 * w, rect.y + TILE_HEADING + (at % lines) as f32 * Face::ROW);
             row.draw_row(canvas, Some(tile), Rect { x, y, w: if at / lines + 1 < columns { w - PAD } else { w }, h: Face::ROW });
         }
     }

@@ -40,16 +40,7 @@ pub struct Placed {
     pub apart: Vec<Card>,
 }
 
-/// The node of a pod: from its row, else, for a static pod, from the end of its name.
-pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
-    let listed_node = pod.node.as_ref().map(|it| it.value.as_str()).filter(|it| !it.is_empty() && *it != "<none>");
-    if let Some(node) = listed_node {
-        return Some(node.to_owned());
-    }
-    let is_static = pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
-    let mut endings = pod.id.name.match_indices('-').filter_map(|(at, _)| pod.id.name.get(at + 1..));
-    endings.find(|name| is_static && names.contains(*name)).map(str::to_owned)
-}
+pub use crate::layout::diagram::on_nodes::node_of;
 
 /// Assigns the pods, which must be sorted. Nodes in `small` have no room for cards.
 pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Pod>, names: &Set<String>, small: &Set<&String>) -> Placed {

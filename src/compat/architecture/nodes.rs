@@ -145,10 +145,7 @@ fn unseen_network(report: &Report, node: &str) -> Option<Card> {
     })
 }
 
-/// The version without build metadata: `v1.25.16` for `v1.25.16-12+92530656e308a8`.
-pub fn short_version(version: &str) -> &str {
-    version.split(['-', '+']).next().unwrap_or(version)
-}
+pub use crate::layout::diagram::machines::short_version;
 
 /// Every node that appears anywhere in the text.
 pub fn names(report: &Report) -> Set<String> {

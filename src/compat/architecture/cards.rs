@@ -52,7 +52,7 @@ pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail
 }
 
 /// Like [`group_card`], but leaves `objects` for the caller to fill.
-pub(crate) fn group_card_without_objects(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
+fn group_card_without_objects(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
     // Pods that have ended are not counted if others are running.
     let counted: Vec<&Pod> = pods.iter().copied().filter(|pod| !report.has_finished(pod)).collect();
     let counted = if counted.is_empty() { pods } else { &counted };

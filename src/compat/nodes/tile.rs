@@ -26,15 +26,7 @@ pub struct Tile {
     pub cells: Vec<(ObjectRef, Health)>,
 }
 
-/// Whether a caption is a line below the name.
-pub fn is_line(caption: &Caption) -> bool {
-    matches!(caption, Caption::Trouble(_) | Caption::NodeLine { .. } | Caption::Taint(..))
-}
-
-/// Whether a caption belongs to a bar.
-pub fn is_of_meter(caption: &Caption) -> bool {
-    matches!(caption, Caption::CpuRequests(_) | Caption::MemoryRequests(_) | Caption::PodsOf(..))
-}
+pub use crate::layout::nodes::captions::{is_line, is_of_meter};
 
 /// The tile of a node; `rich` includes everything known about it.
 pub fn node_tile(report: &Ranked<'_>, name: &str, pods: &[&Pod], rich: bool) -> Tile {

@@ -170,13 +170,8 @@ pub fn words_width(captions: &[Caption], font: f32) -> f32 {
     font * SIGN + captions.first().map_or(0.0, |it| caption_ems(it) * font * heavy(it)) + remark + PAD
 }
 
-/// Factor for the width of a bold heading, which is small for monospaced fonts.
-pub fn heavy(title: &Caption) -> f32 {
-    if matches!(title, Caption::Name(_)) { 1.08 } else { 1.2 }
-}
+pub use crate::layout::nodes::captions::{SIGN, heavy};
 
-/// Where a heading's text begins, in units of its font size.
-pub const SIGN: f32 = 2.5;
 /// Size of the remark after a heading's name, in units of its font size.
 pub const REMARK: f32 = 0.82;
 

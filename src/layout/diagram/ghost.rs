@@ -1,0 +1,20 @@
+//! The card for a cause that is absent from the cluster, such as a network plugin that was never installed.
+
+use crate::explain::articles::article_for;
+use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::chips::{group, words};
+use crate::layout::diagram::focus::Focus;
+use crate::layout::scene::{Drawn, Health, Symbol};
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+
+/// It has no object of its own, so it stands for the cluster.
+pub(super) fn card(focus: &Focus<'_>) -> Option<ObjectCard> {
+    let (root, _) = focus.findings.first()?;
+    let part = root.absent_part()?;
+    let mut card = ObjectCard::new(group("missing", part), words(article_for(part)?.name.phrase()), Symbol::of_product(part));
+    (card.health, card.presence, card.rank) = (Health::Broken, Drawn::Absent, Some(0));
+    (card.state, card.brief) = (Some(words(phrase!("absent from the list of pods", "Pod 列表中没有它"))), root.brief().cloned());
+    card.objects.push(ObjectRef::cluster());
+    Some(card)
+}
