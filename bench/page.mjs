@@ -37,12 +37,9 @@ async function visit(page, file, sizes) {
     tasks[view] = await takeLongestTask();
   }
   const frames = await pan();
-  // The architecture folds what does not fit, so the nodes by zone, which show every pod, are panned too.
-  await probe.evaluate((it) => it.change('.grouping button:nth-of-type(2)'));
-  const nodeFrames = await pan();
   tasks.panning = await takeLongestTask();
   assertSays((await page.locator('body').textContent()) ?? '', `${podCount(sizes.nodes)} pods`);
-  return { diagram, views, frames, nodeFrames, tasks };
+  return { diagram, views, frames, tasks };
 }
 
 /** The largest of the medians of each key; prints them all. @param {string} label @param {Record<string, number>[]} samples */
@@ -68,7 +65,6 @@ export async function measurePage({ pages, runs, sizes }) {
       view: worst(`${pages[at]}, view changes`, views),
       longestTask: worst(`${pages[at]}, longest tasks`, tasks),
       frames: visits.flatMap((it) => it.frames),
-      nodeFrames: visits.flatMap((it) => it.nodeFrames),
     };
   });
 }

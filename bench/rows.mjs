@@ -136,7 +136,7 @@ export function rows(options) {
       name: 'frames',
       label: 'frames while panning the architecture, median and 95th percentile',
       goal: '17 and 33 ms',
-      measure: async () => (await page()).map((it) => `${frameTimes(it.frames)} (Nodes view: ${frameTimes(it.nodeFrames)})`),
+      measure: async () => (await page()).map((it) => frameTimes(it.frames)),
     },
     {
       name: 'task',

@@ -30,7 +30,7 @@ const cases = [
   {
     name: 'a cause with its effects',
     text: fault,
-    blocks: 'receipt headline reason proof steps fix command folds',
+    blocks: 'receipt headline reason proof fix command steps folds',
     folds: EXPLAINED,
     receipt: [/^Read \d+ outputs with \d+ pods on \d+ nodes?\.$/, /^已读取 \d+ 段输出，包含 \d+ 个节点上的 \d+ 个 Pod。$/],
   },

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { addressBecomes, openPage, paste } from './browser.mjs';
-import { details, findings, language, linesCome, openLesson, part, showView, texts } from './lesson.mjs';
+import { details, findings, language, linesCome, openLesson, part, showView, texts, unfold } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
@@ -59,7 +59,7 @@ test('a later output is compared with the first: changes, evidence, both sides, 
   await assertAccessible(page);
 
   await showView(page, 'nodes');
-  await page.locator('.dg-tile, .dg-group').first().waitFor();
+  await page.locator('.dg-group').first().waitFor();
   await page.locator('.dg-change').first().waitFor();
   await language(page, '中文').click();
   await card(page).getByText('好转：etcd-xos-hnbk692u 回来了').waitFor();
@@ -90,8 +90,10 @@ test('a later output is compared with the first: changes, evidence, both sides, 
   assert.equal(await page.locator('.dg-change').count(), 0);
 });
 
-test('the example before and after its repair is compared at once', async (t) => {
+test('the example before and after its repair are compared', async (t) => {
   const { page } = await openPage(t, { lang: 'zh-CN', colorScheme: 'dark', viewport: { width: 1440, height: 900 } });
+  await page.locator('[data-example=lesson]').click();
+  await (await unfold(page, '.findings-more')).getByRole('button', { name: /对比|比较/ }).click();
   await page.locator('[data-example=mended]').click();
   await card(page).getByText('好转：etcd-lab-q4tz81wd 回来了，kube-apiserver-lab-q4tz81wd 恢复了').waitFor();
   assert.equal(await side(page, '交换').count(), 0, 'the ages determine the order');

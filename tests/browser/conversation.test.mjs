@@ -66,7 +66,7 @@ test('Esc returns the focus to where a panel was opened', async (t) => {
   assert.ok(await isFocused(page.getByRole('button', { name: 'Open the log' }).first()));
 
   await page.locator('.dg-part[role][tabindex="0"]').first().focus();
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('Space');
   await page.locator('.details-back').focus();
   await page.keyboard.press('Escape');
   await page.locator('.details.is-open').waitFor({ state: 'detached' });

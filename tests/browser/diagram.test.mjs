@@ -83,9 +83,9 @@ test('the steps have the same numbers in the column and the drawing, and selecti
   await page.waitForFunction(isSettled);
   await page.locator('.dg-step.is-cause').waitFor();
   const numbers = async (selector) => [...new Set(await page.locator(selector).allTextContents())].map((it) => it.trim()).sort();
-  // Steps 2 and 3 are about the same API server, whose card has only the first number.
-  assert.deepEqual(await numbers('.dg-step-number'), ['1', '2', '4']);
-  assert.deepEqual(await numbers('.verdict .chain-number'), ['1', '2', '3', '4']);
+  // The headline stands for the first step. Two steps are about the same API server, and only the first of them has a number.
+  assert.deepEqual(await numbers('.dg-step-number'), ['1', '2', '3']);
+  assert.deepEqual(await numbers('.verdict .chain-number'), ['2', '3']);
 
   const ghost = part(page, parts.ghost.en);
   const places = async () => [await page.locator('.dg-canvas').boundingBox(), await ghost.locator('.dg-box').boundingBox()];

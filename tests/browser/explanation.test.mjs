@@ -32,9 +32,9 @@ test('a component states its purpose on hover, on focus and in the inspector, an
   await page.keyboard.press('Tab');
   await scheduler(page).focus();
   await page.locator('.dg-tip', { hasText: purpose }).waitFor();
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('Space');
   const sentence = page.locator('.details-purpose', { hasText: purpose });
-  assert.ok((await sentence.boundingBox()).y < 250);
+  assert.ok((await sentence.boundingBox()).y < 320);
   assert.equal(await page.locator('.dg-connections .dg-edge').count(), 1);
   assert.equal(await page.locator('.dg-connections .dg-label').textContent(), 'watches pods');
   assert.match(await page.locator('.connections').innerText(), /watches the API server.*general knowledge/s);

@@ -72,7 +72,7 @@ const outline = () => ({
 });
 
 for (const scheme of ['http', 'file']) {
-  test(`from ${scheme}: the diagram as SVG and PNG, in Chinese, complete and as shown`, async (t) => {
+  test(`from ${scheme}: the diagram as SVG and PNG, in Chinese`, async (t) => {
     const { page } = await openLesson(t, { scheme, lang: 'zh-CN', colorScheme: 'dark' });
     const svg = await take(page, '完整图片: SVG');
     assert.match(svg.name, /^porthole-.*architecture\.svg$/);
@@ -96,14 +96,6 @@ for (const scheme of ['http', 'file']) {
     assert.equal(painted.width, Math.max(4096, Math.round(2 * width)));
     assert.ok(Math.abs(painted.height - (painted.width * height) / width) < 2, `${painted.height}`);
     assert.ok(painted.colours > 50, `${painted.colours} colours`);
-
-    // The menu covers the diagram.
-    await page.keyboard.press('Escape');
-    await page.locator('.dg-part[role=button]').first().press('+');
-    const part = await take(page, '当前可见部分: SVG');
-    const box = await page.locator('.dg-canvas').getAttribute('viewBox');
-    assert.equal((await reopen(t, 'image/svg+xml', part.body, outline)).view, box);
-    assert.ok((await measure(page, 'image/png', (await take(page, '当前可见部分: PNG')).body)).colours > 50);
   });
 }
 

@@ -38,8 +38,8 @@ function outOfSight(smallest) {
     if (width === 0 || !part.checkVisibility()) continue;
     const style = getComputedStyle(part);
     const name = `${part.className || part.tagName} "${part.textContent.slice(0, 40)}"`;
-    // The order is fixed, so a long answer continues below the first screen. In a tall window, only its advice and commands may.
-    const mayScroll = part.closest(innerHeight < 900 ? '.verdict-body' : '.verdict-next') !== null;
+    // The order is fixed, so a long answer continues below the first screen. In a tall window, only its commands and what follows them may.
+    const mayScroll = part.closest(innerHeight < 900 ? '.verdict-body' : '.verdict-next, .verdict-next ~ *') !== null;
     if (top < 0 || left < 0 || (bottom > innerHeight && !mayScroll) || right > innerWidth)
       faults.push(`${name} ends at ${right.toFixed()}, ${bottom.toFixed()}`);
     if (part.scrollWidth > part.clientWidth + 1 && style.display !== 'inline') faults.push(`${name} is cut off`);
@@ -161,7 +161,7 @@ test('the verdict says for how long the incident has lasted, and each step has o
   const numbers = await findings(page).locator('.chain-number').allTextContents();
   assert.deepEqual(
     numbers,
-    numbers.map((_, at) => String(at + 1)),
+    numbers.map((_, at) => String(at + 2)),
   );
 });
 

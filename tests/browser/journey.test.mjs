@@ -161,10 +161,10 @@ test('with keys alone: to a part, its explanation, and back', async (t) => {
   assert.match(await focused(page), parts.ghost.en, 'the keyboard enters at what is missing');
   await page.keyboard.press('ArrowUp');
   assert.match(await focused(page), parts.failing.en);
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('Space');
   await details(page).getByRole('heading', { name: 'kube-apiserver on xos-hnbk692u' }).waitFor();
   await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('Space');
   await details(page).getByRole('heading', { name: 'etcd on xos-hnbk692u' }).waitFor();
   await page.keyboard.press('Escape');
   await details(page).waitFor({ state: 'hidden' });

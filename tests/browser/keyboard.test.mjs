@@ -25,7 +25,7 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
     for (const fault of faults) {
       assert.ok(ways.has(fault), `arrow keys lead to ${await page.locator(`#${fault}`).getAttribute('aria-label')}`);
     }
-    // Walk to the farthest part by keyboard, and explain it with Enter. On a folded chip, Enter would unfold it instead.
+    // Walk to the farthest part by keyboard, and explain it with Space. On a folded chip, that would unfold it instead.
     const folded = await page.locator('.dg-part:has(.dg-fold)').evaluateAll((all) => all.map((it) => it.id));
     const farthest = faults.filter((it) => !folded.includes(it)).reduce((a, b) => (ways.get(b).length > ways.get(a).length ? b : a));
     await page.locator(`#${entry}`).focus();
@@ -35,7 +35,7 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
     }
     await followsFocus(page);
     assert.equal(await here(page), farthest);
-    await page.keyboard.press('Enter');
+    await page.keyboard.press('Space');
     await details(page).locator('.explanation').waitFor();
     assert.equal(await page.locator(`#${farthest}`).getAttribute('aria-pressed'), 'true');
     await page.keyboard.press('Escape');

@@ -111,12 +111,6 @@ export async function showView(page, view) {
 /** @param {import('playwright-core').Page} page @param {string} view */
 export const viewBecomes = (page, view) => page.locator(`#tab-${view}[aria-current=page]`).waitFor({ state: 'attached' });
 
-/** Groups the nodes, which gives each of them a tile. @param {import('playwright-core').Page} page */
-export async function showNodeTiles(page) {
-  await showView(page, 'nodes');
-  await page.locator('.grouping button').nth(1).click();
-}
-
 // Opens the page, pastes the whole lesson, and waits for its architecture diagram.
 export async function openLesson(t, options) {
   const opened = await openPage(t, options);

@@ -59,7 +59,6 @@ test('a healthy cluster describes itself, and a namespace has an address and a w
   await (await unfold(page, '.about-cluster')).getByText('Calico').first().waitFor();
   const shop = page.locator('.dg-band[aria-label*="shop"]');
   await shop.press('Enter');
-  await shop.and(page.locator('.is-selected')).press('Enter');
   await page.locator('.breadcrumb [aria-current]', { hasText: 'shop' }).waitFor();
   await eventually(page, () => document.querySelectorAll('.dg-band').length === 1 && location.hash.includes('only/shop'));
   await page.locator('.dg-canvas :focus').waitFor();
@@ -116,4 +115,49 @@ test('a product opens into its parts, and the breadcrumb leads back through each
   await open.click();
   await current('Nodes');
   await page.locator('.dg-gauge').waitFor();
+});
+
+const FAULTS = `$ kubectl get pods -A
+NAMESPACE     NAME                        READY   STATUS             RESTARTS      AGE
+kube-system   coredns-6d8d55d55d-dqbxz    1/1     Running            0             9d
+quay          berths-5d8f7c6b94-x2x4z     0/1     CrashLoopBackOff   12 (1m ago)   1h
+quay          cranes-5d8f7c6b94-k7m2p     1/1     Running            0             9d
+quay          gates-5d8f7c6b94-b4n7x      1/1     Running            0             9d
+${Array.from({ length: 60 }, (_, at) => `tides         gauge${at + 10}-5d8f7c6b94-w9j4c    1/1     Running            0             9d\n`).join('')}`;
+
+test('a double click opens a card, and Backspace goes up', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, FAULTS);
+  const current = (/** @type {string} */ name) => page.locator('.breadcrumb [aria-current]').getByText(name, { exact: true }).waitFor();
+  await current('Cluster');
+  await card(page, 'cranes').dblclick();
+  await current('cranes');
+  for (const name of ['quay', 'Cluster']) {
+    await page.keyboard.press('Backspace');
+    await current(name);
+  }
+  await card(page, 'gates').press('Space');
+  await page.locator('.details-headline', { hasText: 'berths' }).waitFor();
+  await current('Cluster');
+});
+
+test('"Faults only" folds what is healthy, and the search unfolds its match', async (t) => {
+  const { page } = await openPage(t, LAPTOP);
+  await paste(page, FAULTS);
+  await card(page, 'cranes').waitFor();
+  await page.getByRole('button', { name: 'Faults only' }).click();
+  await card(page, 'cranes').waitFor({ state: 'detached' });
+  await card(page, 'berths').waitFor();
+  await page.locator('.find input').fill('gauge69');
+  await card(page, 'gauge69').waitFor();
+  await page.locator('.find input').fill('');
+  await page.locator('.dg-part[aria-label^="2 without a fault"]').click();
+  await card(page, 'cranes').waitFor();
+});
+
+test('on a phone, the card of the cause follows the headline', async (t) => {
+  const { page } = await openPage(t, { viewport: { width: 390, height: 844 } });
+  await paste(page, FAULTS);
+  const box = await page.locator('.verdict-cause', { hasText: 'Keeps crashing' }).boundingBox();
+  assert.ok(box.y + box.height < 400, `${box.y}`);
 });

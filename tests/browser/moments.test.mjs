@@ -48,7 +48,7 @@ for (const viewport of [LAPTOP, PHONE]) {
     const card = page.locator('.dg-app[aria-label^="catalog"]');
     await card.waitFor();
     assert.equal(await page.locator('.open-level, .moments').count(), 0, 'nothing is selected, and a list of pods dates too little');
-    await card.press('Enter');
+    await card.press('Space');
     await open.waitFor();
     assert.deepEqual(await crumbs(), ['Cluster', 'books']);
     await (viewport === PHONE ? open.click() : open.press('Enter'));

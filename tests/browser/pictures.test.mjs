@@ -8,7 +8,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste, watchedPage } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { showNodeTiles, showView, together } from './lesson.mjs';
+import { showView, together } from './lesson.mjs';
 
 const SQUARE = 16;
 const DIFFERENT = 16; // of 255, in any channel
@@ -23,7 +23,7 @@ const shots = [
   { name: 'architecture', text: together, view: 'architecture' },
   { name: 'architecture-dark', text: together, view: 'architecture', colorScheme: 'dark' },
   { name: 'architecture-lost-node', text: cluster, view: 'architecture' },
-  { name: 'nodes', text: cluster, view: 'nodes' },
+  { name: 'nodes', text: await corpus('01-healthy-kubeadm-calico'), view: 'nodes' },
   { name: 'map', text: bookshop, view: 'architecture' },
   { name: 'timeline', text: cluster, view: 'timeline' },
 ];
@@ -32,7 +32,7 @@ for (const { name, text, view, colorScheme } of shots) {
   test(`the picture looks as recorded: ${name}`, async (t) => {
     const { page } = await openPage(t, { colorScheme, viewport: { width: 1440, height: 900 } });
     await paste(page, text);
-    await (view === 'nodes' ? showNodeTiles(page) : showView(page, view));
+    await showView(page, view);
     await page.locator('.dg-canvas .dg-part').first().waitFor();
     await page.mouse.move(0, 0);
     // Wait for transitions and camera movement to finish.

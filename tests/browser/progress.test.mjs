@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { openPage } from './browser.mjs';
-import { showNodeTiles } from './lesson.mjs';
+import { showView } from './lesson.mjs';
 import { large, nodes, pod, pods } from './clusters.mjs';
 import { requestTag } from './requests.mjs';
 
@@ -65,11 +65,10 @@ test('after a long read is cancelled, the earlier result stays and its other vie
   await page.getByRole('button', { name: 'Cancel', exact: true }).click();
   await page.getByRole('status').filter({ hasText: 'Reading was cancelled' }).waitFor();
   assert.equal(await page.locator('header.verdict').innerText(), verdict);
-  await showNodeTiles(page);
-  await page.locator('.dg-tile').first().waitFor();
-  assert.equal(await page.locator('.dg-tile').count(), 3);
+  await showView(page, 'nodes');
+  await page.locator('.dg-band[aria-label^="n-3"]').waitFor();
   await page.getByRole('button', { name: 'Retry' }).click();
-  await page.locator('canvas.dg-canvas').waitFor();
+  await page.locator('.dg-part[aria-label*="more nodes"]').waitFor();
 });
 
 test('a read that stops at a limit says so above the verdict', async (t) => {

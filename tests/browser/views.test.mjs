@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressBecomes, openPage, paste, settled } from './browser.mjs';
 import { nodes, pod, pods } from './clusters.mjs';
-import { details, findings, openLesson, part, parts, pointAtLine, showNodeTiles, showView, unfold } from './lesson.mjs';
+import { details, findings, openLesson, part, parts, pointAtLine, showView, unfold } from './lesson.mjs';
 
 const small = nodes(3) + pods([pod(1, 3, true), pod(2, 3, false), pod(3, 3, false)]);
 
@@ -20,13 +20,15 @@ test('every view shows its picture of the same cluster, and the address names it
 test('a search dims what does not match, and appears in the URL', async (t) => {
   const { page } = await openPage(t);
   await paste(page, small);
-  await showNodeTiles(page);
-  await page.locator('.dg-tile').first().waitFor();
-  assert.equal(await page.locator('.dg-tile.is-dim').count(), 0);
+  await showView(page, 'nodes');
+  const node = (/** @type {string} */ name) => page.locator(`.dg-band[aria-label^="${name}"]`);
+  await node('n-3').waitFor();
+  assert.equal(await page.locator('.is-dim').count(), 0);
   await page.keyboard.press('/');
   await page.keyboard.type('node:n-2 status:crash');
   await page.getByText('1 found').waitFor();
-  assert.equal(await page.locator('.dg-tile.is-dim').count(), 2);
+  await node('n-3').and(page.locator('.is-dim')).waitFor();
+  assert.equal(await node('n-2').and(page.locator('.is-dim')).count(), 0);
   await addressBecomes(page, /find=node:n-2 status:crash/);
 });
 
@@ -36,17 +38,20 @@ test('a pod selected as a square stays selected in the next picture', async (t) 
   await showView(page, 'table');
   await page.getByRole('row').filter({ hasText: 'CrashLoopBackOff' }).click();
   await page.locator('.explanation h2').waitFor();
-  await showNodeTiles(page);
-  await page.locator('.dg-selected').waitFor();
+  await showView(page, 'nodes');
+  await page.locator('.dg-selected, .dg-part.is-selected').first().waitFor();
   await addressBecomes(page, /s=pod\/shop\/web-7d4b9c6f5d-xxxx1/);
 });
 
-test('a large cluster is painted on a canvas, exposed as a tree, and reachable by keyboard', async (t) => {
+test('a large timeline is painted on a canvas, exposed as a tree, and reachable by keyboard', async (t) => {
   const { page } = await openPage(t);
-  const count = 600;
-  await paste(page, nodes(count) + pods(Array.from({ length: 3000 }, (_, i) => pod(i, count, i === 1234))));
-  await showView(page, 'nodes');
-  await part(page, /more nodes/).press('Enter');
+  const event = (/** @type {number} */ at) =>
+    `${`${3 + 4 * Math.floor(at / 55)}m`.padEnd(12)}Warning   ${`Reason${Math.floor(at / 55)}`.padEnd(10)}${`pod/dock${at % 55}`.padEnd(12)}step ${at} failed\n`;
+  await paste(
+    page,
+    `$ kubectl get events -n shop\nLAST SEEN   TYPE      REASON    OBJECT      MESSAGE\n${Array.from({ length: 770 }, (_, at) => event(at)).join('')}`,
+  );
+  await showView(page, 'timeline');
   const canvas = page.locator('canvas.dg-canvas');
   await canvas.waitFor();
   assert.ok((await page.locator('.diagram *').count()) < 400, 'few live elements');
@@ -123,33 +128,22 @@ test('an edge shows its ends, purpose and port, and so do the panels of its ends
     .waitFor();
 });
 
-test('folded groups and the state of the table are stored in the URL and restored from it', async (t) => {
+test('the grouping of the nodes and the state of the table are stored in the URL', async (t) => {
   const { page, url } = await openPage(t);
-  await paste(page, small);
-  await showNodeTiles(page);
-  await page.locator('.dg-tile').first().waitFor();
-  const unfolded = await page.locator('.dg-tile').count();
-  await page.locator('.dg-group[role=button]').first().focus();
-  await page.locator('.dg-group[tabindex="0"]:focus').waitFor();
-  await page.keyboard.press('Enter');
-  await page.locator('.dg-group[aria-pressed=true]').waitFor();
-  await page.keyboard.press('Enter');
-  await page.waitForFunction(() => location.hash.includes('fold=group/zone/'));
-  await page.waitForFunction((it) => document.querySelectorAll('.dg-tile').length < it, unfolded);
-  const tiles = await page.locator('.dg-tile').count();
-  // The focus stays on the group, so Enter unfolds and folds it again.
-  for (const count of [unfolded, tiles]) {
-    await page.locator('.dg-part[aria-pressed=true][tabindex="0"]:focus').waitFor();
-    await page.keyboard.press('Enter');
-    await page.waitForFunction((it) => document.querySelectorAll('.dg-tile').length === it, count);
-  }
-  await page.waitForFunction(() => location.hash.includes('fold=group/zone/'));
+  const upgrading = small.replace('v1.36.1', 'v1.36.2');
+  await paste(page, upgrading);
+  await showView(page, 'nodes');
+  const buttons = page.locator('.grouping button');
+  await buttons.first().waitFor();
+  assert.equal(await buttons.count(), 2, 'only roles and versions differ');
+  await buttons.last().click();
+  await page.locator('.dg-band[aria-label^="v1.36.2"]').waitFor();
+  await addressBecomes(page, /version/);
   await page.goto(`${url}${await page.evaluate(() => location.hash)}`);
   await page.reload();
   await settled(page);
-  await paste(page, small);
-  await page.locator('.dg-group').first().waitFor();
-  assert.equal(await page.locator('.dg-tile').count(), tiles);
+  await paste(page, upgrading);
+  await page.locator('.dg-band[aria-label^="v1.36.2"]').waitFor();
   await showView(page, 'table');
   await page.getByRole('columnheader').filter({ hasText: 'NAME' }).last().click();
   await page.waitForFunction(() => /rows=,\d+,/.test(location.hash));

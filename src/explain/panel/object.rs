@@ -94,7 +94,7 @@ fn printed(draft: &mut Draft<'_>, it: &Other) {
     let short: Vec<_> = short.take(MAX_FIELDS).collect();
     let all = |mark: &str| short.iter().map(|(key, seen)| format!("{key} `{}`", seen.value)).collect::<Vec<_>>().join(mark);
     // The facts and the status already have the fields of a manifest and of a workload.
-    if !short.is_empty() && draft.cluster().graph.spec(&it.id).is_none() && it.replicas().is_none() {
+    if !short.is_empty() && draft.cluster().graph.spec(&it.id).is_none_or(|spec| !spec.is_complete()) && it.replicas().is_none() {
         draft.add_sentence(sentences::phrase_of(format!("As printed: {}.", all(", ")), format!("输出内容：{}。", all("，"))));
     }
     for (_, seen) in short.iter().filter(|(key, _)| matches!(key.as_str(), "STATUS" | "Status" | "status.phase" | "CONDITION")) {

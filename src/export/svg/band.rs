@@ -14,9 +14,9 @@ use crate::layout::scene::{Caption, Part, Scene};
 use crate::model::part::PartId;
 
 pub(super) fn band(scene: &Scene, part: &Part, lang: Lang) -> Svg {
-    // The band around the namespaces of a small cluster only groups them.
+    // The band around the namespaces or the map of the cluster level only groups them.
     if part.captions.is_empty() {
-        return Svg::default();
+        return rect("dg-holder", part.rect, 0.0).with("fill", "none");
     }
     let at = heading_rect(part);
     let mut texts = part.captions.iter().filter(|it| !matches!(it, Caption::Fold(_))).map(|it| caption_text(it, lang));

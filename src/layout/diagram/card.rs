@@ -170,6 +170,7 @@ impl ObjectCard {
         let state = match self.state.clone() {
             // The large words replace the STATUS, which often says the same.
             Some(Caption::StatusRestarts(_, count)) if self.brief.is_some() => Some(Caption::Restarts(count, None)),
+            Some(Caption::ScaledToZero) if self.brief.is_some() => None,
             state => state,
         };
         let (missing_pods, ready_pods) = if self.lacks_pods() { (self.count_caption(), None) } else { (None, self.count_caption()) };

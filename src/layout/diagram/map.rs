@@ -96,15 +96,23 @@ impl Map {
         Self::connected(all, focus, words(title), name, &own, members)
     }
 
-    /// The cards `own` of a namespace on the cluster level. Only the open incident brings in cards from elsewhere.
+    /// The cards `own` of a namespace on the cluster level. Other workloads keep their own place, unless these call them or a failing
+    /// arrow joins them.
     pub fn in_cluster(all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize]) -> Self {
-        let own: Vec<usize> = own.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| is_of_application(item))).collect();
+        let has = |at: usize, test: &dyn Fn(&Item) -> bool| all.items.get(at).is_some_and(|item| test(item));
+        let has_own_place = |item: &Item| item.card.symbol.is_workload() && item.card.presence == Drawn::Seen;
+        let own: Vec<usize> = own.iter().copied().filter(|at| has(*at, &is_of_application)).collect();
         let mut members = with_guests(&all, &own);
-        let has_own_place = |item: &Item| item.card.symbol.is_workload() && item.card.presence == Drawn::Seen && item.card.rank.is_none();
-        members.retain(|at| own.binary_search(at).is_ok() || all.items.get(*at).is_some_and(|item| !has_own_place(item)));
-        let failing = all.arrows.iter().filter(|arrow| arrow.health >= Health::Look).flat_map(|arrow| [arrow.from, arrow.to]);
-        members.extend(failing.filter(|at| all.items.get(*at).is_some_and(|item| item.card.rank.is_some())));
-        members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application));
+        members.retain(|at| own.binary_search(at).is_ok() || !has(*at, &has_own_place));
+        for arrow in &all.arrows {
+            if own.binary_search(&arrow.from).is_ok() && has(arrow.to, &|item| item.layer == Layer::Application) {
+                members.insert(arrow.to);
+            }
+            if arrow.health >= Health::Look {
+                members.extend([arrow.from, arrow.to].into_iter().filter(|at| has(*at, &|item| item.card.rank.is_some())));
+            }
+        }
+        members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application && !has_own_place(item)));
         Self::connected(all, focus, title, name, &own, members)
     }
 

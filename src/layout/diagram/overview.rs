@@ -141,16 +141,22 @@ impl Overview {
         let (mut control, mut services) = (self.components.shelf(), self.services(&self.areas.iter().collect::<Vec<_>>()));
         focus.fold_healthy(&mut control.cards, "control-plane");
         focus.fold_healthy(&mut services.cards, "services");
+        let has_only_add_ons = self.map.is_none() && self.namespaces.is_empty() && !services.cards.is_empty();
+        if has_only_add_ons {
+            services.title.id = middle();
+        }
         let is_opened = self.close.0.is_some() || room.h.is_infinite();
         let [above, below, nodes] = [&control, &services, &self.nodes].map(|shelf| Lines { shelf, is_opened });
         let others = Others { namespaces: &self.namespaces, is_opened };
-        let (first, second): (&dyn Band, Option<&dyn Band>) = match &self.map {
-            Some(map) => (map, Some(&others)),
-            None => (&others, None),
-        };
-        let (first_below, below) = (BelowArrow(first), BelowArrow(&below));
-        let mut bands: Vec<&dyn Band> = vec![&self.close, &above, if control.cards.is_empty() { first } else { &first_below }];
-        bands.extend(second.into_iter().chain([&below as &dyn Band, &nodes, &self.note]));
+        let mut applications: Vec<&dyn Band> = self.map.iter().map(|map| map as &dyn Band).collect();
+        applications.extend((!has_only_add_ons).then_some(&others as &dyn Band));
+        let (first, below) = (applications.first().map(|first| BelowArrow(*first)), BelowArrow(&below));
+        let mut bands: Vec<&dyn Band> = vec![&self.close, &above];
+        match first.as_ref().filter(|_| !control.cards.is_empty()) {
+            Some(first) => bands.extend([first as &dyn Band].into_iter().chain(applications.iter().skip(1).copied())),
+            None => bands.extend(&applications),
+        }
+        bands.extend([&below as &dyn Band, &nodes, &self.note]);
         let scene = stacked(&bands, room);
         // An arrow must not seem to lead to a card that is above or below the frame.
         let rect_of = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).map(|part| part.rect);
@@ -159,6 +165,9 @@ impl Overview {
         let mut wires = self.map.as_ref().map(|map| map.wires.clone()).unwrap_or_default();
         if wires.is_empty() && own.y <= whole.y {
             wires.push(labelled(&Components::id(), &frame, text!("runs", "运行")));
+        }
+        if has_only_add_ons {
+            return (scene, wires);
         }
         if rect_of(&self.namespaces.id()).is_some() {
             wires.push(labelled(&self.namespaces.id(), &services.title.id, text!("rely on", "依赖")));

@@ -25,7 +25,7 @@ pub fn Legend(props: &LegendProps) -> Html {
     let hint = if scene.edges.iter().any(|edge| edge.proof().is_some()) {
         text!("Select a card to see what it does, or an arrow to see its proof.", "选择卡片可了解其作用，选择箭头可查看依据。")
     } else {
-        text!("Select a card to see what it does.", "选择卡片可了解其作用。")
+        text!("Select a card to see what it does. Double-click to open it.", "选择卡片可了解其作用，双击可进入下一层。")
     };
     row(notation(scene), Some(hint), lang)
 }

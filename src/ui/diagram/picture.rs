@@ -56,12 +56,19 @@ pub fn Picture(props: &PictureProps) -> Html {
         .filter(|at| scene.parts.get(*at).is_some_and(|it| matches!(it.shape, Shape::App(face) if face.format == Format::Card)));
     let touches =
         selected_card.filter(|_| !props.emphasis.searched && simulated.is_none()).map(|at| (touched(scene, at), lines(scene, at)));
+    // A card without arrows has no neighbours to bring out.
+    let touches = touches.filter(|(_, lines)| !lines.is_empty());
     // A what-if changes who can connect, and a search has its own highlights.
     let component = props.selected.filter(|it| it.cell.is_none() && !props.emphasis.searched && simulated.is_none() && scene.is_fitted());
     let overlay = use_memo((props.scene.clone(), component), |(scene, component)| {
         component.and_then(|it| scene.parts.get(it.part)).map(|part| connections::draw(scene, part)).unwrap_or_default()
     });
-    let touches = touches.or_else(|| (!overlay.edges.is_empty()).then(|| (ends_of(scene, &overlay.edges), Vec::new())));
+    let mut touches = touches.or_else(|| (!overlay.edges.is_empty()).then(|| (vec![false; scene.parts.len()], Vec::new())));
+    if let Some((parts, _)) = &mut touches {
+        for (is_touched, is_end) in parts.iter_mut().zip(ends_of(scene, &overlay.edges)) {
+            *is_touched |= is_end;
+        }
+    }
     let lifted = touches.as_ref().map_or_else(|| props.emphasis.lifted(scene), |(parts, _)| parts.clone());
     // Highlight the path of the hovered part, or else of the selected one.
     let path = hovered

@@ -192,6 +192,10 @@ fn subject(scene: &Scene, cluster: Option<&str>, lang: Lang) -> Option<Phrase> {
     }
     let workloads = scene.parts.iter().filter(|part| matches!(part.shape, Shape::App(face) if face.symbol.is_workload()));
     let hub = workloads.rev().max_by_key(|part| scene.edges.iter().filter(|edge| edge.from == part.id).count())?;
+    // Without arrows, no workload stands for the others.
+    if namespaces.is_empty() && scene.edges.is_empty() {
+        return None;
+    }
     let name = if namespaces.is_empty() { caption_text(hub.captions.first()?, lang) } else { list_names(namespaces.into_iter()) };
     Some(phrase!("Architecture of {name}", "{name} 的架构", name = name))
 }

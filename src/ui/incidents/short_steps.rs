@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::base::order::SharedSort;
 use crate::diagnose::finding::Confidence;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
@@ -46,9 +47,10 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: 
     of_impact.extend(number_of(groups.len() + 1));
     // Without a sentence of its own, the impact only names the workloads of the effects.
     if let Some(impact) = answer.impact.as_ref().filter(|_| !incident.hit.is_empty() || steps.is_empty()) {
-        is_certain = true;
+        is_certain |= steps.is_empty();
         steps.push(step("verdict-impact", &of_impact, prose(first_clause(&app.p(impact)))));
     }
+    steps.order_by_key(|(first, _)| first.unwrap_or(usize::MAX));
     let mut rows = impact_rows(app, incident, Rows::First);
     rows.retain(|row| !row.is_hit());
     html! {
@@ -56,7 +58,7 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: 
             if !steps.is_empty() {
                 <div class="verdict-effects">
                     <h4>{ app.t(if is_certain { BREAKS } else { MAY_BREAK }) }</h4>
-                    <ol class="chain is-short">{ for steps }</ol>
+                    <ol class="chain is-short">{ for steps.into_iter().map(|(_, line)| line) }</ol>
                 </div>
             }
             { impact_list(app, &rows, &[], Rows::First) }
@@ -64,13 +66,15 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: 
     }
 }
 
-fn step(class: &'static str, numbers: &[usize], line: Html) -> Html {
-    html! {
+/// The line with its first number, by which it is sorted.
+fn step(class: &'static str, numbers: &[usize], line: Html) -> (Option<usize>, Html) {
+    let item = html! {
         <li class={classes!("chain-link", "chain-effect", class)}>
             <span class="chain-numbers">{ for numbers.iter().map(|number| html! { <span class="chain-number">{ number }</span> }) }</span>
             <p>{ line }</p>
         </li>
-    }
+    };
+    (numbers.first().copied(), item)
 }
 
 /// A long sentence without the details after its colon.

@@ -14,8 +14,9 @@ use crate::ui::state::view::View;
 /// The style sheet hides it in a small window.
 pub(super) fn strip(app: &App) -> Html {
     // The verdict already says that it fails, and for how long.
-    let adds_fact = |moment: &KeyMoment| !matches!(moment.stage, Stage::Failure | Stage::StillFailing);
-    let Some(moments) = shown_moments(&app.state).filter(|moments| moments.iter().any(adds_fact)) else { return Html::default() };
+    let adds_fact =
+        |moments: &&[KeyMoment]| moments.len() > 2 || moments.iter().any(|moment| matches!(moment.stage, Stage::Change | Stage::Confirmed));
+    let Some(moments) = shown_moments(&app.state).filter(adds_fact) else { return Html::default() };
     let entry = |(moment, time): (&KeyMoment, Phrase)| {
         let class = match moment.stage {
             Stage::Change => "is-change",

@@ -7,6 +7,7 @@ use crate::diagnose::{Trouble, node_trouble};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
 use crate::layout::diagram::chips::words;
+use crate::layout::diagram::control::CORE;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::incident_lines::health_of;
 use crate::layout::health::{Ranked, node_health, object_health};
@@ -82,6 +83,13 @@ pub(in crate::layout::diagram) fn kubelet(report: &Report, focus: &Focus<'_>, no
     card
 }
 
+/// The static pod of the control plane whose absence is the cause.
+pub(in crate::layout::diagram) fn missing_pod<'a>(report: &Report, focus: &Focus<'a>) -> Option<&'a ObjectRef> {
+    let (cluster, id) = (&report.cluster, &focus.findings.first()?.0.subject);
+    let is_of = |member: &ControlPlaneNode| CORE.iter().any(|(_, product, _)| id.name == format!("{product}-{}", member.node));
+    (id.kind == Kind::Pod && !cluster.pods.contains_key(id) && cluster.topology.control_plane.iter().any(is_of)).then_some(id)
+}
+
 /// `None` if the role is not one of the control plane's.
 pub(in crate::layout::diagram) fn component(
     report: &Ranked<'_>,
@@ -104,6 +112,10 @@ pub(in crate::layout::diagram) fn component(
         Presence::Absent { expected, .. } => {
             (card.health, card.presence, card.state) = (Health::Broken, Drawn::Absent, Some(Caption::ExpectedAbsent));
             card.objects.push(expected.clone());
+        }
+        Presence::NotShown if let Some(id) = missing_pod(report, focus).filter(|id| id.name == format!("{product}-{}", member.node)) => {
+            (card.health, card.presence, card.state) = (Health::Broken, Drawn::Absent, Some(Caption::ExpectedAbsent));
+            (card.objects, card.brief) = (vec![id.clone()], focus.words_for(id));
         }
         Presence::NotShown => {
             card.presence = Drawn::NotShown;

@@ -15,7 +15,7 @@ use crate::layout::traffic::routes::{hosts, is_way_in};
 use crate::layout::workloads::gather::Draft;
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
-use crate::model::identity::UNKNOWN_KIND;
+use crate::model::identity::{UNKNOWN_KIND, without_ids};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
@@ -26,6 +26,8 @@ use crate::phrase;
 
 /// A workload's card lists this many pods, the least healthy first.
 const MAX_PODS: usize = 500;
+/// A longer name would be cut, so it loses its ids instead.
+const MAX_NAME_WITH_ID: usize = 36;
 
 pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
     draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
@@ -42,7 +44,10 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -
     let sets = draft.sets.values().filter_map(|set| set.listed);
     let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|owner| owner.id.clone()).collect();
     let mut card = if pods.is_empty() { without_pods(report, draft, owners.first()?) } else { with_pods(report, draft, id, &pods) };
-    card.name = Caption::Name(draft.place.name.clone());
+    let name = &draft.place.name;
+    card.name = Caption::Name(
+        Some(name).filter(|name| name.len() > MAX_NAME_WITH_ID).and_then(|name| without_ids(name)).unwrap_or_else(|| name.clone()),
+    );
     card.id = match pods.as_slice() {
         [] => card.id,
         [only] if draft.listed.is_none() => PartId::Pod(only.id.clone()),

@@ -6,6 +6,7 @@ use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
+use crate::layout::diagram::card::nodes::missing_pod;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;
@@ -31,7 +32,10 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
     let cluster = &report.cluster;
     let members = cluster.topology.control_plane.iter();
     let components = members.flat_map(|it| it.components());
-    let is_component = |id: &ObjectRef| components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id));
+    let missing = missing_pod(report, focus);
+    let is_component = |id: &ObjectRef| {
+        missing == Some(id) || components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id))
+    };
     let alarms = report.diagnosis.findings.iter().filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
     let faulty = alarms.filter(|it| it.kind != Kind::Pod && it.namespace.is_some()).take(MAX_OTHER_FAULTS);
     let near = focus.objects.iter().find_map(|id| all.find(report, id));

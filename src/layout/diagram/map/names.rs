@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::layout::diagram::map::inventory::Item;
+use crate::layout::diagram::map::inventory::{Item, Layer};
 use crate::layout::diagram::map::shared::Shared;
 use crate::layout::scene::{Caption, Symbol};
 
 const MIN_SHARING: usize = 3;
 
 pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) {
-    let workloads = items.iter().filter(|item| item.card.symbol.is_workload() && !item.is_outside);
+    let workloads = items.iter().filter(|item| item.card.symbol.is_workload() && !item.is_outside && item.layer != Layer::Core);
     let names: Vec<&str> = workloads.filter_map(|item| item.name()).collect();
     let mut reserved: Vec<&str> = items.iter().filter(|item| item.card.symbol == Symbol::Service).filter_map(|item| item.name()).collect();
     for caption in items.iter().filter_map(|item| item.callout.as_ref()).flatten() {
@@ -19,7 +19,7 @@ pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) {
     }
     let Some(prefix) = shared_prefix(&names, &reserved).map(str::to_owned) else { return };
     let words = u8::try_from(prefix.matches('-').count()).unwrap_or(0);
-    for item in items.iter_mut().filter(|item| item.card.symbol != Symbol::Entry && !item.is_outside) {
+    for item in items.iter_mut().filter(|item| item.card.symbol != Symbol::Entry && !item.is_outside && item.layer != Layer::Core) {
         if item.name().is_some_and(|name| prefixes(name).any(|own| own == prefix)) {
             item.shared_words = words;
         }

@@ -163,12 +163,18 @@ impl Graph<'_> {
         self.items.iter().map(width).fold(0.0, f32::max)
     }
 
+    /// A name with a dash can wrap, and any other needs its whole width.
+    fn wrapping_width(&self) -> f32 {
+        let unbroken = self.items.iter().filter(|item| item.name().is_some_and(|name| !name.contains(['-', '.'])));
+        unbroken.map(|item| item.width(self.style.head())).fold(COMFORTABLE_WIDTH, f32::max)
+    }
+
     fn in_tiers(&self) -> Plan {
         let (gap, pad, above) = self.style.distances();
         let natural = self.natural_width();
         let least = match self.style {
             Style::Cut => natural.min(CUT_WIDTH),
-            Style::Roomy => natural.clamp(Head::MIN_TALL_WIDTH, COMFORTABLE_WIDTH),
+            Style::Roomy => natural.clamp(Head::MIN_TALL_WIDTH, self.wrapping_width()),
             _ => natural,
         };
         let tiers = Tiers::new(&self.items, self.width - 2.0 * pad, least, gap);
@@ -191,7 +197,9 @@ impl Graph<'_> {
         let wanted = self.style.head();
         let own_width = |item: &Item| if wanted == Head::Line { width } else { width.max(item.least_width()).min(max_width) };
         let mut heads: Vec<Head> = self.items.iter().map(|item| item.head(wanted, width.min(max_width))).collect();
-        if let Some(highest) = heads.iter().copied().max().filter(|_| self.style == Style::Roomy) {
+        if let Some(highest) =
+            heads.iter().copied().max().filter(|_| self.style == Style::Roomy || self.style != Style::Small && self.edges.is_empty())
+        {
             heads.fill(highest);
         }
         let node = |(item, head): (&&Item, &Head)| {

@@ -9,11 +9,11 @@ use crate::layout::scene::Symbol;
 use crate::model::component::Role;
 use crate::text;
 
-const TITLES: [Text; 4] = [text!("Entry", "入口"), text!("Front end", "前端"), text!("Applications", "应用"), text!("Data", "数据")];
+const TITLES: [Text; 4] = [text!("Entry", "入口"), text!("Front end", "前端"), text!("Workloads", "工作负载"), text!("Data", "数据")];
 /// The last words of the names of front ends.
 const FRONT_ENDS: [&str; 5] = ["frontend", "ui", "web", "webapp", "www"];
 const TITLE_HEIGHT: f32 = 22.0;
-const MAX_CARD_WIDTH: f32 = 320.0;
+const MAX_CARD_WIDTH: f32 = 350.0;
 
 pub(super) fn tier(item: &Item) -> Tier {
     match item.card.symbol {
@@ -24,12 +24,12 @@ pub(super) fn tier(item: &Item) -> Tier {
 }
 
 /// The position of a card's title among [`TITLES`].
-fn layer(item: &Item) -> usize {
+fn layer(item: &Item, has_front_ends: bool) -> usize {
     let is_front_end =
         item.card.symbol == Symbol::Workload && item.card.title().rsplit('-').next().is_some_and(|word| FRONT_ENDS.contains(&word));
     match tier(item) {
         Tier::Entry => 0,
-        Tier::Application => 2 - usize::from(is_front_end),
+        Tier::Application => 2 - usize::from(is_front_end && has_front_ends),
         Tier::Data => 3,
     }
 }
@@ -45,11 +45,17 @@ pub(super) struct Tiers {
 }
 
 impl Tiers {
-    /// No card is narrower than `least`, unless the room is.
+    /// No card is narrower than `least`, unless the room is. The front ends join the other workloads if that lets the layers fit.
     pub fn new(items: &[&Item], width: f32, least: f32, gap: f32) -> Self {
+        let [apart, joined] = [true, false].map(|has_front_ends| Self::of_layers(items, width, least, gap, has_front_ends));
+        if apart.is_stacked && !joined.is_stacked { joined } else { apart }
+    }
+
+    fn of_layers(items: &[&Item], width: f32, least: f32, gap: f32, has_front_ends: bool) -> Self {
         let mut layers = Vec::new();
         for (at, title) in TITLES.into_iter().enumerate() {
-            let members: Vec<usize> = (0..).zip(items).filter(|(_, item)| layer(item) == at).map(|(position, _)| position).collect();
+            let members: Vec<usize> =
+                (0..).zip(items).filter(|(_, item)| layer(item, has_front_ends) == at).map(|(position, _)| position).collect();
             layers.extend((!members.is_empty()).then_some((title, members, 1)));
         }
         let room = (1..=items.len()).rev().find(|columns| column_width(width, *columns, gap) >= least).unwrap_or(1);

@@ -1,5 +1,6 @@
 //! The control plane on the cluster level: its four components, and who runs them.
 
+use crate::base::kind::Kind;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -131,9 +132,11 @@ impl Components {
     }
 }
 
-/// A component whose pods are listed, but not their nodes.
-fn from_pods(unseen: &ObjectCard, workloads: &Workloads<'_>) -> Option<ObjectCard> {
-    let (PartId::Product(id), Drawn::NotShown) = (&unseen.id, unseen.presence) else { return None };
+/// A component with listed pods that belong to no known node.
+fn from_pods(of_nodes: &ObjectCard, workloads: &Workloads<'_>) -> Option<ObjectCard> {
+    let PartId::Product(id) = &of_nodes.id else { return None };
     let cards = workloads.get(id.as_str())?.iter().map(|item| &item.card);
-    Some(ObjectCard::group(unseen.id.clone(), unseen.name.clone(), unseen.symbol, cards))
+    let all = ObjectCard::group(of_nodes.id.clone(), of_nodes.name.clone(), of_nodes.symbol, cards);
+    let has_more = all.objects.iter().any(|id| id.kind == Kind::Pod && !of_nodes.objects.contains(id));
+    (of_nodes.presence == Drawn::NotShown || has_more && (all.is_faulty() || !of_nodes.is_faulty())).then_some(all)
 }

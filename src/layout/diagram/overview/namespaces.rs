@@ -98,7 +98,9 @@ impl Namespaces {
         let captions = match self.applications {
             0 if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other system pods", "其他系统 Pod"))]),
             _ if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other namespaces", "其他命名空间"))]),
-            0 if self.is_empty() => return Card::new(middle(), vec![words(phrase!("No pods are listed", "未列出 Pod"))]),
+            0 if self.is_empty() => {
+                return Card::new(middle(), vec![words(phrase!("Namespaces", "命名空间")), words(phrase!("not shown", "未展示"))]);
+            }
             0 => [phrase!("System pods", "系统 Pod"), phrase!("no applications are listed", "未列出任何应用")],
             n => [phrase!("Your applications", "你的应用"), phrase!("{n} ‹namespace|namespaces›", "{n} 个命名空间", n = n)],
         };

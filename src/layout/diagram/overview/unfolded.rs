@@ -82,7 +82,8 @@ impl Band for Lines<'_> {
     }
 
     fn wants(&self) -> Wants {
-        let needed = self.shelf.cards.first().filter(|card| card.matters()).map(|card| (0, card.rank.unwrap_or(usize::MAX)));
+        let first = self.shelf.cards.first().filter(|card| card.matters() || self.shelf.title.id == middle());
+        let needed = first.map(|card| (0, card.rank.unwrap_or(usize::MAX)));
         let max_level = if self.is_opened { MAX_SHELF_ROWS } else { 2 };
         Wants { forced: if self.is_opened { max_level } else { 0 }, needed, useful: 0, max_level }
     }
