@@ -43,9 +43,9 @@ fn of_pod(draft: &mut Draft<'_>, path: &str) {
     let part = steps.next().unwrap_or_default();
     let id = if part == "owner" { owner_of(draft.cluster(), &id) } else { id };
     if id.kind == Kind::Pod {
-        pod::pod(draft, &id)
+        pod::pod(draft, &id);
     } else {
-        object::object(draft, &id)
+        object::object(draft, &id);
     }
     if let Some(name) = part.strip_prefix("container:") {
         pod::container(draft, &id, name);

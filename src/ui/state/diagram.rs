@@ -120,7 +120,7 @@ impl AppState {
         chips.extend((self.shows_only_faults && self.offers_only_faults()).then(faults_only));
         match self.found().zip(self.query()) {
             Some((found, query)) => {
-                chips.extend(found.iter().take(MAX_SEARCHED).filter(|id| id.name.contains(query)).take(MAX_REVEALED).map(found_chip))
+                chips.extend(found.iter().take(MAX_SEARCHED).filter(|id| id.name.contains(query)).take(MAX_REVEALED).map(found_chip));
             }
             None => chips.extend(self.revealed.iter().map(found_chip)),
         }
@@ -254,7 +254,7 @@ impl AppState {
             (Some(level), Some(Level::Cluster)) if level != Level::Cluster => return self.open_level(level),
             // The level stays when the rest is unfolded, even if the user has not chosen it.
             (Some(_), Some(shown @ (Level::Nodes | Level::Product(_)))) if self.toggled.is_empty() && self.view != View::Nodes => {
-                self.open_level(shown)
+                self.open_level(shown);
             }
             _ => {}
         }

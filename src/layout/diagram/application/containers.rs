@@ -163,7 +163,7 @@ fn panel(subject: &Subject<'_>, container: &Container) -> Panel {
     match health {
         Health::Broken => card.state = status,
         Health::Look => {
-            card.state = Some(words(if is_step { phrase!("not finished", "尚未结束") } else { phrase!("not ready", "未就绪") }))
+            card.state = Some(words(if is_step { phrase!("not finished", "尚未结束") } else { phrase!("not ready", "未就绪") }));
         }
         Health::Ok | Health::Unknown => card.details.extend(status),
     }
