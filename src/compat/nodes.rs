@@ -6,7 +6,8 @@
 pub mod gather;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod groups;
-#[deprecated(note = "use `layout::diagram::draw`")]
+// The test harness refers to its tests from outside.
+#[cfg_attr(not(test), deprecated(note = "use `layout::diagram::draw`"))]
 pub mod names;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod place;

@@ -53,7 +53,7 @@ use crate::ui::worker::protocol::AnalysisOptions;
 
 /// The whole state of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[cfg_attr(feature = "web", expect(clippy::struct_excessive_bools, reason = "each is about another part of the page"))]
+#[expect(clippy::struct_excessive_bools, reason = "each is about another part of the page")]
 pub struct AppState {
     pub lang: Lang,
     pub theme: Theme,
