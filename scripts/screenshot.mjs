@@ -57,9 +57,10 @@ try {
     await take(page, '.verdict-next .diff ins', `walkthrough/answer.${locale}`);
     await page.locator('.dg-app[aria-label^="api"]').click();
     await take(page, '.details-purpose', `walkthrough/application.${locale}`);
-    await page.getByRole('button', { name: /^(Cluster|集群)$/ }).click();
-    await page.locator('.dg-part[aria-label^="API "]').click();
-    await take(page, '.dg-connections .dg-label', `walkthrough/component.${locale}`);
+    const healthy = await open(locale);
+    await healthy.locator('[data-example=healthy]').click();
+    await healthy.locator('.dg-part[aria-label^="etcd"]').click();
+    await take(healthy, '.dg-connections .dg-label', `walkthrough/component.${locale}`);
   }
 } finally {
   await browser.close();

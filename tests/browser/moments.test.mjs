@@ -2,13 +2,15 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
 import { addressBecomes, openPage, paste } from './browser.mjs';
 import { choose, viewBecomes } from './lesson.mjs';
 
 const LAPTOP = { width: 1366, height: 768 };
 const PHONE = { width: 390, height: 844 };
 const read = (/** @type {string} */ path) => readFile(new URL(`../../${path}`, import.meta.url), 'utf8');
-const [fault, repaired] = await Promise.all([read('gallery/florist/outputs.txt'), read('gallery/florist/repaired.txt')]);
+const recording = async (/** @type {string} */ name) => gunzipSync(await readFile(new URL(`../../lab/recordings/${name}.txt.gz`, import.meta.url))).toString();
+const [fault, repaired] = await Promise.all([recording('missing-key.fault'), recording('missing-key.repaired')]);
 const bookshop = await read('src/teach/examples/bookshop.txt');
 
 test('the strip stands below the diagram, opens the whole timeline, and follows the repair', async (t) => {

@@ -201,7 +201,9 @@ impl<'a> Draft<'a> {
             inspection.objects = self.about.iter().map(|(id, _)| id.clone()).collect();
         }
         // No green tick for an object that a finding is about.
-        let is_faulty = !matches!(part, PartId::Group { .. }) && inspection.objects.iter().any(|it| subjects.contains(&it));
+        let is_subject = inspection.objects.iter().any(|it| subjects.contains(&it));
+        // A workload shares its card with its Services, and a container has a state of its own.
+        let is_faulty = (is_subject || subjects.iter().any(|id| id.kind == Kind::Service)) && !matches!(part, PartId::Group { .. });
         if let Some(status) = inspection.status.as_mut().filter(|it| is_faulty && it.tone == Tone::Good) {
             status.tone = Tone::Warning;
         }

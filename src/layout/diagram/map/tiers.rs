@@ -12,6 +12,8 @@ use crate::text;
 const TITLES: [Text; 4] = [text!("Entry", "入口"), text!("Front end", "前端"), text!("Workloads", "工作负载"), text!("Data", "数据")];
 /// The last words of the names of front ends.
 const FRONT_ENDS: [&str; 5] = ["frontend", "ui", "web", "webapp", "www"];
+/// The rows that a column of front ends may cost.
+const MAX_EXTRA_ROWS: usize = 2;
 const TITLE_HEIGHT: f32 = 22.0;
 const MAX_CARD_WIDTH: f32 = 350.0;
 
@@ -45,10 +47,10 @@ pub(super) struct Tiers {
 }
 
 impl Tiers {
-    /// No card is narrower than `least`, unless the room is. The front ends join the other workloads if that lets the layers fit.
+    /// No card is narrower than `least`, unless the room is. The front ends join the other workloads if that lets the layers fit, or saves rows.
     pub fn new(items: &[&Item], width: f32, least: f32, gap: f32) -> Self {
         let [apart, joined] = [true, false].map(|has_front_ends| Self::of_layers(items, width, least, gap, has_front_ends));
-        if apart.is_stacked && !joined.is_stacked { joined } else { apart }
+        if !joined.is_stacked && (apart.is_stacked || apart.rows() > joined.rows() + MAX_EXTRA_ROWS) { joined } else { apart }
     }
 
     fn of_layers(items: &[&Item], width: f32, least: f32, gap: f32, has_front_ends: bool) -> Self {
@@ -66,6 +68,10 @@ impl Tiers {
             *columns = rows.map_or(room, |rows| members.len().div_ceil(rows));
         }
         Self { layers, is_stacked: rows.is_none(), card_width: column_width(width, used, gap).min(MAX_CARD_WIDTH), gap }
+    }
+
+    fn rows(&self) -> usize {
+        self.layers.iter().map(|(_, members, columns)| members.len().div_ceil(*columns)).max().unwrap_or(0)
     }
 
     /// Places cards of these heights. A single layer needs no title.
