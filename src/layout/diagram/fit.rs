@@ -21,6 +21,11 @@ pub(super) trait Band {
     /// Draws the band at the origin. Level 0 is the most folded.
     fn draw(&self, level: usize, width: f32) -> Canvas;
 
+    /// A band with many parts knows this without drawing them.
+    fn height(&self, level: usize, width: f32) -> f32 {
+        self.draw(level, width).bottom()
+    }
+
     /// The levels that the band requests.
     fn wants(&self) -> Wants {
         Wants::default()
@@ -127,7 +132,7 @@ impl<'a> Stack<'a> {
         let width = self.room.w - 2.0 * MARGIN;
         let mut total = 2.0 * MARGIN - GAP;
         for (at, (band, level)) in self.bands.iter().zip(levels).enumerate().filter(|(at, _)| !self.left_out.contains(at)) {
-            let height = *self.heights.entry((at, *level)).or_insert_with(|| band.draw(*level, width).bottom());
+            let height = *self.heights.entry((at, *level)).or_insert_with(|| band.height(*level, width));
             total += if height > 0.0 { height + GAP } else { 0.0 };
         }
         total

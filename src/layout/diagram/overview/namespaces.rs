@@ -131,13 +131,24 @@ impl Namespaces {
         (canvas, vec![middle()])
     }
 
-    /// The band with the workloads as rows. It reaches down at least as far as what the canvas already has.
-    pub fn draw(&self, canvas: &mut Canvas, area: Rect) {
-        let mut plan = self.arrange(Size { w: area.w, h: area.h });
+    /// All tiles that fit, and the height of their band.
+    fn filled(&self, room: Size) -> (Arrangement<'_>, f32) {
+        let mut plan = self.arrange(room);
         while plan.details.len() < self.tiles.len().min(MAX_TILES) && plan.add(0) {}
         plan.use_maps(Style::Plain);
         plan.grow(MAX_ROWS, true);
-        let h = if self.is_empty() { plan.height() } else { plan.height().max(canvas.bottom() - area.y).max(2.0 * HEADING) };
+        let height = plan.height().max(if self.is_empty() { 0.0 } else { 2.0 * HEADING });
+        (plan, height)
+    }
+
+    pub fn height_in(&self, room: Size) -> f32 {
+        self.filled(room).1
+    }
+
+    /// The band with the workloads as rows. It reaches down at least as far as what the canvas already has.
+    pub fn draw(&self, canvas: &mut Canvas, area: Rect) {
+        let (plan, least) = self.filled(Size { w: area.w, h: area.h });
+        let h = if self.is_empty() { least } else { least.max(canvas.bottom() - area.y) };
         let system = words(phrase!("Other system pods", "其他系统 Pod"));
         let band = canvas.add(None, Rect { h, ..area }, Shape::Band, &self.title());
         for (at, ((tile, detail), rect)) in self.tiles.iter().zip(&plan.details).zip(plan.places()).enumerate() {

@@ -54,10 +54,13 @@ impl Shelf {
     /// Draws all cards beside the title. Returns `false` if they do not fit.
     fn draw_strip(&self, canvas: &mut Canvas, band: usize, width: f32) -> bool {
         let w = column_width(strip_width(width), self.cards.len(), GAP).min(MAX_STRIP_CARD);
+        if width < NARROW || w < MIN_LINE_WIDTH {
+            return false;
+        }
         let head = ObjectCard::shared_head(&self.cards, Head::Line, w);
         let h = ObjectCard::line_height(&self.cards, head, w).max(Face::SMALL + 4.0);
         let has_short_title = self.title.captions.first().is_some_and(|title| caption_ems(title) * BOLD <= MAX_STRIP_TITLE);
-        let fits = width >= NARROW && w >= MIN_LINE_WIDTH && h <= HIGH && has_short_title;
+        let fits = h <= HIGH && has_short_title;
         if fits {
             let margin = ((MAX_STRIP - h) / 2.0).min(GAP);
             ObjectCard::draw_line(canvas, band, &self.cards, Rect { x: width - PAD - strip_width(width), y: margin, w, h }, head, GAP);

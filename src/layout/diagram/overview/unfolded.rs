@@ -10,7 +10,7 @@ use crate::layout::diagram::overview::namespaces::Namespaces;
 use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::diagram::overview::{middle, tile};
-use crate::layout::geometry::{Point, Rect};
+use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::health::Ranked;
 use crate::model::product::Product;
 
@@ -47,13 +47,28 @@ pub(super) struct Others<'a> {
     pub is_opened: bool,
 }
 
+impl Others<'_> {
+    /// `None` if a map is the only namespace.
+    fn room(&self, level: usize, width: f32) -> Option<Size> {
+        HEIGHTS.get(level).filter(|_| !self.namespaces.is_empty() || self.namespaces.id() == middle()).map(|h| Size { w: width, h: *h })
+    }
+}
+
 impl Band for Others<'_> {
     fn draw(&self, level: usize, width: f32) -> Canvas {
         let mut canvas = Canvas::default();
-        if let Some(h) = HEIGHTS.get(level).filter(|_| !self.namespaces.is_empty() || self.namespaces.id() == middle()) {
-            self.namespaces.draw(&mut canvas, Rect { x: 0.0, y: 0.0, w: width, h: *h });
+        if let Some(Size { w, h }) = self.room(level, width) {
+            self.namespaces.draw(&mut canvas, Rect { x: 0.0, y: 0.0, w, h });
         }
         canvas
+    }
+
+    fn height(&self, level: usize, width: f32) -> f32 {
+        self.room(level, width).map_or(0.0, |room| self.namespaces.height_in(room))
+    }
+
+    fn is_cramped(&self, _: f32) -> bool {
+        self.namespaces.is_crowded()
     }
 
     fn wants(&self) -> Wants {
@@ -97,6 +112,11 @@ impl Band for BelowArrow<'_> {
         let mut canvas = Canvas::default();
         canvas.absorb(self.0.draw(level, width), Point { x: 0.0, y: ARROW });
         canvas
+    }
+
+    fn height(&self, level: usize, width: f32) -> f32 {
+        let own = self.0.height(level, width);
+        if own > 0.0 { own + ARROW } else { own }
     }
 
     fn wants(&self) -> Wants {
