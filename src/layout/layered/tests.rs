@@ -89,6 +89,7 @@ fn tiers_and_outsiders_have_their_columns() {
     assert_eq!(columns(&[entry, app, data, app, data], &[(0, 1), (1, 2), (3, 4)]), [0, 1, 2, 1, 2], "two groups share their columns");
     assert_eq!(columns(&[app, app, data, data], &[(0, 1), (1, 2), (0, 3)]), [0, 1, 2, 2], "stores are last");
     assert_eq!(columns(&[outsider, app, data, outsider], &[(0, 1), (1, 2), (1, 3)]), [0, 1, 2, 3], "outsiders are at both sides");
-    assert_eq!(columns(&[entry, app, data, app, data], &[(0, 1), (1, 2)]), [0, 1, 2, 1, 2], "cards without edges join their tiers");
-    assert_eq!(columns(&[app; 6], &[]), [0, 1, 0, 1, 0, 1], "a list is a grid");
+    assert_eq!(columns(&[entry, app, data, app], &[(0, 1), (1, 2)]), [0, 1, 2, 3], "spare width saves a row");
+    let crowded = columns(&[[entry, app, data].as_slice(), &[app; 9]].concat(), &[(0, 1)]);
+    assert_eq!(crowded.get(2), crowded.iter().max(), "a store without edges is last");
 }

@@ -246,7 +246,7 @@ fn lines_of_another_run_are_dropped() {
 
 #[test]
 fn walking_highlights_an_incident_until_another_part_is_selected() {
-    let state = AppState { view: View::Nodes, grouping: Grouping::Zone, ..with_incidents() };
+    let state = AppState { view: View::Timeline, ..with_incidents() };
     assert_eq!((state.incident, state.highlighted()), (Some(0), Vec::new()));
     let state = state_after(&state, [Msg::Walk(Turn::Next)]);
     assert_eq!((state.incident, state.highlighted()), (Some(0), vec![PartId::Node("a".to_owned())]));
