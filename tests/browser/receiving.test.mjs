@@ -30,6 +30,8 @@ async function diagnosing(t, name) {
   const { page } = await openPage(t);
   await paste(page, pods(name));
   await titleBecomes(page, new RegExp(name));
+  // A drop is lost if the diagram replaces its target after the last `dragOver`.
+  await page.locator('.dg-canvas').waitFor();
   return page;
 }
 
