@@ -45,6 +45,8 @@ pub(crate) struct CommandLine {
     pub ssh_host: Option<String>,
     /// Whether the launcher may select any cluster: the user's own alias, or `minikube -p NAME kubectl`.
     pub has_personal_alias: bool,
+    /// Whether another program runs the client, and may give it another cluster: `aws-vault exec prod -- kubectl`.
+    pub is_wrapped: bool,
     /// Whether it runs as root, who has another kubeconfig.
     pub has_sudo: bool,
     /// The error with which kubectl would refuse the options.
@@ -168,6 +170,7 @@ impl CommandLine {
         let words = self.read_wrappers(words);
         let mut suffixes = (0..MAX_LEADING_WORDS).map_while(|at| words.get(at..));
         let call = suffixes.find(|rest| rest.first().is_some_and(|word| is_tool(word)) && begins_with_client(rest.iter().copied()));
+        self.is_wrapped = call.is_some_and(|call| call.len() < words.len());
         let Some((first, mut arguments)) = call.unwrap_or(words).split_first() else {
             self.program = self.launcher.clone();
             return;

@@ -275,7 +275,9 @@ impl Provenance {
     /// Whether a suggested command may reach a different cluster from the one that printed a line.
     pub(crate) fn may_be_of_other_cluster(&self, line: Span) -> bool {
         let typed = self.origin(line).map(|origin| &origin.typed).filter(|typed| typed.is_kubectl());
-        self.is_left_behind(line) || typed.is_some_and(|typed| typed.has_personal_alias || typed.distribution != self.client.distribution)
+        // No suggested command repeats a wrapper or `--server`.
+        let is_redirected = |typed: &CommandLine| typed.has_personal_alias || typed.is_wrapped || typed.has("server");
+        self.is_left_behind(line) || typed.is_some_and(|typed| is_redirected(typed) || typed.distribution != self.client.distribution)
     }
 
     /// The sources of the texts that one of Porthole's collectors wrote.

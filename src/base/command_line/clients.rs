@@ -131,9 +131,9 @@ pub(super) fn expand_alias(name: &str) -> Option<&'static str> {
     ALIASES.iter().find(|(alias, _)| *alias == name).map(|(_, arguments)| *arguments)
 }
 
-/// Whether an unknown program is evidently the user's own alias, as in `kprod get pods`. `kind get nodes` lists containers.
+/// Whether an unknown program is evidently the user's own alias, as in `kprod get pods` or `prodk get pods`. `kind get nodes` lists containers.
 pub(super) fn is_personal_alias(name: &str, arguments: &[&str]) -> bool {
-    if !name.starts_with('k') || name == "kind" || is_tool(name) {
+    if !(name.starts_with('k') || name.ends_with('k')) || name == "kind" || is_tool(name) {
         return false;
     }
     let mut words = arguments.iter().copied();
