@@ -140,7 +140,12 @@ fn is_plain_address(name: &str, word: &str) -> bool {
     if !word.contains(':') && !names_host(name) {
         return false;
     }
-    let Some((host, port)) = host_and_port(word) else { return false };
+    // A server listens on all addresses.
+    let word = ["[::]:", "*:", ":"]
+        .iter()
+        .find_map(|all| word.strip_prefix(all))
+        .map_or_else(|| word.to_owned(), |port| format!("0.0.0.0:{port}"));
+    let Some((host, port)) = host_and_port(&word) else { return false };
     if USERS.contains(&host) {
         return false;
     }
