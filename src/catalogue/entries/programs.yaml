@@ -5644,6 +5644,25 @@
   samples:
     - 'curl: (22) The requested URL returned error: 404'
 
+- id: curl-failed
+  source: curl/curl src/tool_operate.c
+  fallback: true
+  severity: warning
+  role: generic
+  speakers: any
+  patterns:
+    - 'curl: ({code}) {reason}'
+  en:
+    title: 'A request from curl failed with exit code {code}'
+    why: The request did not complete.
+    fix: Repeat the request with `-v` to see the step at which it fails.
+  zh:
+    title: 'curl 的请求失败，退出码为 {code}'
+    why: 请求没有完成。
+    fix: 加上 `-v` 重新发送请求，查看它在哪一步失败。
+  samples:
+    - 'curl: (47) Maximum (50) redirects followed'
+
 - id: google-resource-missing
   source: googleapis/google-api-go-client googleapi/googleapi.go
   severity: warning

@@ -51,8 +51,10 @@ impl Fields {
 
     /// Returns whether they are those of an alert.
     pub(super) fn emit(&self, is_firing: bool, sink: &mut dyn Sink) -> bool {
-        let is_plain = |name: &&Seen<String>| name.value.chars().all(|c| c.is_alphanumeric() || " -_.:/%()>".contains(c));
-        let Some(name) = self.0.get(NAME).filter(is_plain).cloned() else { return false };
+        // A template or a matcher of Alertmanager's configuration has the same key.
+        let Some(name) = self.0.get(NAME).filter(|name| !name.value.contains("{{") && !name.value.starts_with('~')) else { return false };
+        // Backticks would mark a part of the name as code.
+        let name = Seen::new(name.value.replace('`', "'"), name.span);
         let mut states = ["status", "state", "alertstate"].into_iter().filter_map(|key| self.0.get(key));
         let is_quiet = states.any(|state| matches!(&*state.value.to_ascii_lowercase(), "resolved" | "pending" | "inactive" | "suppressed"));
         let mut alert = Alert {
