@@ -35,13 +35,13 @@ pub(super) struct OnNodes<'a> {
 }
 
 pub(super) fn lacks_node(pod: &Pod) -> bool {
-    pod.node.as_ref().is_none_or(|node| node.value.is_empty() || node.value == "<none>")
+    pod.node_name().is_none_or(|name| name.is_empty() || name == "<none>")
 }
 
 /// The node of a pod: from its row, else, for a static pod, from the end of its name.
 pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
     if !lacks_node(pod) {
-        return pod.node.as_ref().map(|node| node.value.clone());
+        return pod.node_name().map(str::to_owned);
     }
     let is_static = pod.component.as_ref().is_some_and(|component| component.placement == Placement::Static);
     let mut endings = pod.id.name.match_indices('-').filter_map(|(at, _)| pod.id.name.get(at + 1..));
@@ -129,7 +129,7 @@ fn agents_among(pods: Vec<&Pod>) -> Agents<'_> {
     agents
 }
 
-/// There must be one pod for each node, in complete lists. A pod in another state than the rest could not be given to a particular node.
+/// There must be one pod for each node, in complete lists. If their states differed, the node of each state would be unknown.
 fn is_countable(report: &Ranked<'_>, pods: &[&Pod]) -> bool {
     let (scope, nodes) = (&report.cluster.scope, report.cluster.nodes.len());
     let is_like_first = |pod: &&Pod| pods.first().is_some_and(|first| pod_health(report, first) == pod_health(report, pod));
