@@ -19,6 +19,7 @@ use crate::catalogue::chain::{self, Chain};
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::families::providers::UsualProviders;
 use crate::diagnose::read::facts::Facts;
 use crate::diagnose::read::scheduler::Waiting;
 use crate::diagnose::read::standing::noise::Noise;
@@ -74,6 +75,7 @@ pub(crate) struct Input<'a> {
     pub noise: Noise<'a>,
     pub rollouts: Rollouts<'a>,
     pub waiting: Waiting<'a>,
+    pub usual_providers: UsualProviders<'a>,
     /// Waiting pods that only the scheduler's events show.
     pub unlisted_waiting: OnceCell<Vec<Pod>>,
     /// The offsets, in any source, at which a message begins that something has replaced.
@@ -121,6 +123,7 @@ impl<'a> Input<'a> {
             noise,
             rollouts,
             waiting: Waiting::of_cluster(cluster),
+            usual_providers: UsualProviders::new(cluster),
             unlisted_waiting: OnceCell::new(),
             places_over: OnceCell::new(),
         }

@@ -1,6 +1,5 @@
 //! What a failing pod usually stands on, although the text shows no reference: the data store beside it, and its node's agents.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::leftovers::has_failed_for_long;
@@ -24,13 +23,12 @@ pub(crate) enum Provider {
 
 /// The providers that are down.
 pub(crate) struct UsualProviders<'a> {
-    input: &'a Input<'a>,
     /// By namespace, one pod of each store without a ready pod.
     stores: BTreeMap<Option<&'a str>, Vec<&'a Pod>>,
     agents: Agents<'a>,
     proxies: Agents<'a>,
-    /// The workloads that have a ready pod.
-    serving: OnceCell<BTreeSet<WorkloadId<'a>>>,
+    /// The workloads that have a ready pod. Empty unless a pod of a store is down, because it takes a pass over all pods.
+    serving: BTreeSet<WorkloadId<'a>>,
 }
 
 /// The pods of a role that are down.
@@ -64,11 +62,15 @@ impl<'a> Agents<'a> {
 }
 
 impl<'a> UsualProviders<'a> {
-    pub(crate) fn new(input: &'a Input<'a>) -> Self {
-        let (agents, proxies) = (Agents::new(input, Role::Cni), Agents::new(input, Role::KubeProxy));
-        let mut providers = Self { input, stores: BTreeMap::new(), agents, proxies, serving: OnceCell::new() };
+    pub(crate) fn new(cluster: &'a Cluster) -> Self {
+        let (agents, proxies) = (Agents::new(cluster, Role::Cni), Agents::new(cluster, Role::KubeProxy));
+        let mut providers = Self { stores: BTreeMap::new(), agents, proxies, serving: BTreeSet::new() };
+        let down: Vec<&Pod> = cluster.noteworthy_pods().filter(|pod| is_down(cluster, pod) && pod.is_data_store()).collect();
+        if !down.is_empty() {
+            providers.serving = cluster.pods.values().filter(|pod| pod.is_ready() == Some(true)).map(WorkloadId::around).collect();
+        }
         let mut seen = BTreeSet::new();
-        for pod in input.noteworthy_pods().filter(|pod| is_down(input, pod) && pod.is_data_store()) {
+        for pod in down {
             if seen.insert(WorkloadId::around(pod)) && !providers.has_ready_replica(pod) {
                 providers.stores.entry(pod.id.namespace.as_deref()).or_default().push(pod);
             }
@@ -82,12 +84,12 @@ impl<'a> UsualProviders<'a> {
     }
 
     /// The providers that could explain a finding. One is needed for each of its pods, and the text must give no reason of its own.
-    pub(crate) fn of(&self, effect: &Candidate) -> Option<(Provider, Vec<&'a Pod>)> {
-        if !effect.is_alarm() || gives_reason(self.input, effect) {
+    pub(crate) fn of(&self, input: &Input<'a>, effect: &Candidate) -> Option<(Provider, Vec<&'a Pod>)> {
+        if !effect.is_alarm() || gives_reason(input, effect) {
             return None;
         }
-        let found = self.of_pod(self.input.pods.get(&effect.subject)?)?;
-        let mut others = effect.also.iter().filter_map(|id| self.input.pods.get(id));
+        let found = self.of_pod(input.cluster.pods.get(&effect.subject)?)?;
+        let mut others = effect.also.iter().filter_map(|id| input.cluster.pods.get(id));
         others.all(|pod| self.of_pod(pod).is_some()).then_some(found)
     }
 
@@ -129,8 +131,7 @@ impl<'a> UsualProviders<'a> {
     }
 
     fn has_ready_replica(&self, pod: &'a Pod) -> bool {
-        let ready = || self.input.pods.values().filter(|pod| pod.is_ready() == Some(true)).map(WorkloadId::around).collect();
-        self.serving.get_or_init(ready).contains(&WorkloadId::around(pod))
+        self.serving.contains(&WorkloadId::around(pod))
     }
 }
 

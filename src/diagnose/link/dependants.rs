@@ -14,7 +14,6 @@ mod usual;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use crate::diagnose::families::providers::UsualProviders;
 use crate::diagnose::link::Edge;
 use crate::diagnose::link::faults::{Explanation, Fault, Faults};
 use crate::model::component::Role;
@@ -50,12 +49,7 @@ const NEEDS: &[Need] = &[
 ];
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
-    let providers = Providers {
-        faults,
-        usual: UsualProviders::new(faults.input),
-        services_down: node_services::services_down(faults),
-        known: RefCell::default(),
-    };
+    let providers = Providers { faults, services_down: node_services::services_down(faults), known: RefCell::default() };
     let mut edges = calls::edges(faults);
     for effect in faults.all.iter().filter(|effect| !effect.is_remark()) {
         for explanation in NEEDS.iter().filter_map(|need| need(&providers, effect)) {
@@ -77,7 +71,6 @@ enum Shared {
 
 struct Providers<'a> {
     faults: &'a Faults<'a>,
-    usual: UsualProviders<'a>,
     services_down: node_services::Services<'a>,
     known: RefCell<BTreeMap<Shared, Option<Explanation>>>,
 }

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::families::providers::UsualProviders;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_provider_not_ready as texts;
 use crate::model::identity::WorkloadId;
@@ -18,11 +17,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>, others: &[Candidate]) -> Vec<Candidate> {
-    let providers = UsualProviders::new(input);
     let alarms = || others.iter().filter(|other| other.is_alarm());
     let mut needed: BTreeMap<WorkloadId<'_>, BTreeMap<&ObjectRef, &Pod>> = BTreeMap::new();
     let reported: BTreeSet<&ObjectRef> = alarms().flat_map(Candidate::objects).collect();
-    for (_, pods) in alarms().filter_map(|alarm| providers.of(alarm)) {
+    for (_, pods) in alarms().filter_map(|alarm| input.usual_providers.of(input, alarm)) {
         if let Some(pod) = pods.first().filter(|_| pods.iter().all(|pod| !reported.contains(&pod.id))) {
             needed.entry(WorkloadId::of(&pod.id)).or_default().insert(&pod.id, pod);
         }

@@ -10,7 +10,7 @@ use crate::model::identity::{Basis, WorkloadId};
 
 /// The data store of its namespace, or an agent of its node.
 pub(super) fn provider(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
-    let (kind, pods) = providers.usual.of(effect)?;
+    let (kind, pods) = providers.input.usual_providers.of(providers.input, effect)?;
     let (pod, causes) = pods.into_iter().map(|pod| (pod, providers.stopping(&pod.id))).find(|(_, causes)| !causes.is_empty())?;
     let name = WorkloadId::around(pod).name();
     let because = match kind {
