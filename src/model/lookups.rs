@@ -30,6 +30,8 @@ const BUSY_PERCENT: u32 = 80;
 #[derive(Default)]
 pub(crate) struct Lookups {
     events_by_object: OnceLock<Vec<usize>>,
+    /// Sorted, and without those whose lines an earlier one covers.
+    event_spans: OnceLock<Vec<Span>>,
     logs_by_name: OnceLock<Vec<usize>>,
     logs_by_signature: OnceLock<Vec<usize>>,
     logs_by_source: OnceLock<Vec<usize>>,
@@ -84,6 +86,18 @@ impl Cluster {
     pub(crate) fn events_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a Event> + use<'a> {
         let key = |at: usize| self.events.get(at)?.object.as_ref();
         matching(&self.graph.lookups.events_by_object, self.events.len(), &key, &Some(id)).iter().filter_map(|at| self.events.get(*at))
+    }
+
+    /// Whether a span begins on a line of an event.
+    pub(crate) fn is_in_event(&self, line: Span) -> bool {
+        let spans = self.graph.lookups.event_spans.get_or_init(|| {
+            let mut spans: Vec<Span> = self.events.iter().map(|event| event.span).collect();
+            spans.order();
+            spans.dedup_by(|next, kept| next.source == kept.source && next.last <= kept.last);
+            spans
+        });
+        let after = spans.partition_point(|span| (span.source, span.line) <= (line.source, line.line));
+        after.checked_sub(1).and_then(|at| spans.get(at)).is_some_and(|span| span.has_line(line))
     }
 
     /// The facts from the logs of a pod or node with that name, in any namespace.
