@@ -83,14 +83,8 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
         });
         let has_failed_call = members.clone().any(|member| member.call.is_some());
         let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
-        // A dump has no endpoints, but it has all pods.
-        let has_no_pods = |service: &ObjectRef| {
-            has_failed_call
-                && !cluster.scope.dumps.is_empty()
-                && graph.selection(service).is_some()
-                && graph.selected_pods(cluster, service).next().is_none()
-        };
-        let is_outage = fails_users || services.iter().any(|it| (graph.is_down(cluster, it) || has_no_pods(it)) && is_used(it));
+        let is_down = |service: &ObjectRef| graph.is_down(cluster, service) || (has_failed_call && graph.has_no_pods(cluster, service));
+        let is_outage = fails_users || services.iter().any(|it| is_down(it) && is_used(it));
         if let Some(root) = candidates
             .get_mut(cascade.root)
             .filter(|it| is_outage && it.is_alarm() && (fails_users || it.confidence > Confidence::Possible))

@@ -55,6 +55,11 @@ impl Graph {
         none_is_ready || cluster.others.get(service).is_some_and(|it| cluster.no_endpoints(it).is_some())
     }
 
+    /// Whether a dump shows that the selector of a Service matches no pod. A dump has no endpoints, but it has all pods.
+    pub(crate) fn has_no_pods(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
+        !cluster.scope.dumps.is_empty() && self.selection(service).is_some() && self.selected_pods(cluster, service).next().is_none()
+    }
+
     /// The hosts for which a route sends requests along this link.
     pub(crate) fn hosts(&self, link: &Link) -> Vec<&str> {
         let Some(route) = self.spec(&link.from).filter(|_| link.relation == Relation::Routes) else { return Vec::new() };
