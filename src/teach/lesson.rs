@@ -110,6 +110,11 @@ impl Step {
     pub fn has_questions(&self) -> bool {
         self.is_vote() || self.id == "homework"
     }
+
+    /// Whether the class has to find the parts that it is about, so that pointing at them would be the answer.
+    pub(crate) fn asks_for_parts(&self) -> bool {
+        matches!(self.id.as_str(), "what-is-broken" | "incident" | "overlooked")
+    }
 }
 
 /// Some rows of a pasted list.

@@ -7,7 +7,6 @@ use crate::export::telling::highlights;
 use crate::teach::lesson::{Rows, Step};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
-use crate::ui::lesson::class_state::asks_for_parts;
 use crate::ui::lesson::class_strings;
 use crate::ui::widgets::evidence::cells;
 
@@ -21,7 +20,7 @@ fn column_class(title: &str, column: &str) -> Option<&'static str> {
 
 /// The rows from which a vote can be answered while the board covers the states. They have no marks and no notes.
 pub(super) fn asked_rows(app: &App, step: &Step) -> Html {
-    let Some(answer) = step.covered.first().filter(|_| step.is_vote() && !asks_for_parts(step)) else { return Html::default() };
+    let Some(answer) = step.covered.first().filter(|_| step.is_vote() && !step.asks_for_parts()) else { return Html::default() };
     let mut shown: Vec<String> = Vec::new();
     for span in answer.evidence.iter().map(|evidence| evidence.span) {
         want_lines(app, span.source.0, span.line, span.line + 1);

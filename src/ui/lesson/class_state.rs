@@ -153,18 +153,13 @@ impl Class {
     }
 }
 
-/// Whether the class has to find the parts that a step is about, so that pointing at them would be the answer.
-pub(super) fn asks_for_parts(step: &Step) -> bool {
-    matches!(step.id.as_str(), "what-is-broken" | "incident" | "overlooked")
-}
-
 impl AppState {
     /// The parts that the current step of the class points at; empty without a class. The diagram unfolds them.
     pub fn lit_parts(&self) -> Vec<PartId> {
         let Some(class) = &self.class else { return Vec::new() };
         let Some(step) = self.told.steps.as_deref().and_then(|steps| steps.get(class.at)) else { return Vec::new() };
         // Unfolding only the broken part would answer the question.
-        if asks_for_parts(step) && class.uncovered == 0 {
+        if step.asks_for_parts() && class.uncovered == 0 {
             return Vec::new();
         }
         let mut parts = step.lit.clone();

@@ -7,7 +7,7 @@ use crate::phrase;
 use crate::teach::lesson::Step;
 use crate::ui::diagram::fates::Fates;
 use crate::ui::diagram::simulated::simulated;
-use crate::ui::lesson::class_state::{Class, HALVES, asks_for_parts};
+use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;
 use crate::whatif::Course;
 
@@ -154,7 +154,7 @@ fn css_class(part: &Part, class: &Class, steps: &[Step], step: &Step) -> &'stati
         return HIDDEN;
     }
     // Pointing at a part before a vote would answer it.
-    let points = class.uncovered > 0 || !(step.has_questions() || asks_for_parts(step));
+    let points = class.uncovered > 0 || !(step.has_questions() || step.asks_for_parts());
     if points && is_among(part, &step.lit) { LIFTED } else { "" }
 }
 
