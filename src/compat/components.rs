@@ -11,6 +11,7 @@ use crate::diagnose::unexplained::Unexplained;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::card::{printed_incident, reasons};
+use crate::ui::incidents::list::rows_around_open;
 use crate::ui::share::export::saves_file;
 use crate::ui::share::export_menu::export_panel;
 use crate::ui::share::export_strings;
@@ -57,7 +58,7 @@ pub enum Telling {
 }
 
 /// The card of the incident at `index` in the report.
-#[deprecated = "use `reasons` or `printed_incident` in `ui::incidents::card`, or `ui::incidents::list::incident_list`"]
+#[deprecated = "use `reasons` or `printed_incident` in `ui::incidents::card`"]
 pub fn incident_card(app: &App, index: usize, telling: Telling) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let Some(incident) = analysis.brief.diagnosis.incidents.get(index) else { return Html::default() };
@@ -227,4 +228,11 @@ pub fn summary_link(app: &App, shared: &crate::link::Handover) -> String {
         (true, true) => app.t(crate::compat::strings::LONG).to_owned(),
         (true, false) => address.to_string(),
     }
+}
+
+/// The list without the row of the open incident; nothing for a single incident.
+#[deprecated = "the page shows the open incident between the rows"]
+pub fn incident_list(app: &App) -> Html {
+    let (above, below) = rows_around_open(app);
+    html! { <>{ above }{ below }</> }
 }

@@ -94,7 +94,8 @@ pub mod diagnose {
     }
 
     pub mod workload {
-        pub use crate::model::query::workload::strip_generated_suffix as stem;
+        #[expect(deprecated, reason = "an earlier name of a deprecated function")]
+        pub use crate::compat::unused::strip_generated_suffix as stem;
         pub use crate::model::query::workload::*;
     }
 }

@@ -4,6 +4,10 @@ use crate::ingest::link_format::flaw::Flaw;
 use crate::ingest::link_format::saved_page::{embedded_payload, is_page};
 use crate::ingest::link_format::{MARK, Payload, letters};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::unused::drill_of_file;
+
 /// The version mark of a drill. The format is the same, but the recipient must find the cause instead of seeing the diagnosis.
 pub const DRILL: &str = "1t";
 
@@ -121,11 +125,6 @@ pub(crate) fn payload_of_file(bytes: &[u8]) -> Option<String> {
         Container::File { mark, body } => format!("{mark}.{}", letters::encode(body)),
         Container::Link(payload) => payload,
     })
-}
-
-/// Extracts the payload of a drill from a file, a saved page, or a link that was saved or pasted as text. Does not validate it.
-pub fn drill_of_file(bytes: &[u8]) -> Option<String> {
-    payload_of_file(bytes).filter(|payload| payload.split('.').next() == Some(DRILL))
 }
 
 /// Whether these first bytes belong to a shared file, a saved page or a share link.

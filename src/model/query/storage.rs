@@ -5,14 +5,12 @@ use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
-use crate::model::fields::is_known;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
-/// A field by any of its names: a column, a key of describe, an API path. Empty values count as missing.
-pub fn storage_field<'a>(other: &'a Other, names: [&str; 3]) -> Option<&'a Seen<String>> {
-    names.into_iter().find_map(|name| other.fields.get(name).filter(|it| is_known(it)))
-}
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::unused::storage_field;
 
 /// STATUS of a claim or volume.
 pub fn volume_status(other: &Other) -> &str {

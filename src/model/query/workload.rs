@@ -5,13 +5,17 @@ use std::collections::BTreeMap;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::base::strings::{is_generated, without_generated, without_ordinal};
+use crate::base::strings::{is_generated, without_ordinal};
 use crate::model::cluster::Cluster;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_reason};
 use crate::model::replaced::age_of;
+
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::unused::strip_generated_suffix;
 
 /// Pods of one workload with the same STATUS.
 pub struct Group<'a> {
@@ -105,11 +109,6 @@ pub fn workload_name(pod: &Pod) -> &str {
 fn set_of(pod: &Pod) -> Option<&str> {
     let known = pod.owner.is_some() || pod.component.as_ref().is_some_and(|it| it.role.is_control_plane());
     without_ordinal(&pod.id.name).filter(|_| !known)
-}
-
-/// A name without generated suffixes: the hash of a ReplicaSet, and for a pod five more characters.
-pub fn strip_generated_suffix(name: &str, of_pod: bool) -> String {
-    without_generated(name, of_pod).to_owned()
 }
 
 /// The ReplicaSet of a pod: its owner, else from its name if that contains a hash.

@@ -91,15 +91,6 @@ impl Camera {
         Self { corner, ..self }.clamped(scene)
     }
 
-    /// Adapts to a new viewport size. A camera that the user has not moved is reset to the initial one for that size.
-    #[must_use]
-    pub fn resized(self, scene: Size, window: Size, anchor: Option<Rect>) -> Self {
-        if self == Self::start(scene, self.window, anchor) {
-            return Self::start(scene, window, anchor);
-        }
-        Self { window, ..self }.clamped(scene)
-    }
-
     /// Pans as little as needed to show `rect` with a margin.
     #[must_use]
     pub fn showing(self, scene: Size, rect: Rect) -> Self {
@@ -143,7 +134,7 @@ impl Camera {
     }
 
     /// Keeps the centre of the viewport over the scene, so that the user cannot pan the scene out of sight.
-    fn clamped(self, scene: Size) -> Self {
+    pub(crate) fn clamped(self, scene: Size) -> Self {
         let half = (self.window.w / self.scale / 2.0, self.window.h / self.scale / 2.0);
         let corner = Point {
             x: clamp(self.corner.x, -half.0, (scene.w - half.0).max(-half.0)),
@@ -202,6 +193,7 @@ mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "the released method has to keep working")]
     fn resizing_resets_the_camera_unless_the_user_has_moved_it() {
         let (wide, narrower) = (Size { w: 1_000.0, h: 800.0 }, Size { w: 700.0, h: 800.0 });
         let first = Camera::start(SCENE, wide, Some(at(0.0, 0.0)));

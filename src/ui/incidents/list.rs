@@ -16,6 +16,10 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 use crate::{phrase, text};
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::components::incident_list;
+
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;
 /// The rows in the fold at first, and how many each click adds. An outage can have thousands.
@@ -31,14 +35,8 @@ pub const fn visible_rows(count: usize) -> usize {
     }
 }
 
-/// The list without the row of the open incident; nothing for a single incident.
-pub fn incident_list(app: &App) -> Html {
-    let (above, below) = rows_around_open(app);
-    html! { <>{ above }{ below }</> }
-}
-
 /// The rows above and below the open incident. It takes the place of its own row, or follows the row that it shares with others.
-pub(super) fn rows_around_open(app: &App) -> (Html, Html) {
+pub(crate) fn rows_around_open(app: &App) -> (Html, Html) {
     let listed = app.state.listed_incidents();
     let (Some(analysis), Some((open, _)), 2..) = (&app.state.analysis, app.state.shown_incident(), listed.len()) else {
         return (Html::default(), Html::default());

@@ -138,19 +138,6 @@ impl Class {
     pub fn is_on(&self, switch: Switch) -> bool {
         *self.clone().switch(switch)
     }
-
-    /// Whether a part has been introduced yet.
-    #[doc(hidden)]
-    pub fn draws(&self, part: &PartId, steps: &[Step]) -> bool {
-        self.whole || steps.iter().take(self.at + 1).any(|it| it.drawn.contains(part))
-    }
-
-    /// Whether a part's state has been revealed, in this step or an earlier one.
-    #[doc(hidden)]
-    pub fn tells(&self, part: &PartId, steps: &[Step]) -> bool {
-        let done = |(at, step): (usize, &Step)| at < self.at || self.uncovered >= step.covered.len();
-        self.states || steps.iter().enumerate().take(self.at + 1).any(|it| it.1.lit.contains(part) && done(it))
-    }
 }
 
 impl AppState {
@@ -315,6 +302,7 @@ pub(super) mod tests {
     }
 
     #[test]
+    #[expect(deprecated, reason = "the released method has to keep working")]
     fn a_state_is_shown_from_the_step_that_reveals_it() {
         let steps = course();
         let (at, step) = steps.iter().enumerate().find(|(_, it)| !it.lit.is_empty() && !it.covered.is_empty()).expect("a step with parts");
