@@ -82,11 +82,26 @@ fn by_name(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<R
         || owns(product, namespace)
         || (product.placement == Placement::Static && namespace.is_some())
         || images.iter().any(|image| product.images.contains(&base_name(image)));
+    if !confirmed && let Some(owner) = rival_in(namespace, product, prefix) {
+        return Some(owner);
+    }
     if !confirmed && product.placement != Placement::Static && !has_second_sign(product, prefix, namespace, pod_name) {
         return None;
     }
     let certainty = if confirmed { Certainty::Certain } else { Certainty::Likely };
     Some(recognised(product, certainty, phrase!("its name starts with `{prefix}`", "名称以 `{prefix}` 开头", prefix = prefix)))
+}
+
+/// The product that owns the namespace, if it does the same job and the prefix says nothing about the other one: any storage driver
+/// could call its pods `csi-plugin`.
+fn rival_in(namespace: Option<&str>, product: &Product, prefix: &str) -> Option<Recognised> {
+    let owner = products::by_namespace(namespace?).filter(|owner| owner.role == product.role)?;
+    let is_anonymous = is_ordinary(prefix) && !product.id.starts_with(prefix.split('-').next()?);
+    is_anonymous.then_some(owner_of(namespace?, owner))
+}
+
+fn is_ordinary(prefix: &str) -> bool {
+    prefix.split('-').all(|word| ORDINARY_WORDS.contains(&word) || ADD_ON_WORDS.contains(&word))
 }
 
 /// Helm puts the name of a release before that of its chart: `edge-ingress-nginx-controller`. The rest must be a product's whole name of
@@ -97,8 +112,7 @@ fn after_release(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Op
     for rest in rests.filter(|rest| rest.contains('-')) {
         let Some((product, prefix)) = products::by_pod_name(rest).next() else { continue };
         let is_vital = product.role.is_core() || matches!(product.role, Role::Cni | Role::KubeProxy | Role::Dns);
-        let is_ordinary = prefix.split('-').all(|word| ORDINARY_WORDS.contains(&word) || ADD_ON_WORDS.contains(&word));
-        let is_distinctive = prefix.contains('-') && (!is_ordinary || namespace.is_some_and(is_system_namespace));
+        let is_distinctive = prefix.contains('-') && (!is_ordinary(prefix) || namespace.is_some_and(is_system_namespace));
         let is_whole = rest.get(prefix.len()..).unwrap_or_default().split('-').all(|word| word.is_empty() || ADD_ON_WORDS.contains(&word));
         let has_other_image = images.first().is_some_and(|image| !product.images.contains(&base_name(image)) && !mentions(image, product));
         if is_distinctive && is_whole && !is_vital && !has_other_image && product.placement != Placement::Static {
@@ -145,13 +159,17 @@ fn by_namespace(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Opt
     if !has_image && !is_named_after_it && !has_part(product, pod_name) && !mentions(pod_name, product) {
         return None;
     }
+    Some(owner_of(namespace, product))
+}
+
+fn owner_of(namespace: &str, product: &Product) -> Recognised {
     let sign = phrase!(
         "its namespace `{namespace}` belongs to {name}",
         "所在命名空间 `{namespace}` 属于 {name}",
         namespace = namespace,
         name = product.name
     );
-    Some(recognised(product, Certainty::Likely, sign))
+    recognised(product, Certainty::Likely, sign)
 }
 
 /// Beside an unknown image, a known one may be a sidecar's, even if it comes first.

@@ -121,6 +121,10 @@ impl Other {
         }
         signs.retain(|sign| sign.state == state);
         remarks.retain(|remark| state == State::Good || !remark.has_message() || signs.iter().all(|sign| sign.text != remark.text));
+        // A bare state such as `Error` takes its reason from a detail.
+        if state == State::Bad && !signs.iter().any(Sign::has_message) {
+            signs.extend(remarks.extract_if(.., |remark| remark.state == State::Bad && remark.has_message()));
+        }
         signs.order_by_key(|sign| Reverse((sign.has_message(), sign.weight, sign.text.len())));
         Status { state, signs, remarks, shortage: count.filter(|count| count.ready < count.wanted) }
     }

@@ -8,6 +8,7 @@ use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::edit::patch::target;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_fix_commands as texts;
+use crate::model::identity::whole_of;
 
 /// `root` is the root cause of an incident. An effect needs no change of its own.
 pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_>) {
@@ -25,9 +26,18 @@ pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_
         let is_open = !root.is_settled && root.reading.is_some() && root.evidence.edits().is_empty();
         advice = how_to_roll_back(input, root, path).or_else(|| point_at_change(input, root, path).filter(|_| is_open));
     }
-    if let Some(advice) = advice {
+    if let Some(advice) = advice.or_else(|| operator_of_setting(input, root)) {
         root.fix = root.fix.then(&advice);
     }
+}
+
+/// A fix that names a setting of a pod without a command must not lead to a direct change either, if an operator would undo it.
+fn operator_of_setting(input: &Input<'_>, root: &Candidate) -> Option<Wording> {
+    if !root.is_alarm() || root.reading.is_some() || !root.is_specific_cause() || root.subject.kind != Kind::Pod {
+        return None;
+    }
+    let object = whole_of(input, &root.subject);
+    owner(input, &object).filter(|owner| matches!(owner, Owner::Operator(..))).map(|owner| owner.how_to_change(&object))
 }
 
 /// A pod is only ever deleted, which its owner expects. A manifest is the source itself.

@@ -1,11 +1,10 @@
 //! Who controls an object, and so where a change to it belongs.
 
-use crate::base::kind::Kind;
 use crate::base::kind::is_foreign;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_owner as texts;
-use crate::model::cluster::{Cluster, Other};
+use crate::model::cluster::Cluster;
 
 pub(super) enum Owner<'a> {
     /// The kind and the name of a custom resource.
@@ -26,7 +25,7 @@ impl<'a> Owner<'a> {
                 return Some(Self::Operator(reference.text_at("kind")?, reference.text_at("name")?));
             }
         }
-        if cluster.others_of(&Kind::parse("Application")).any(|application| lists(application, &spec.id)) {
+        if cluster.graph.operators.application(&spec.id).is_some() {
             return Some(Self::GitOps("Argo CD"));
         }
         let (mark, release) = spec.delivered_by()?;
@@ -60,13 +59,4 @@ impl<'a> Owner<'a> {
             }
         }
     }
-}
-
-/// Whether an Application of Argo CD has an object among its resources. With tracking by label, the object has no mark of its own.
-fn lists(application: &Other, id: &ObjectRef) -> bool {
-    let named = application.below("status.resources").filter(|(_, seen)| seen.value == id.name);
-    named.filter_map(|(path, _)| path.strip_suffix(".name")).any(|item| {
-        let field = |key: &str| application.text_at(&format!("status.resources.{item}.{key}"));
-        field("kind") == id.kind.name() && field("namespace") == id.namespace.as_deref().unwrap_or_default()
-    })
 }

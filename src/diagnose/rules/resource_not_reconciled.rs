@@ -20,6 +20,8 @@ const MAX_PROGRESS_SECS: i64 = 3_600;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Delay<'a> {
     NoStatus,
+    /// Some tables have no AGE column.
+    NoStatusOrAge,
     /// With the state or its message.
     Progress(&'a str),
     Replicas {
@@ -62,7 +64,10 @@ fn late<'a>(cluster: &Cluster, object: &'a Other) -> Option<Late<'a>> {
     let ready = object
         .at("summary.ready")
         .filter(|cell| cell.value.is_empty() && !is_static && status.state == State::Unknown && status.signs.is_empty())?;
-    Some(Late { id, delay: Delay::NoStatus, secs: age?, line: ready.span })
+    match cluster.age_of(object) {
+        Some(_) => Some(Late { id, delay: Delay::NoStatus, secs: age?, line: ready.span }),
+        None => Some(Late { id, delay: Delay::NoStatusOrAge, secs: 0, line: ready.span }),
+    }
 }
 
 fn finding(cluster: &Cluster, group: &[Late<'_>]) -> Option<Candidate> {
@@ -70,6 +75,7 @@ fn finding(cluster: &Cluster, group: &[Late<'_>]) -> Option<Candidate> {
     let (object, since, line) = (described(first.id), age(first.secs), first.line);
     let (title, why) = match first.delay {
         Delay::NoStatus => (say!(no_status_after, object, since), say!(why_ready_empty)),
+        Delay::NoStatusOrAge => (say!(not_reported_ready, object), say!(why_ready_empty_or_new)),
         Delay::Progress(state) if state.eq_ignore_ascii_case("pending") => {
             (say!(still_pending_after, object, since), say!(why_controller_seen))
         }

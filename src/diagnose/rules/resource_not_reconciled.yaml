@@ -13,6 +13,8 @@ en:
   unfinished_after: '{object} is not ready after {since}: {state}'
   few_replicas: '{object} has {ready} of {wanted} replicas ready'
   why_few_replicas: The missing replicas were not created, or are not ready.
+  not_reported_ready: '{object} is not reported as ready'
+  why_ready_empty_or_new: READY is empty. Unless the object is new, its controller has failed to reconcile it, or is not running.
 zh:
   summary: 自定义资源长时间处于进行中、副本不足或没有状态
   still_pending_after: '{object} 创建 {since} 后仍处于 pending 状态'
@@ -23,3 +25,5 @@ zh:
   unfinished_after: '{object} 经过 {since} 仍未就绪：{state}'
   few_replicas: '{object} 的 {wanted} 个副本中有 {ready} 个就绪'
   why_few_replicas: 缺少的副本没有被创建，或尚未就绪。
+  not_reported_ready: '{object} 未报告就绪'
+  why_ready_empty_or_new: READY 为空。除非该对象刚刚创建，否则就是其控制器调谐失败或没有运行。

@@ -111,7 +111,7 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
     }
     let listed = namespace.is_some() && cluster.scope.covering(&Kind::Pod, namespace).is_some();
     // A pod that is not ready, or on a lost node, is the cause, and has a finding of its own.
-    if neighbours.has_broken_pod || may_select_any(cluster, service, &neighbours.scaled_to_zero) {
+    if neighbours.has_broken_pod || may_select_any(cluster, service, &neighbours.scaled_to_zero) || cluster.is_kept_idle(&service.id) {
         return None;
     }
     let name = service.id.name.as_str();

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use self::rows::Mark;
 pub(super) use self::rows::PARTS;
-use self::rows::{MARKS, NEEDS, PRODUCTS, Product, SHARED, STEPS, TARGETS};
+use self::rows::{ANY_KIND, MARKS, NEEDS, PRODUCTS, Product, SHARED, STEPS, TARGETS};
 use crate::base::kind::{Kind, stem_of};
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
@@ -38,6 +38,8 @@ impl Directory {
 pub(crate) struct Operators {
     resources: Directory,
     producers: Directory,
+    /// The Application of Argo CD that lists an object, with that line. With tracking by label, the object has no mark of its own.
+    applications: BTreeMap<ObjectRef, Seen<ObjectRef>>,
     /// The resources that stand for a workload, such as a database.
     pub servers: BTreeSet<ObjectRef>,
 }
@@ -49,9 +51,12 @@ impl Operators {
         let (mut all, mut links) = (Self::default(), Vec::new());
         for object in &custom {
             all.resources.insert(&object.id, &object.id);
+            if object.id.kind.name() == "Application" {
+                all.add_members(object);
+            }
         }
         for same_kind in custom.chunk_by(|one, next| one.id.kind == next.id.kind) {
-            let applies = |from: &str| same_kind.first().is_some_and(|object| is_among(from, &object.id.kind));
+            let applies = |from: &str| same_kind.first().is_some_and(|object| from == ANY_KIND || is_among(from, &object.id.kind));
             for row in PRODUCTS.iter().filter(|row| applies(row.from)) {
                 links.extend(same_kind.iter().flat_map(|object| all.add_products(object, row)));
             }
@@ -74,6 +79,21 @@ impl Operators {
     /// The pasted custom resource that creates an object with this name.
     pub(crate) fn producer(&self, product: &ObjectRef) -> Option<&ObjectRef> {
         self.producers.get(product)
+    }
+
+    /// The pasted Application of Argo CD that has an object among its resources.
+    pub(crate) fn application(&self, member: &ObjectRef) -> Option<&Seen<ObjectRef>> {
+        self.applications.get(member)
+    }
+
+    fn add_members(&mut self, application: &Other) {
+        for (path, name) in application.below("status.resources") {
+            let Some(item) = path.strip_suffix(".name") else { continue };
+            let field = |key: &str| Some(application.at(&format!("status.resources.{item}.{key}"))?.value.clone());
+            let Some(kind) = field("kind") else { continue };
+            let member = ObjectRef { kind: Kind::parse(&kind), namespace: field("namespace"), name: name.value.clone() };
+            self.applications.insert(member, Seen::new(application.id.clone(), name.span));
+        }
     }
 
     fn add_products(&mut self, object: &Other, row: &Product) -> Vec<Link> {
@@ -155,7 +175,7 @@ pub(crate) fn is_reference(path: &str) -> bool {
 
 /// The kinds that can create an object of this kind.
 pub(crate) fn producer_kinds(kind: &Kind) -> impl Iterator<Item = &'static str> {
-    PRODUCTS.iter().filter(move |row| row.kind == kind.name()).flat_map(|row| row.from.split(' '))
+    PRODUCTS.iter().filter(move |row| row.kind == kind.name() && row.from != ANY_KIND).flat_map(|row| row.from.split(' '))
 }
 
 /// The kinds in which a resource of this kind does its work.

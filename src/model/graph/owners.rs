@@ -41,7 +41,7 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
                 let field = object.owner_field("name").or(object.label("metadata.ownerReferences")).filter(|_| is_operated(&kind));
                 field.map(|field| Seen::new(ObjectRef { kind, namespace: object.id.namespace.clone(), name: name.to_owned() }, field.span))
             }
-            None => graph.spec(&object.id).and_then(Spec::delivered_by).map(|(_, release)| release),
+            None => graph.release_of(&object.id),
         };
         if let Some(named) = named
             && let Some(owner) = graph.operators.resource(&named.value).filter(|owner| **owner != object.id)
@@ -50,6 +50,21 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
         }
     }
     links
+}
+
+impl Graph {
+    /// The release or application that delivers an object.
+    fn release_of(&self, id: &ObjectRef) -> Option<Seen<ObjectRef>> {
+        let marked = self.spec(id).and_then(Spec::delivered_by).map(|(_, release)| release);
+        marked.or_else(|| self.operators.application(id).cloned()).or_else(|| self.by_instance_label(id))
+    }
+
+    /// Argo CD before version 3 tracks objects by a label that Helm charts set too, so it counts only beside an Application of that name.
+    fn by_instance_label(&self, id: &ObjectRef) -> Option<Seen<ObjectRef>> {
+        let label = self.spec(id)?.labels()?.get("app.kubernetes.io/instance")?;
+        let application = self.operators.resource(&ObjectRef::cluster_scoped(Kind::parse("Application"), label.text()?))?;
+        Some(Seen::new(application.clone(), label.span))
+    }
 }
 
 impl Cluster {
@@ -80,7 +95,7 @@ impl Cluster {
         operators.servers.get(operators.producer(&whole).filter(|_| !is_independent)?)
     }
 
-    /// Whether a controller that works keeps a workload at zero replicas.
+    /// Whether a controller that works keeps a workload, or the pods of a Service, at zero replicas.
     pub(crate) fn is_kept_idle(&self, workload: &ObjectRef) -> bool {
         let scalers = self.graph.links_to(workload).filter(|link| link.relation == Relation::Scales).map(|link| link.from.clone());
         let owner = self.others.get(workload).and_then(Other::owner).and_then(|_| self.owner(workload));
@@ -98,7 +113,7 @@ impl Cluster {
         };
         let Some((kind, name)) = reference else {
             let whole = whole_of(self, id);
-            let owner = if whole == *id { self.as_pasted(self.graph.spec(id)?.delivered_by()?.1.value) } else { whole };
+            let owner = if whole == *id { self.as_pasted(self.graph.release_of(id)?.value) } else { whole };
             return (owner != *id).then_some(owner);
         };
         // A reference has no namespace: the owner is beside its object, or cluster-scoped.

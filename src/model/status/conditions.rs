@@ -122,7 +122,7 @@ fn is_of_readiness(name: &str) -> bool {
 /// `NotThrottled` and "no errors found" only repeat that the condition does not hold.
 fn describes_problem(sign: &Sign<'_>) -> bool {
     let is_denial = sign.reason.starts_with("No") && !sign.reason.starts_with("Node") || sign.reason.ends_with(sign.field);
-    has_problem(sign.reason) || !is_denial && tells_of_failure(sign.text) || is_known_fault(sign.text)
+    has_problem(sign.reason) || (!is_denial && (tells_of_failure(sign.text) || has_failure(sign.text))) || is_known_fault(sign.text)
 }
 
 pub(crate) fn is_known_fault(message: &str) -> bool {

@@ -5,24 +5,27 @@ use crate::model::cluster::Other;
 use crate::model::status::State;
 use crate::model::status::fields::is_history;
 
-pub(crate) const WANTED: [&str; 9] = [
+pub(crate) const WANTED: [&str; 11] = [
     "DESIRED",
     "INSTANCES",
     "REPLICAS",
     "PODS",
     "spec.replicas",
     "spec.instances",
+    "spec.members",
+    "spec.size",
     "status.desiredReplicas",
     "status.desiredNumberScheduled",
     "status.pods",
 ];
-const READY: [&str; 8] = [
+const READY: [&str; 9] = [
     "READY",
     "AVAILABLE",
     "READY PODS",
     "status.readyReplicas",
     "status.availableReplicas",
     "status.readyInstances",
+    "status.readyMembers",
     "status.numberReady",
     "status.readyPods",
 ];
@@ -46,10 +49,20 @@ impl Count {
 }
 
 pub(super) fn of(object: &Other) -> Option<Count> {
-    let Some(cell) = object.field(&READY) else { return of_groups(object) };
+    let counted = object.at("status.ready").filter(|seen| seen.value.starts_with(|c: char| c.is_ascii_digit()));
+    let Some(cell) = object.field(&READY).or(counted) else { return of_groups(object).or_else(|| without_ready(object)) };
     let (ready, wanted) = cell.value.split_once('/').unwrap_or((&cell.value, object.field_text(&WANTED)));
     // A table leaves the cell empty for zero.
     Some(Count { ready: if ready.is_empty() { 0 } else { ready.parse().ok()? }, wanted: wanted.parse().ok()?, span: cell.span })
+}
+
+/// A status in the shape of a Deployment's leaves out a count of zero, so without a ready replica it has only the other counts.
+fn without_ready(object: &Other) -> Option<Count> {
+    let wanted = object.number_at("spec.replicas")?;
+    let span = object.field(&["status.unavailableReplicas", "status.updatedReplicas"])?.span;
+    let has_other_count = object.below("status").any(|(key, _)| ["ready", "available"].iter().any(|word| key.starts_with(word)));
+    let unavailable = object.number_at("status.unavailableReplicas").unwrap_or(wanted);
+    (!has_other_count).then_some(Count { ready: wanted.saturating_sub(unavailable), wanted, span })
 }
 
 /// The sum over a list of groups in the status, such as the instance sets of a database.

@@ -9,9 +9,11 @@ use crate::model::status::{Sign, State, Weight};
 
 /// The last words of their names.
 const STATES: &str = "compliant health phase result robustness state status";
-const MESSAGES: &str = "description detail details err error errors message messages msg reason";
+const MESSAGES: &str = "cause description detail details err error errors info message messages msg reason trace";
 /// Words in the path of something other than the current state.
 const HISTORY: &str = "desired events history measurements previous spec target timestamps transitions";
+/// Words in the path of a result that stays after the object has recovered.
+const LAST_RUN: &str = "analysis backup last latest operation run";
 /// Words in the name of a state that is about the whole object.
 const OVERALL: &str = "cluster current overall printable";
 /// A longer value is a message, whose words may be names.
@@ -47,6 +49,7 @@ pub(super) fn signs(object: &Other) -> Vec<Sign<'_>> {
         .iter()
         .copied()
         .filter(|(path, _)| (ends_in(MESSAGES, path) || is_in("PHASE STATE STATUS", path)) && !is_history(path))
+        .filter(|(_, seen)| !is_success(&seen.value))
         .collect();
     let mut signs = Vec::new();
     for (path, seen) in fields.into_iter().filter(|(path, seen)| !(has_check && *path == "STATUS" && seen.value.contains(' '))) {
@@ -61,12 +64,20 @@ pub(super) fn signs(object: &Other) -> Vec<Sign<'_>> {
     signs
 }
 
+/// `Ready` and `Cluster created successfully` are about another field than the bad one beside them.
+fn is_success(message: &str) -> bool {
+    state_of(message) == State::Good && (!message.contains(' ') || message.contains("success"))
+}
+
 fn sign<'a>(path: &'a str, seen: &'a Seen<String>) -> Option<Sign<'a>> {
     let (parent, key) = parent_and_key(path);
     let (value, is_top) = (seen.value.as_str(), matches!(parent, "" | "status"));
     let sign = Sign::new(path, value, seen.span);
     if is_top && is_in("True False Unknown", value) && (is_summary(key) || is_in("degraded failed updated", key)) {
         return judged(Sign { field: key, ..sign }).map(|judged| Sign { field: path, ..judged });
+    }
+    if is_top && is_summary(key) && has_failure(value) {
+        return Some(Sign { state: State::Bad, weight: Weight::Whole, ..sign });
     }
     if is_summary(key) && value.eq_ignore_ascii_case("false") {
         return Some(Sign { state: State::Bad, weight: Weight::Remark, ..sign });
@@ -83,15 +94,20 @@ fn sign<'a>(path: &'a str, seen: &'a Seen<String>) -> Option<Sign<'a>> {
         return (is_message && (is_error || is_top && has_failure(value))).then_some(Sign { state: State::Bad, weight, ..sign });
     }
     let state = match state_of(value) {
-        // A difference from the source is no fault by itself.
-        _ if value.ends_with("OutOfSync") => return Some(Sign { state: State::Bad, weight: Weight::Remark, ..sign }),
+        // A difference from the source is no fault by itself, and neither is a comparison that has no result yet.
+        _ if value.ends_with("OutOfSync") || (value == "Unknown" && split(path).any(|word| is_in("sync", word))) => {
+            return Some(Sign { state: State::Bad, weight: Weight::Remark, ..sign });
+        }
         State::Bad => State::Bad,
+        // In `ScaledDown` the word means something else.
+        _ if value.eq_ignore_ascii_case("down") => State::Bad,
         _ if split(value).count() > MAX_STATE_WORDS => State::Unknown,
         state => state,
     };
     let is_listed = parent.split('.').any(|step| step.parse::<usize>().is_ok());
     let is_health = !is_listed && split(path).any(|word| is_in("health", word));
-    let is_whole = is_health || is_top && split(key).all(|word| is_in(STATES, word) || is_in(OVERALL, word));
+    let has_failed_part = has_failure(value) && !split(path).any(|word| is_in(LAST_RUN, word));
+    let is_whole = is_health || has_failed_part || is_top && split(key).all(|word| is_in(STATES, word) || is_in(OVERALL, word));
     let weight = if is_whole { Weight::Whole } else { Weight::Detail };
     // One good part does not show that the object works.
     (is_whole || is_top || state == State::Bad).then_some(Sign { state, weight, ..sign })

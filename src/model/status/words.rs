@@ -5,12 +5,12 @@ use memchr::memchr2_iter;
 use crate::model::status::State;
 
 /// Words for something that went wrong.
-const FAILURES: &str = "aborted backoff broken corrupted crashed crashing critical degraded denied err error errored errors exceeded fail failed \
+const FAILURES: &str = "aborted backoff broken corrupted crash crashed crashing critical degraded denied err error errored errors exceeded fail failed \
     failing failure failures fatal faulted forbidden invalid misconfigured rejected stalled stuck terminal timeout unrecoverable";
 /// Further words for a bad state.
-const PROBLEMS: &str = "blocked cannot conflict conflicted conflicts dangling disconnected exhausted expired insufficient lost mismatch missing \
-    notready offline orphaned pressure problem problems recoverable red remaining throttled unable unavailable unhealthy unreachable \
-    unready unschedulable unsupported violated violation violations warn";
+const PROBLEMS: &str = "blocked cannot conflict conflicted conflicts dangling disconnected exhausted expired incompatible insufficient lost mismatch missing \
+    notready offline orphaned partial pressure problem problems recoverable red remaining throttled unable unavailable unbound unhealthy unreachable \
+    unready unschedulable unsupported violated violation violations warn yellow";
 /// A condition with one of these is only advice.
 const ADVICE: &str = "deprecated low overlapping warning warnings";
 const FINISHED: &str = "complete completed done finished succeeded successful";

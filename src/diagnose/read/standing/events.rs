@@ -2,6 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
+use crate::base::span::Span;
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
 use crate::model::cluster::Cluster;
@@ -44,6 +45,8 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
     (&["FailedToCreateEndpoint"], &[]),
 ];
 
+/// Words in the STATUS of the resources of Flux, Argo CD and External Secrets.
+const SYNC_SUCCESSES: [&str; 3] = ["applied", "succeeded", "synced"];
 /// A controller repeats its current error. An event that is this much older than a newer warning has been superseded.
 const REPLACED_SECS: i64 = 1_800;
 
@@ -64,6 +67,9 @@ impl Timeline<'_> {
         let later: Vec<&Event> = siblings.iter().skip(skipped).copied().filter(|other| self.is_later(other, event)).collect();
         if let Some(resolution) = self.by_later_events(event, &later, state) {
             return Standing::Resolved(resolution);
+        }
+        if has_started_since(self.cluster, event) || (state == State::Healthy && has_synced_since(self.cluster, event)) {
+            return Standing::Resolved(Resolution::Succeeded);
         }
         // Controllers also log their events. Such a copy has no age, and may be as old as the log.
         if state != State::Harmed && event.age_secs.is_none() && self.is_beside_state(event.span) && self.is_logged(event.span) {
@@ -207,6 +213,32 @@ fn still_waits(cluster: &Cluster, event: &Event) -> bool {
     let has_failed_to_start = |reason: &str| !PodState::of(reason).has_run() && !matches!(reason, "Completed" | "");
     matches!(event.reason.as_str(), "Failed" | "BackOff" | "ErrImageNeverPull" | "InspectFailed")
         && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
+}
+
+/// Whether a later output shows the pod's only container crashing, so that it has its image and its volumes by now.
+fn has_started_since(cluster: &Cluster, event: &Event) -> bool {
+    let is_of_pull = matches!(setback(&event.message), Some(Setback::PullFailed | Setback::PullBackOff));
+    if !is_of_pull && !matches!(event.reason.as_str(), "FailedMount" | "FailedAttachVolume") {
+        return false;
+    }
+    let Some(pod) = event.object.as_ref().and_then(|id| cluster.pods.get(id)) else { return false };
+    let Some((status, ready)) = pod.status.as_ref().zip(pod.ready.as_ref()) else { return false };
+    status.value == "CrashLoopBackOff" && ready.value.total == 1 && is_in_later_output(cluster, status.span, event)
+}
+
+/// Whether a custom resource that keeps synchronising reports a success after a single failure. Being ready alone shows less: a
+/// Certificate is ready while its renewal fails.
+fn has_synced_since(cluster: &Cluster, event: &Event) -> bool {
+    let resource = event.object.as_ref().filter(|id| id.kind.is_custom()).and_then(|id| cluster.others.get(id));
+    let Some(status) = resource.and_then(|resource| resource.field(&["STATUS", "SYNC STATUS"])) else { return false };
+    let words = status.value.to_ascii_lowercase();
+    let is_success = SYNC_SUCCESSES.iter().any(|success| words.contains(success));
+    is_success && event.count < Some(MIN_REPEATS) && is_in_later_output(cluster, status.span, event)
+}
+
+fn is_in_later_output(cluster: &Cluster, line: Span, event: &Event) -> bool {
+    let provenance = &cluster.provenance;
+    provenance.origin(line) != provenance.origin(event.span) && provenance.timing.follows(line, event.span)
 }
 
 /// Whether a node became ready after an event, and failed again only much later. A flapping node's earlier events still explain it.

@@ -1,4 +1,4 @@
-//! Resolves references such as `$(DB_NAME)` in variables. Source: kubernetes.io, "Define Dependent Environment Variables".
+//! Resolves references such as `$(DB_NAME)` in variables and arguments. Source: kubernetes.io, "Define Dependent Environment Variables".
 //!
 //! It runs before masking, which would hide the values that are referred to.
 
@@ -8,12 +8,14 @@ use crate::model::spec::{Content, Node, Spec};
 use crate::model::variables::expand;
 use crate::redact;
 
-/// The variables that have a reference, each under its name and masked after it was resolved.
+/// The variables and arguments that have a reference, each masked after it was resolved. A variable is under its name.
 pub(super) fn variables(spec: &Spec) -> Vec<Node> {
     let mut resolved = Vec::new();
     for container in spec.containers() {
         let variables = container.select("env.*");
-        if !variables.iter().any(|variable| variable.text_at("value").is_some_and(|value| value.contains("$("))) {
+        let mut arguments = container.select("command|args.*");
+        arguments.retain(|argument| argument.text().is_some_and(|text| text.contains("$(")));
+        if arguments.is_empty() && !variables.iter().any(|variable| variable.text_at("value").is_some_and(|value| value.contains("$("))) {
             continue;
         }
         let mut earlier: BTreeMap<&str, String> = BTreeMap::new();
@@ -27,6 +29,12 @@ pub(super) fn variables(spec: &Spec) -> Vec<Node> {
                 resolved.push(Node::new(name, field.span, Content::Text(masked)));
             }
             earlier.insert(name, value);
+        }
+        for argument in arguments {
+            let written = argument.text().unwrap_or_default();
+            if let Some(value) = expand(written, &|name| earlier.get(name).map(String::as_str)).filter(|value| value != written) {
+                resolved.push(Node::new("", argument.span, Content::Text(redact::value("args", &value).into_owned())));
+            }
         }
     }
     resolved

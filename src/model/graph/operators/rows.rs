@@ -46,6 +46,8 @@ pub(super) struct Product {
     pub switch: &'static str,
 }
 
+pub(super) const ANY_KIND: &str = "*";
+
 /// Pods with ordinals count as a `StatefulSet`, and pods with a template hash as a Deployment, whatever their controller is.
 /// A resource that creates either is drawn as one card with them.
 pub(super) const PRODUCTS: &[Product] = &[
@@ -59,6 +61,8 @@ pub(super) const PRODUCTS: &[Product] = &[
     product("SecretProviderClass", "Secret", "*").named_by("spec.secretObjects.secretName"),
     product("InstallPlan", "ClusterServiceVersion", "*").named_by("spec.clusterServiceVersionNames CSV"),
     product("ObjectBucketClaim", "ConfigMap", "{}"),
+    // Crossplane's providers have thousands of kinds.
+    product(ANY_KIND, "Secret", "*").named_by("spec.writeConnectionSecretToRef.name"),
     product("Rollout Pooler", "Deployment", "{}"),
     product("Pooler", "Service", "{}"),
     product("Cluster.postgresql.cnpg.io", "Service", "{}-rw {}-ro {}-r"),
