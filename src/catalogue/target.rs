@@ -87,7 +87,10 @@ pub(crate) const PORTS: [(&str, &str); 16] = [
 /// The server whose driver has thrown an exception: `MySQL` for `com.mysql.cj.exceptions.CJCommunicationsException: …`.
 pub(crate) fn server_of_exception(line: &str) -> Option<&'static str> {
     let class = line.split([' ', ':']).find(|word| word.contains('.') && (word.ends_with("Exception") || word.ends_with("Error")))?;
-    PORTS.iter().map(|(_, server)| *server).find(|server| class.split('.').any(|package| package.eq_ignore_ascii_case(server)))
+    let class = class.to_ascii_lowercase();
+    let by_name =
+        PORTS.iter().map(|(_, server)| *server).find(|server| class.split('.').any(|part| part.starts_with(&server.to_ascii_lowercase())));
+    by_name.or_else(|| class.contains(".amqp.").then_some("RabbitMQ"))
 }
 
 #[cfg(test)]

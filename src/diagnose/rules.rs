@@ -191,6 +191,7 @@ rules! {
     exec_format_error,
     image_pull,
     pod_held_up,
+    pod_network_between_nodes,
     image_for_windows,
     init_blocking,
     job_failed,

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::order::equal_range;
-use crate::base::span::{SourceId, Span};
+use crate::base::span::{Seen, SourceId, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -20,6 +20,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::capacity::CapacityCache;
 use crate::model::query::labels::LabelCache;
+use crate::model::query::pods::pod_reason;
 use crate::model::replaced::SuccessorCache;
 use crate::model::statement::subject_of_log;
 
@@ -86,6 +87,14 @@ impl Cluster {
     pub(crate) fn events_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a Event> + use<'a> {
         let key = |at: usize| self.events.get(at)?.object.as_ref();
         matching(&self.graph.lookups.events_by_object, self.events.len(), &key, &Some(id)).iter().filter_map(|at| self.events.get(*at))
+    }
+
+    /// The STATUS of the row before a pod's current back-off, which shows how its last run ended.
+    pub(crate) fn status_before_back_off(&self, pod: &Pod) -> Option<&Seen<String>> {
+        if !pod.containers.is_empty() || pod_reason(pod) != "CrashLoopBackOff" {
+            return None;
+        }
+        self.changes.iter().rfind(|change| change.object == pod.id && change.field == "STATUS").map(|change| &change.from)
     }
 
     /// Whether a span begins on a line of an event.

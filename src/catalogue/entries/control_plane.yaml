@@ -2652,6 +2652,16 @@
       en: the version of each node
       zh: 各节点的版本
   variants:
+    - when: {contains: ['only supports deploying clusters']}
+      certain: true
+      en:
+        title: 'this kubeadm is too new for the cluster''s Kubernetes version'
+        why: 'kubeadm supports control planes of its own minor version and the previous one.'
+        fix: 'To join a node, install the kubeadm version of the cluster. To upgrade, go one minor version at a time, each with its own kubeadm. For a new cluster, set a `--kubernetes-version` that matches kubeadm.'
+      zh:
+        title: '该 kubeadm 对集群的 Kubernetes 版本来说过新'
+        why: 'kubeadm 只支持与自身相同或低一个次要版本的控制平面。'
+        fix: '加入节点时，安装与集群版本一致的 kubeadm。升级时，每次只升一个次要版本，并使用对应版本的 kubeadm。新建集群时，把 `--kubernetes-version` 设为与 kubeadm 匹配的版本。'
     - when: {contains: ['get kubelet version']}
       en:
         title: 'kubeadm cannot determine the kubelet''s version'
@@ -3755,6 +3765,16 @@
     title: kind 无法创建集群：{reason|节点没有启动成功}
     why: 如果是节点没有启动，常见原因是 Docker 内存不足、inotify 上限过低，或节点镜像不支持宿主机的 cgroup 配置。
     fix: '加上 `--retain` 重新执行，并查看 `kind export logs` 的结果。必要时调高 fs.inotify.max_user_watches 和 max_user_instances、为 Docker 分配更多内存，或升级 kind。'
+  variants:
+    - when: {contains: ['node with kubeadm']}
+      en:
+        title: 'kind could not create the cluster: kubeadm failed on a node'
+        why: kubeadm's own error is below "Command Output" in kind's message. Common causes are too little memory for Docker, low inotify limits, or a host cgroup setup that the node image does not support.
+        fix: 'Read kubeadm''s error first. If the kubelet did not start, rerun with `--retain` and inspect `kind export logs`.'
+      zh:
+        title: 'kind 无法创建集群：kubeadm 在节点上执行失败'
+        why: kubeadm 自己的报错位于 kind 消息的“Command Output”之后。常见原因是 Docker 内存不足、inotify 上限过低，或节点镜像不支持主机的 cgroup 配置。
+        fix: '先查看 kubeadm 的报错。如果 kubelet 没有启动，加上 `--retain` 重新运行，并查看 `kind export logs` 的输出。'
   samples:
     - 'ERROR: failed to create cluster: could not find a log line that matches "Reached target .*Multi-User System.*|detected cgroup v1"'
 
@@ -4676,8 +4696,8 @@
   speakers: cluster
   stated: [down, total, which]
   en:
-    title: '{down} of {total} etcd members are unhealthy'
-    why: 'The health check failed for {which}. The other members passed it, so they still have a quorum, which another failure may end.'
+    title: 'the health check fails for {down} of {total} etcd members'
+    why: 'It fails for {which}. The other members pass it, so they still have a quorum, which another failure may end.'
     fix: Read the logs of the unhealthy members, and check ports 2379 and 2380 of their hosts. Do not stop or restart a healthy member.
   zh:
     title: '{total} 个 etcd 成员中有 {down} 个不健康'
@@ -5353,6 +5373,7 @@
   patterns:
     - 'fatal: [{host}]: FAILED! => … "msg": "{reason...}"'
     - 'failed: [{host}] (item= … "msg": "{reason...}'
+  unless: ['Job for ']
   en:
     title: 'an Ansible task failed on {host}: {reason}'
     why: Unless the playbook ignores or rescues the error, Ansible runs no further tasks on that host.

@@ -270,6 +270,7 @@
   superseded_by: kubectl-no-config
   patterns:
     - 'Unable to connect to the server: Forbidden'
+    - '/api?timeout=32s": Forbidden'
     - 'Unable to connect to the server: Proxy Authentication Required'
     - 'Unable to connect to the server: proxyconnect tcp: {reason...}'
     - 'Unable to connect to the server: Service Unavailable'
@@ -5233,6 +5234,25 @@
     fix: '用 `kubectl logs` 重新获取日志，或查看该 Pod 的状态和事件。'
   samples:
     - 'Request log error: the server could not find the requested resource (get pods web-1)'
+
+- id: log-request-failed
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go; replicatedhq/troubleshoot pkg/collect/logs.go
+  severity: info
+  role: cause
+  speakers: any
+  patterns:
+    - 'Request log error: Get "https:'
+    - 'failed to get log stream: Get "https:'
+  en:
+    title: 'the request for this container''s log failed'
+    why: 'The collector wrote this error in place of the log, so it does not come from the application. The API server or the node''s kubelet was unreachable.'
+    fix: 'Check that the pod''s node is Ready, and fetch the log again with `kubectl logs`.'
+  zh:
+    title: '获取该容器日志的请求失败'
+    why: '这条错误是收集工具写在日志位置上的，并非来自应用。当时无法访问 API Server 或节点的 kubelet。'
+    fix: '确认 Pod 所在的节点处于 Ready，再用 `kubectl logs` 重新获取日志。'
+  samples:
+    - 'failed to get log stream: Get "https://10.0.0.2:10250/containerLogs/shop/web-1/web": dial tcp 10.0.0.2:10250: i/o timeout'
 
 - id: kubectl-usage
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/builder.go

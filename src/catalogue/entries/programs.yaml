@@ -77,6 +77,7 @@
     - 'received signal; shutting down'
     - 'Caught signal: terminated'
     - 'signal 15 (SIGTERM) received'
+    - 'signal 3 (SIGQUIT) received, shutting down'
     - 'to signal" signal=terminated'
     - 'to signal: terminated'
   short_why: [2]
@@ -90,6 +91,16 @@
     fix: 在 Pod 的事件中查找 `Killing`，以及紧挨在它之前的原因。
   next:
     - kubectl describe pod {pod}
+  variants:
+    - when: {contains: [SIGQUIT]}
+      en:
+        title: nginx was stopped from outside with SIGQUIT, its signal for a graceful shutdown
+        why: The program did not crash, and errors after this line come from its shutdown. In a pod, the kubelet sends the image's stop signal after a failed liveness or startup probe, an eviction, a rollout or a lost sandbox.
+        fix: Check the pod's events for `Killing`, and for the reason just before it.
+      zh:
+        title: nginx 被外部发来的 SIGQUIT 信号（即平滑关闭信号）停止
+        why: 程序并没有崩溃，这一行之后的错误是关闭过程产生的。在 Pod 中，存活或启动探针失败、驱逐、滚动更新或沙箱丢失后，kubelet 都会发送镜像指定的停止信号。
+        fix: 在 Pod 的事件中查找 `Killing`，以及紧挨在它之前的原因。
   samples:
     - '2026/03/02 10:15:07 [notice] 1#1: signal 15 (SIGTERM) received, exiting'
 
@@ -469,6 +480,7 @@
     - 'could not connect to the {address}'
     - 'cannot connect to the {address}'
     - 'error connecting to the {address}'
+    - 'unable to connect to remote host'
     - 'could not connect to the database'
     - 'failed to connect to the database'
     - 'unable to connect to the database'
@@ -666,7 +678,7 @@
   speakers: any
   pull_failure: unreachable
   tags: [unreachable]
-  superseded_by: pod-api-unreachable
+  superseded_by: [pod-api-unreachable, pod-network-between-nodes]
   patterns:
     - 'server at {address} … failed: timeout expired'
     - 'to tcp://{address} timed out after'
@@ -731,6 +743,7 @@
   severity: info
   role: state
   speakers: [pod, controller, tool, installer]
+  superseded_by: pod-network-between-nodes
   patterns: '100% packet loss'
   short_why: [1, 2]
   en:
@@ -1202,7 +1215,7 @@
   speakers: any
   pull_failure: unreachable
   tags: [unreachable]
-  superseded_by: pod-api-unreachable
+  superseded_by: [pod-api-unreachable, pod-network-between-nodes]
   patterns:
     - 'dial tcp {address}: connect: no route to host'
     - 'dial tcp {address}: connect: network is unreachable'
@@ -1668,6 +1681,7 @@
     - 'listen EADDRINUSE: address already in use 0.0.0.0:{address}'
     - 'bind() to 0.0.0.0:{address} failed (98'
     - 'Port {address} was already in use'
+    - 'port {address} is already in use. Please check the flag'
     - 'bind() to {address} failed (98'
     - 'could not bind to address {address}'
     - 'Failed to bind to address http://{address}: address already in use'
@@ -3231,6 +3245,7 @@
     - 'Load balancer does not contain an instance for the service {service}'
     - 'Load balancer does not have available server for client: {service}'
     - 'No servers available for service: {service}'
+    - 'No instances available for {service}'
     - 'Unable to find instance for {service}'
   en:
     title: 'the client found no available instance of {service}'

@@ -141,7 +141,11 @@ fn has_matched(meaning: &Meaning, words: &str) -> bool {
 
 /// The name for the beginning of a title; empty if unknown. For a generic entry, it includes the program that wrote the message.
 fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Wording {
-    let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
+    // An entry for any client of the API server names the kubelet, but no other service of a node.
+    let is_other_service = message.speaker == Some(Speaker::Node) && message.statement.program != Some("kubelet");
+    let is_of_client =
+        is_other_service && chain.outer.entry.site().contains(&Site::ApiServer) && chain.outer.entry.is_true_for(Some(Speaker::Pod));
+    let is_for_any_program = (chain.outer.entry.is_generic() || is_of_client) && message.statement.carrier != Carrier::Event;
     let program = match message.speaker {
         Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.typed.program.as_str()).filter(|it| !it.is_empty()),
         Some(Speaker::Person) => None,

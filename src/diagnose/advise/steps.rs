@@ -33,7 +33,10 @@ pub(super) struct Advice<'a> {
 impl Advice<'_> {
     /// The commands of the wrapper, which knows the context, then those of the cause.
     pub(super) fn steps(&self, chain: &Chain) -> Vec<Suggestion> {
-        let entries = std::iter::once(&chain.outer).chain(&chain.inner).map(|meaning| meaning.entry);
+        // The commands of a generic cause look at applications, not at the component that failed.
+        let is_replaced = |cause: &Entry| cause.is_generic() && chain.outer.entry.is_about_cluster() && chain.outer.entry.covers(cause);
+        let inner = chain.inner.iter().filter(|cause| !is_replaced(cause.entry));
+        let entries = std::iter::once(&chain.outer).chain(inner).map(|meaning| meaning.entry);
         let commands = entries.flat_map(|entry| entry.next.iter().filter(move |command| self.fits(chain, entry, command)));
         let step =
             |command: &Template| if lacks_name(command.run, self.subject) { Some(find_name(self.subject)) } else { self.filled(command) };
@@ -43,7 +46,7 @@ impl Advice<'_> {
                 steps.push(step);
             }
         }
-        if steps.is_empty() && chain.cause().entry.is_generic() {
+        if steps.is_empty() && chain.cause().entry.is_generic() && !is_replaced(chain.cause().entry) {
             steps.extend(ask_speaker(self.message, self.subject));
         }
         steps

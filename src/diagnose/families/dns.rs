@@ -19,8 +19,8 @@ pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
     if !running.is_empty() {
         return running;
     }
-    // A DNS server never completes normally. If all have, they were not restarted after their node went down.
-    all().filter(|pod| pod.is_completed() && pod.deleted.is_none()).collect()
+    // A DNS server never exits normally. If all have, they were not restarted after their node went down.
+    all().filter(|pod| pod.has_finished() && pod.deleted.is_none()).collect()
 }
 
 const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];

@@ -40,7 +40,11 @@ pub(crate) fn restarting_holders(cluster: &Cluster) -> impl Iterator<Item = &Pod
 
 /// The lease holders that restart often. One alone is no sign of a common cause.
 pub(crate) fn churning<'a>(input: &'a Input<'_>) -> Vec<&'a Pod> {
-    let pods: Vec<&Pod> = restarting_holders(input).collect();
+    let mut pods: Vec<&Pod> = restarting_holders(input).collect();
+    // The operator of a network plugin holds a lease too, so it can be the second one.
+    if pods.len() == 1 {
+        pods.extend(pods_of(input, Role::CniController).filter(|pod| restarts_often(pod)));
+    }
     // kube-proxy has no lease. If it restarts as often and as recently, the cause is the node or its runtime.
     let is_as_recent = |pod: &Pod| latest_restart(&[pod]).zip(latest_restart(&pods)).is_none_or(|(own, latest)| own <= latest + HOUR_SECS);
     let is_of_node = || lost(input).is_empty() && pods_of(input, Role::KubeProxy).any(|pod| restarts_often(pod) && is_as_recent(pod));

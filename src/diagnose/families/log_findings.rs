@@ -122,7 +122,8 @@ fn with_both_ends(error: &str) -> String {
 }
 
 /// Entries for messages that replace a log that could not be fetched. They are not from the program.
-pub(crate) const NO_LOG: &[&str] = &["dump-log-unreachable", "dump-log-not-started", "logs-gone", "logs-no-previous", "log-not-fetched"];
+pub(crate) const NO_LOG: &[&str] =
+    &["dump-log-unreachable", "dump-log-not-started", "logs-gone", "logs-no-previous", "log-not-fetched", "log-request-failed"];
 
 /// Whether the catalogue knows the line as harmless.
 fn is_noise(fact: &LogFact) -> bool {

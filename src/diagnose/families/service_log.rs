@@ -1,6 +1,8 @@
 //! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
 use crate::base::span::Span;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::level::Level;
 use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::starts_after;
@@ -11,7 +13,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
 use crate::model::object_ref::NODE;
 use crate::model::query::pods::pod_status;
-use crate::model::unit::{Activity, Unit};
+use crate::model::unit::{Activity, Unit, UnitState};
 
 /// What a service does for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +115,15 @@ fn is_replaced(cluster: &Cluster, unit: &Unit) -> bool {
 
 /// The last log line in which a unit's program gave the reason for its exit.
 pub(crate) fn last_word<'a>(input: &'a Input<'_>, unit: &Unit) -> Option<&'a LogFact> {
-    input.log_history().filter(|it| it.is_last_word() && unit.wrote(it)).max_by_key(|it| it.last_span)
+    let is_last = |fact: &LogFact| fact.is_last_word() || is_just_before_exit(unit, fact);
+    input.log_history().filter(|it| unit.wrote(it) && is_last(it)).max_by_key(|it| it.last_span)
+}
+
+/// Whether a failure without a level is the line above systemd's report of the exit. A running service logs its errors with a level.
+fn is_just_before_exit(unit: &Unit, fact: &LogFact) -> bool {
+    let Some(exit) = unit.line(UnitState::Exited) else { return false };
+    let is_above = exit.source == fact.last_span.source && exit.line.checked_sub(fact.last_span.last) == Some(1);
+    is_above && fact.level == Level::Unknown && tells_of_failure(&fact.message)
 }
 
 /// The pods that cannot run because a unit is down.

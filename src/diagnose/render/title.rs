@@ -9,7 +9,9 @@ use crate::phrase;
 pub(super) fn with_subject(title: Phrase, who: &Wording, is_harmless: bool) -> Phrase {
     let (is_pod, who) = (matches!(who, Wording::Object(_)), who.phrase());
     let title = if is_harmless { phrase!("{title} (usually harmless)", "{title}（通常无害）", title = title) } else { title };
-    if who.en.is_empty() || !is_pod && title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) {
+    if !who.en.is_empty() && title.en.split(' ').next() == Some(&who.en) {
+        title
+    } else if who.en.is_empty() || !is_pod && title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) {
         Phrase { en: capitalize(title.en), zh: title.zh }
     } else if title.en.starts_with("cannot ") && title.zh.starts_with("无法") {
         let space = if who.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };

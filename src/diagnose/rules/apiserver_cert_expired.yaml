@@ -12,7 +12,7 @@ en:
   summary: The API server certificate has expired.
   title_api_server: The API server certificate has expired
   title_api_server_not: The API server certificate has expired or is not yet valid
-  fix_check_clocks: Check the clocks first. If they are correct, renew the certificates.
+  fix_check_clocks: Check the clocks first, and go on only if they are correct.
   shows_each_control: 'on each control-plane node: expired certificates and the current time'
   shows_certificate_actually: the certificate actually being served
   note: not yet valid
@@ -37,7 +37,7 @@ zh:
   summary: API Server 的证书已过期。
   title_api_server: API Server 的证书已过期
   title_api_server_not: API Server 的证书已过期或尚未生效
-  fix_check_clocks: 先检查时钟；如果时钟正确，再续期证书。
+  fix_check_clocks: 先检查时钟，确认无误后再继续。
   shows_each_control: 在每个控制平面节点上执行：查看过期的证书和当前时间
   shows_certificate_actually: 实际使用的证书
   note: 尚未生效

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::thousands;
 use crate::base::span::{Seen, Span};
-use crate::base::strings::{truncate, without_generated};
+use crate::base::strings::{has_random_end, truncate, without_generated};
 use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::is_job_finished;
@@ -65,7 +65,9 @@ fn crashing(pod: &Pod) -> bool {
             "Running" => restarts >= MIN_RESTARTS && pod.containers.iter().any(runs_again),
             // Pods of a Deployment should never complete. Those on a node that was shut down remain, but are not started again.
             "Completed" if !pod.has_finished() => {
-                replica_set(pod).is_some() && pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some_and(|ago| !is_old(ago)))
+                // A Job's pod may complete after some retries. Its name has a random end, unlike that of a StatefulSet's or a bare pod.
+                let is_meant_to_run = replica_set(pod).is_some() || (!has_random_end(&pod.id.name) && restarts >= MIN_RESTARTS);
+                is_meant_to_run && pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some_and(|ago| !is_old(ago)))
             }
             _ => false,
         }
@@ -97,11 +99,6 @@ fn has_outlived(cluster: &Cluster, pod: &Pod) -> bool {
 fn gave_up(input: &Input<'_>, pod: &Pod) -> bool {
     let recent = pod.age_secs.as_ref().is_none_or(|it| it.value < TODAY_SECS);
     (pod_status(pod) == "Error" || never_restarts(pod)) && recent && pod.stated_reason().is_none() && !is_job_finished(input, pod)
-}
-
-/// The runtime could not start its program, so there is no log.
-fn never_ran(pod: &Pod) -> bool {
-    pod.state() == PodState::CannotStart
 }
 
 /// Groups pods whose container has just failed with those that wait for the next start.
@@ -155,7 +152,11 @@ fn finding(input: &Input<'_>, group: &Group<'_>, logs: &Logs<'_>) -> Candidate {
         },
         say!(fix_read_log),
     );
-    let never = never_ran(pod);
+    let failed_start = input.status_before_back_off(pod).filter(|status| PodState::of(&status.value) == PodState::CannotStart);
+    if let Some(status) = failed_start {
+        evidence = evidence.and(status.span, Wording::Empty);
+    }
+    let never = pod.state() == PodState::CannotStart || failed_start.is_some();
     if never {
         why = say!(why_runtime_could);
         fix = say!(fix_check_message);
@@ -255,7 +256,8 @@ fn finding(input: &Input<'_>, group: &Group<'_>, logs: &Logs<'_>) -> Candidate {
     let log = command!("kubectl logs{of} {name}{which} --tail=50", of, name, which).suggest(say!(shows_last_log));
     let log = log_on_node.unwrap_or(log);
     let describe = command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows_exit_code));
-    let title = last_words.into_iter().fold(title(group, failed, what, count), |title, words| title.with_reason(Wording::Value(words)));
+    let title =
+        last_words.into_iter().fold(title(group, failed, what, count, never), |title, words| title.with_reason(Wording::Value(words)));
     Candidate::with_severity(if once { Severity::Warning } else { Severity::Critical }, title)
         .confidence(if pod_reason(pod) == "Running" { Confidence::Likely } else { Confidence::Certain })
         .about(&pod.id)
@@ -331,7 +333,7 @@ fn unread(logs: &Logs<'_>, pod: &ObjectRef) -> Option<Suggestion> {
     Some(command.suggest_on(host, say!(shows_log_read)))
 }
 
-fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Wording>, count: Option<u64>) -> Wording {
+fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Wording>, count: Option<u64>, never_ran: bool) -> Wording {
     // A part of a description may show the product, but not the name of its pod.
     let product = group.first.component.as_ref().filter(|_| group.first.id.is_stand_in());
     let name = product.map_or(group.first.id.name.as_str(), |it| it.product.as_str());
@@ -342,7 +344,7 @@ fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Wording>
     if !crashing(group.first) {
         return group.one_or_several(say!(title_exited_error, name), |n, workload| say!(title_pods_exited, n, workload));
     }
-    if never_ran(group.first) {
+    if never_ran {
         return group.one_or_several(say!(title_no_start, name), |n, workload| say!(title_pods_no_start, n, workload));
     }
     let one = if !group.first.is_blocked_by_init() {

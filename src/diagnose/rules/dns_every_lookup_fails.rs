@@ -1,8 +1,9 @@
-//! A pod can resolve neither the API server's Service nor a public name, so neither name is at fault.
+//! A pod can resolve neither an existing Service nor a public name, so neither name is at fault.
 
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_dns_every_lookup_fails as texts;
+use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
@@ -15,13 +16,16 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+const API_SERVICE: &str = "kubernetes.default";
+
 fn finding(input: &Input<'_>) -> Option<Candidate> {
-    let inside = input.logs_meaning("dns-kubernetes-unknown").next()?;
-    let public_name = |fact: &LogFact| fact.meaning()?.slot("host").filter(|host| is_public(host));
-    let mut failed = input.logs_meaning("host-unknown").filter(|it| it.name == inside.name);
-    let (outside, host) = failed.find_map(|fact| Some((fact, public_name(fact)?)))?;
+    let host_of = |fact: &LogFact| fact.meaning()?.slot("host");
+    let failed = || input.logs_meaning("host-unknown").filter_map(|fact| Some((fact, host_of(fact)?)));
+    let of_api_server = input.logs_meaning("dns-kubernetes-unknown").next().map(|fact| (fact, API_SERVICE.to_owned()));
+    let (inside, service) = of_api_server.or_else(|| failed().find(|(fact, host)| is_service(input, fact, host)))?;
+    let (outside, host) = failed().find(|(fact, host)| fact.name == inside.name && is_public(host) && *host != service)?;
     Some(
-        Candidate::critical(say!(title, host))
+        Candidate::critical(say!(title, service, host))
             .likely()
             .about(&log_object(input, inside))
             .why(say!(why))
@@ -29,6 +33,14 @@ fn finding(input: &Input<'_>) -> Option<Candidate> {
             .run(command!("kubectl get pods,svc,endpoints -n kube-system -l k8s-app=kube-dns -o wide").suggest(say!(shows)))
             .proof(Proof::new(inside.last_span, log_note(inside)).and(outside.last_span, log_note(outside))),
     )
+}
+
+/// Whether the name is that of a Service which exists, and which has a DNS record even without ready pods.
+fn is_service(cluster: &Cluster, fact: &LogFact, host: &str) -> bool {
+    let listed = Address::host(host).and_then(|address| cluster.graph.resolve(cluster, fact.namespace.as_deref(), &address));
+    let service = listed.filter(|id| id.kind == Kind::Service).and_then(|id| cluster.graph.spec(id));
+    host.starts_with(API_SERVICE)
+        || service.is_some_and(|spec| spec.form != Form::Manifest && !spec.is_headless() && !spec.is_external_name())
 }
 
 fn is_public(host: &str) -> bool {

@@ -92,9 +92,5 @@ fn explain_limit(container: &Container, limit: &str) -> Wording {
 
 /// The row that shows the kill before the pod's current back-off.
 fn earlier_kill(cluster: &Cluster, pod: &Pod) -> Option<Span> {
-    if !pod.containers.is_empty() || pod_reason(pod) != "CrashLoopBackOff" {
-        return None;
-    }
-    let last = cluster.changes.iter().rfind(|change| change.object == pod.id && change.field == "STATUS")?;
-    last.from.value.ends_with("OOMKilled").then_some(last.from.span)
+    cluster.status_before_back_off(pod).filter(|status| status.value.ends_with("OOMKilled")).map(|status| status.span)
 }

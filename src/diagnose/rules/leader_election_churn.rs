@@ -28,7 +28,8 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let [first, .., last] = churning.as_slice() else { return from_logs_only(input, &lost) };
     let calmer: Vec<&Pod> =
         lease_holders(input).filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
-    let operators: Vec<&Pod> = pods_of(input, Role::CniController).filter(|pod| restarts_often(pod)).collect();
+    let operators: Vec<&Pod> =
+        pods_of(input, Role::CniController).filter(|pod| restarts_often(pod) && churning.iter().all(|it| it.id != pod.id)).collect();
     let mut evidence = Proof::new(pod_line(first), say!(note_highest_restart));
     for pod in churning.iter().skip(1) {
         evidence = evidence.and(pod_line(pod), say!(note_similar_restart));

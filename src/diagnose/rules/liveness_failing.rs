@@ -5,6 +5,7 @@ use crate::catalogue::container_start::{Setback, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
+use crate::diagnose::families::service_log::{Duty, duty};
 use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
@@ -46,6 +47,12 @@ fn killed<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<(&'a Event, &'a Event)>
     let is_oom = pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     (!is_oom && !own && misconfigured(input, pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
+}
+
+/// The part of the control plane that an event has killed. Events that were copied without their pod still name the container.
+fn killed_component(kill: &Event) -> Option<&str> {
+    let container = kill.message.strip_prefix("Container ")?.split(' ').next().filter(|name| name.starts_with("kube-"))?;
+    matches!(duty(container)?, Duty::ApiServer | Duty::Scheduler | Duty::ControllerManager).then_some(container)
 }
 
 /// This many restarts, at a rate of more than one per hour, indicate a persistent fault.
@@ -94,10 +101,24 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     found
 }
 
+/// The probes of the control plane are generous, so the advice to relax them would be wrong.
+fn of_component(pod: &Pod, name: &str, kill: &Event, failure: &Event) -> Candidate {
+    Candidate::warning(say!(title_killed_liveness, name))
+        .likely()
+        .about(&pod.id)
+        .why(say!(why_component))
+        .fix(say!(fix_component))
+        .run(command!("kubectl get --raw '/livez?verbose'").suggest(say!(shows_failing_check)))
+        .proof(Proof::new(failure.span, say!(note_probe_failure)).and(kill.span, say!(note_kubelet_kills)))
+}
+
 fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let (kill, failure) = killed(input, pod)?;
+    if let Some(component) = killed_component(kill).filter(|_| pod.id.is_stand_in()) {
+        return Some(of_component(pod, component, kill, failure));
+    }
     let broken = group.pods().any(|pod| failing(pod) || pod.is_ready() == Some(false));
     let of = namespace_flag(&pod.id);
     let startup = probe(input, pod) == "Startup";

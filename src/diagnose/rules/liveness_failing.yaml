@@ -22,6 +22,9 @@ en:
   fix_add_startup: Add a startup probe if the container is killed during startup. If it is killed under load, raise the timeout and find the bottleneck. A liveness probe should not depend on other services.
   shows_probe_settings: the probe settings, events and exit code
   shows_container_log: the container's log before it was killed
+  why_component: A control-plane component usually fails its health check because its node is overloaded, or because etcd is slow or unreachable.
+  fix_component: Check etcd, and the disk and CPU load of the control-plane node. Leave the probe as it is.
+  shows_failing_check: whether the API server's etcd check fails
 zh:
   summary: 容器因存活探针或启动探针失败而被终止。
   note_stopped_signal: 被信号终止
@@ -41,4 +44,7 @@ zh:
   fix_add_startup: 如果在启动阶段被终止，添加启动探针；如果在高负载时被终止，调大超时并找出瓶颈。存活探针不应依赖其他服务。
   shows_probe_settings: 探针、事件与退出码
   shows_container_log: 被终止之前的日志
+  why_component: 控制平面组件的健康检查失败，通常是因为所在节点过载，或 etcd 过慢、不可达。
+  fix_component: 检查 etcd，以及控制平面节点的磁盘和 CPU 负载。不要修改探针。
+  shows_failing_check: API Server 的 etcd 检查是否失败
 guesses: [title_keeps_being]

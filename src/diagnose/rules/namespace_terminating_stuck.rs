@@ -15,10 +15,10 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
+fn finding(input: &Input<'_>, it: &Other) -> Option<Candidate> {
     let state = it.at("status.phase").filter(|it| it.value == "Terminating")?;
     let deleted_at = it.at("metadata.deletionTimestamp");
-    if is_deletion_recent(cluster, it) {
+    if is_deletion_recent(input, it) {
         return None;
     }
     let name = it.id.name.as_str();
@@ -41,7 +41,10 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     }
     // The collection of one namespace lists all the others too.
     let is_in_scope =
-        cluster.scope.covering(&Kind::Pod, Some(name)).is_some() || !cluster.provenance.collections().contains(&state.span.source);
+        input.scope.covering(&Kind::Pod, Some(name)).is_some() || !input.provenance.collections().contains(&state.span.source);
+    // `kubectl delete` returns only when the namespace is gone, unless the user has stopped waiting.
+    let was_deleted_here = input.logs_meaning("object-deleted").any(|fact| fact.name.as_deref() == Some(name));
+    let has_waited = was_deleted_here || deleted_at.is_some() || it.label("status.phase").is_some();
     let (why, fix) = if has_discovery_failure {
         (say!(why_namespace_only_all), say!(fix_restore_unavailable))
     } else {
@@ -50,11 +53,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Candidate> {
     Some(
         // A table does not show when the deletion began. A description suggests that the user has already waited.
         Candidate::with_severity(
-            if is_in_scope && (last.is_some() || deleted_at.is_some() || it.label("status.phase").is_some()) {
-                Severity::Warning
-            } else {
-                Severity::Info
-            },
+            if is_in_scope && (last.is_some() || has_waited) { Severity::Warning } else { Severity::Info },
             say!(title, name),
         )
         .confidence(if last.is_some() { Confidence::Certain } else { Confidence::Possible })

@@ -47,7 +47,17 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     if let Some(alarm) = found.as_mut().filter(|_| waiting.iter().all(is_guessed)) {
         alarm.confidence = Confidence::Likely;
     }
-    found.into_iter().chain(finding(&others, &[])).collect()
+    let mut note = finding(&others, &[]);
+    if let Some(note) = note.as_mut().filter(|_| is_whole_cluster(input, &others)) {
+        (note.severity, note.why) = (Severity::Warning, say!(why_every_node));
+    }
+    found.into_iter().chain(note).collect()
+}
+
+/// Whether these are all nodes, and only the cordon closes them. A single row without its command may be an excerpt.
+fn is_whole_cluster(cluster: &Cluster, nodes: &[&Node]) -> bool {
+    let is_listed = cluster.scope.covering(&Kind::Node, None).is_some_and(|list| list.command_seen || nodes.len() > 1);
+    is_listed && nodes.len() == cluster.nodes.len() && nodes.iter().all(|node| node.is_ready() == Some(true))
 }
 
 fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Candidate> {
@@ -61,7 +71,7 @@ fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Candidate> {
     for refusal in waiting.iter().take(2).filter_map(|pod| refusal(pod)) {
         evidence = evidence.and(refusal.span, say!(note_pod_pending));
     }
-    // A cordon is intended: it is a fault only if pods wait because of it.
+    // A cordon is intended: it is a fault if pods wait because of it.
     let (severity, why) = if waiting.is_empty() {
         (Severity::Info, say!(why_user_upgrade))
     } else {

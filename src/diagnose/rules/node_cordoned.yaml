@@ -11,6 +11,7 @@ en:
   title_nodes_cordoned: '{n} nodes are cordoned: {which}'
   fix: Check whether maintenance is still in progress. When it is finished, run `kubectl uncordon {all}`.
   shows: who set `unschedulable`, and when
+  why_every_node: Every node is cordoned, so new pods cannot be scheduled. Existing pods keep running.
 zh:
   summary: 节点已标记为不可调度（cordon）。
   note_schedulingdisabled: SchedulingDisabled
@@ -22,3 +23,4 @@ zh:
   title_nodes_cordoned: '{n} 个节点已标记为不可调度：{which}'
   fix: 先确认是否有人正在维护。维护完成后执行 `kubectl uncordon {all}`。
   shows: 是谁在何时设置了 `unschedulable`
+  why_every_node: 所有节点都已标记为不可调度，因此新的 Pod 无法调度。现有的 Pod 继续运行。

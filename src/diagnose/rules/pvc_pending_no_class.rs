@@ -14,6 +14,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// A free volume is bound within seconds.
+const GRACE_SECS: i64 = 300;
+
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let volumes = || input.others_of(&Kind::PersistentVolume);
     let has_free = volumes().any(|it| volume_status(it) == "Available");
@@ -29,15 +32,21 @@ fn finding(cluster: &Cluster, claim: &Other, has_free: bool, classless: &[&Other
             Proof::new(event.span, say!(note_no_matching)).and(state_line(claim), say!(note_claim_pending))
         }
         Some(_) => return None,
-        // Without an event: the table says that it has no class, and the volumes are all in use.
+        // Without an event: the table says that it has no class, and the volumes are all in use, or there is no class to get.
         None => {
-            let list = cluster.scope.covering(&Kind::PersistentVolume, None)?;
+            let (list, note) = match cluster.scope.covering(&Kind::PersistentVolume, None) {
+                Some(volumes) => (volumes, say!(note_no_volume)),
+                None if cluster.others_of(&Kind::StorageClass).next().is_none() && cluster.has_had_time(claim, GRACE_SECS) => {
+                    (cluster.scope.covering(&Kind::StorageClass, None)?, say!(note_no_class))
+                }
+                None => return None,
+            };
             let columns =
                 claim.column("status.phase").is_some() && storage_class(claim).is_none() && claim.known_at("spec.volumeName").is_none();
             if !columns || has_free {
                 return None;
             }
-            Proof::new(state_line(claim), say!(note_claim_pending_shows)).and(list.span, say!(note_no_volume))
+            Proof::new(state_line(claim), say!(note_claim_pending_shows)).and(list.span, note)
         }
     };
     let default = cluster.others_of(&Kind::StorageClass).find(|it| it.column("summary.isDefault").is_some());

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_no_event as texts;
+use crate::model::query::node_fit::untolerated;
 use crate::model::query::pods::pod_line;
 use crate::model::query::storage;
 use crate::model::query::workload::workload_of;
@@ -34,7 +35,25 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
         // The others may be waiting for it.
         pods.order_by_key(|pod| !pod.is_data_store());
     }
-    by_namespace.into_values().filter_map(|pods| finding(input, &pods)).collect()
+    by_namespace.into_values().filter_map(|pods| Some(with_taint(input, finding(input, &pods)?))).collect()
+}
+
+/// Names the likely reason if a complete list of nodes shows a taint on each. A row does not show the pod's tolerations.
+fn with_taint(cluster: &Cluster, mut found: Candidate) -> Candidate {
+    let Some(pod) = cluster.pods.get(&found.subject) else { return found };
+    let is_listed = cluster.scope.covering(&Kind::Node, None).is_some();
+    if !is_listed || cluster.nodes.values().any(|node| untolerated(pod, node).is_empty() || node.is_ready() == Some(false)) {
+        return found;
+    }
+    let Some(node) = cluster.nodes.values().next() else { return found };
+    let blocking = untolerated(pod, node);
+    let Some(seen) = node.taints.iter().flatten().find(|seen| blocking.contains(&seen.value.as_str())) else { return found };
+    found.title = say!(title_all_tainted, name = pod.id.name);
+    found.why = say!(why_all_tainted, node = node.id.name, taint = seen.value);
+    found.fix = say!(fix_all_tainted);
+    found.confidence = Confidence::Likely;
+    found.evidence.add_second(seen.span, say!(note_taint));
+    found
 }
 
 /// A working scheduler handles a pod within seconds; images and volumes come later.

@@ -24,6 +24,10 @@ en:
   shows_any_node: whether any node is Ready
   shows_scheduler_running: whether the scheduler is running, if the pod has no events
   dns_has_no_node: the DNS pods have no node to run on
+  title_all_tainted: '{name} is Pending, and every node has a taint'
+  why_all_tainted: A pod is scheduled only on a node whose taints it tolerates, and {node} has {taint}.
+  fix_all_tainted: Find out why the taint is set. Then remove it, add a toleration to the pod, or add a node without it.
+  note_taint: the taint
 zh:
   summary: Pod 在等待节点，而文本没有说明原因。
   note_pending_since: 自创建起一直是 Pending
@@ -43,3 +47,7 @@ zh:
   shows_any_node: 是否有节点为 Ready
   shows_scheduler_running: 仅在没有事件时：调度器是否在运行
   dns_has_no_node: DNS Pod 没有可用的节点
+  title_all_tainted: '{name} 处于 Pending，而每个节点都带有污点'
+  why_all_tainted: Pod 只能调度到它能容忍其污点的节点上，而 {node} 带有 {taint}。
+  fix_all_tainted: 先查明设置该污点的原因，然后移除污点、为 Pod 添加容忍度，或添加没有该污点的节点。
+  note_taint: 该污点

@@ -28,6 +28,7 @@ enum Output {
     DebugPage,
     DryRunStatus,
     EventPage,
+    GitHistory,
 }
 
 /// Paths of the API server that answer with plain text about its own workings.
@@ -73,6 +74,8 @@ fn output(look: Lookahead<'_>, context: &Context) -> Option<Output> {
         Output::Help
     } else if is_raw(context) && DEBUG_PAGES.iter().any(|it| typed.contains(it)) {
         Output::DebugPage
+    } else if context.typed.command.program == "git" && context.typed.command.has_operand("log") && !text.starts_with("fatal: ") {
+        Output::GitHistory
     } else if is_lone_status(text, typed) && is_dry_run(look, context) {
         Output::DryRunStatus
     } else {
@@ -115,7 +118,7 @@ impl Reading for Skipped {
             Output::Help => !self.has_ended,
             Output::DebugPage => !text.trim().is_empty(),
             Output::DryRunStatus => false,
-            Output::EventPage => true,
+            Output::EventPage | Output::GitHistory => true,
         };
         self.has_ended |= text.starts_with("Use \"kubectl options\"");
         usize::from(continues)
@@ -134,6 +137,7 @@ impl Reading for Skipped {
             Output::Help => named(phrase!("the help text of a command", "命令的帮助文本")),
             Output::DebugPage => named(phrase!("a debug page of the API server", "API Server 的调试页面")),
             Output::EventPage => named(phrase!("a web page that repeats the events", "重复列出事件的网页")),
+            Output::GitHistory => named(phrase!("commit messages", "提交说明")),
             Output::DryRunStatus => named(phrase!("a dry run of Helm", "Helm 的试运行")),
         }
     }

@@ -38,6 +38,9 @@ const WORDS: &[(&str, Level)] = &[
     ("fata", Level::Fatal),
 ];
 
+/// Values of a field such as `error` or `fatal` that are no message.
+const NO_ERROR: [&str; 10] = ["", "0", "nil", "<nil>", "null", "none", "None", "undefined", "false", "true"];
+
 /// The level with that name, in any case; `None` if there is none.
 pub fn level_of_word(text: &str) -> Option<Level> {
     if text.is_empty() || text.len() > MAX_LEVEL_LEN {
@@ -96,7 +99,7 @@ pub fn reports_failure(text: &str) -> bool {
         let Some((before, after)) = rest.split_once(':') else { break };
         let mut words = before.split_whitespace().rev();
         // `error: 0`, `error: <nil>` and the field `fatal: false` report no error.
-        let nothing = matches!(after.trim(), "" | "0" | "nil" | "<nil>" | "null" | "none" | "None" | "false" | "false," | "true" | "true,");
+        let nothing = NO_ERROR.contains(&after.trim().trim_end_matches(','));
         if words.next().is_some_and(failure) && words.count() < 3 {
             return !nothing;
         }

@@ -71,7 +71,7 @@ pub fn program_of_line(line: &Line<'_>) -> Option<&'static str> {
         Body::Json => Pairs::new(line.rest).find(|(key, _)| *key == "caller")?.1,
         // Calico: `[9] felix/table.go 508: …`.
         Body::Plain => line.rest.split(' ').nth(usize::from(line.rest.starts_with('[')))?,
-        Body::Logfmt => return None,
+        Body::Logfmt => return line.rest.contains("msg=\"starting containerd\"").then_some("containerd"),
     };
     if PACKAGES.iter().any(|package| line.body == Body::Plain && line.rest.starts_with(package)) {
         return Some("etcd");

@@ -9,6 +9,8 @@ use crate::diagnose::read::Message;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, Link, Relation};
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::workload::workload_name;
 use crate::model::spec::{Form, Node, Spec};
 
 /// A shorter name begins the name of a package by chance.
@@ -67,11 +69,16 @@ fn services_of_product<'a>(cluster: &'a Cluster, caller: &ObjectRef, error: &str
     servers.flat_map(|it| cluster.graph.services_of(&it.id)).collect()
 }
 
-/// The Service that a client names without an address, as the client of a service registry does.
+/// What a client names without an address, as the client of a service registry does: a Service, or else a pod of that workload.
 pub(crate) fn service_in_slot<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<&'a ObjectRef> {
     let name = message.chain.as_ref()?.cause().slot("service")?.to_ascii_lowercase();
     let caller = message.statement.object.as_ref()?;
-    Some(&cluster.graph.find("Service", caller.namespace.as_deref(), &name)?.id)
+    let namespace = caller.namespace.as_deref();
+    if let Some(service) = cluster.graph.find("Service", namespace, &name) {
+        return Some(&service.id);
+    }
+    let replicas: Vec<&Pod> = cluster.pods_starting(namespace, &name).filter(|pod| workload_name(pod) == name).collect();
+    replicas.first().filter(|_| replicas.iter().all(|pod| pod.is_ready() == Some(false))).map(|pod| &pod.id)
 }
 
 /// The Service in the text whose correct name a pod could not resolve.

@@ -26,6 +26,7 @@ pub(super) fn refutation(cluster: &Cluster, record: Record<'_>, chain: Option<&C
         }
         Record::Event(event) if is_refuted(cluster, event) == Some(true) => Some(Resolution::Healthy),
         Record::Log(fact) if got_sandbox_since(cluster, fact) == Some(true) => Some(Resolution::Succeeded),
+        Record::Log(fact) if is_about_one_member(cluster, fact) => Some(Resolution::Superseded),
         Record::Log(fact) if is_stray(cluster, fact, chain) => Some(Resolution::Unchosen),
         _ => None,
     }
@@ -51,6 +52,12 @@ fn is_refuted(cluster: &Cluster, event: &Event) -> Option<bool> {
         }
         _ => None,
     }
+}
+
+/// Whether etcdctl has logged a timeout during a health check that other members have passed. etcd as a whole then works.
+fn is_about_one_member(cluster: &Cluster, fact: &LogFact) -> bool {
+    let run = |fact: &LogFact| cluster.provenance.origin(fact.span).map(|origin| (origin.start.source, origin.command_line));
+    fact.signature == "etcd-timeout" && cluster.logs_meaning("etcd-members-unhealthy").any(|check| run(check) == run(fact))
 }
 
 /// Whether a line has neither a source nor a specific meaning, in a text that a script has collected.

@@ -17,6 +17,8 @@ const MIN_LINES_OF_WORK: u32 = 2;
 const MIN_SECS_OF_WORK: i64 = 60;
 /// Without times, more lines are needed to tell work from a shutdown.
 const MIN_UNDATED_LINES_OF_WORK: u32 = 10;
+/// They put their name before an error.
+const FILE_UTILITIES: [&str; 12] = ["cat", "chmod", "chown", "cp", "find", "grep", "ls", "mkdir", "mv", "rm", "sed", "tar"];
 
 pub(in crate::diagnose::read) fn resolve(cluster: &Cluster, messages: &mut [Message<'_>]) {
     resolve_in_scripts(messages);
@@ -36,20 +38,33 @@ pub(in crate::diagnose::read) fn resolve(cluster: &Cluster, messages: &mut [Mess
     }
 }
 
-/// A script goes on after one of its lines has failed. That line does not explain a specific fault which the script reports later.
+/// A script goes on after one of its lines has failed. That line does not explain a specific fault which the script has reported before,
+/// or reports much later.
 fn resolve_in_scripts(messages: &mut [Message<'_>]) {
-    let Some((last, earlier)) = messages.split_last_mut() else { return };
-    let is_specific =
-        |chain: &Chain| chain.outer.entry.is_about_cluster() && chain.outer.entry.role() != Role::Outcome && chain.harm() == Harm::Critical;
-    if !last.chain.as_ref().is_some_and(is_specific) {
-        return;
-    }
     let run_of = |message: &Message<'_>| message.origin.map(|origin| (origin.start.source, origin.command_line));
-    for message in earlier.iter_mut().filter(|message| message.is_open() && message.statement.text.contains(".sh: line ")) {
-        if run_of(message) == run_of(last) && last.statement.span.line > message.statement.span.last.saturating_add(MIN_LINES_OF_WORK) {
+    let mut faults: BTreeMap<_, Span> = BTreeMap::new();
+    for message in messages.iter().filter(|message| message.is_open() && is_specific(message) && !is_of_shell(message)) {
+        faults.insert(run_of(message), message.statement.span);
+    }
+    for message in messages.iter_mut().filter(|message| message.is_open() && is_of_shell(message)) {
+        let (Some(fault), own) = (faults.get(&run_of(message)), message.statement.span) else { continue };
+        let may_be_reason = (own.line..=own.last.saturating_add(MIN_LINES_OF_WORK)).contains(&fault.line);
+        if fault.source == own.source && !may_be_reason {
             message.standing = Standing::Resolved(Resolution::Background);
         }
     }
+}
+
+fn is_specific(message: &Message<'_>) -> bool {
+    let Some(chain) = &message.chain else { return false };
+    chain.outer.entry.is_about_cluster() && chain.outer.entry.role() != Role::Outcome && chain.harm() == Harm::Critical
+}
+
+/// Whether the shell or a file utility has printed the message, outside a container.
+fn is_of_shell(message: &Message<'_>) -> bool {
+    let text = message.statement.text;
+    let is_of_utility = text.split_once(": ").is_some_and(|(program, _)| FILE_UTILITIES.contains(&program));
+    text.contains(".sh: line ") || (is_of_utility && message.statement.object.is_none())
 }
 
 /// The log that a message is in, and its course there.

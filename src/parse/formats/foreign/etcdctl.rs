@@ -52,9 +52,9 @@ pub(super) struct Members {
 }
 
 impl Members {
-    /// How many members failed the health check, if several did and others passed. A member passes only while there is a quorum.
+    /// How many members failed the health check, if others passed. A member passes only while there is a quorum.
     pub(super) fn partly_down(&self) -> Option<(Stated, Span)> {
-        let (_, line) = self.unhealthy.last().filter(|_| self.unhealthy.len() > 1 && self.healthy > 0)?;
+        let (_, line) = self.unhealthy.last().filter(|_| self.healthy > 0)?;
         let (down, total) = (self.unhealthy.len().to_string(), (self.unhealthy.len() + self.healthy).to_string());
         let which = self.unhealthy.iter().map(|(endpoint, _)| endpoint.as_str()).collect::<Vec<_>>().join(", ");
         Some((Stated::new("etcd-members-unhealthy", &[("down", &down), ("total", &total), ("which", &which)]), *line))
