@@ -78,14 +78,19 @@ impl Iterator for Scanner<'_> {
     }
 }
 
-/// Splits at every unquoted `separator`. The parts keep their quotes and may be empty. Backslashes are ordinary characters.
+/// Splits at every `separator` outside quotes and `$(…)`. The parts keep their quotes and may be empty. Backslashes are ordinary characters.
 pub(crate) fn split(line: &str, separator: char) -> Vec<&str> {
     let mut parts = Vec::new();
-    let mut start = 0;
+    let (mut start, mut depth) = (0, 0_usize);
     for (at, symbol) in Scanner::new(line, Dialect::QuotesOnly) {
-        if symbol == Symbol::Bare(separator) {
-            parts.push(line.get(start..at).unwrap_or_default());
-            start = at + separator.len_utf8();
+        match symbol {
+            Symbol::Bare('(') if depth > 0 || line.get(..at).is_some_and(|before| before.ends_with('$')) => depth += 1,
+            Symbol::Bare(')') if depth > 0 => depth -= 1,
+            Symbol::Bare(c) if c == separator && depth == 0 => {
+                parts.push(line.get(start..at).unwrap_or_default());
+                start = at + separator.len_utf8();
+            }
+            _ => {}
         }
     }
     parts.push(line.get(start..).unwrap_or_default());
@@ -183,6 +188,7 @@ mod tests {
             ("", '|', vec![""]),
             ("a | b||c", '|', vec!["a ", " b", "", "c"]),
             (r#"grep "a|b" 'c|"' | d"#, '|', vec![r#"grep "a|b" 'c|"' "#, " d"]),
+            ("a $(b | c (d)) | e", '|', vec!["a $(b | c (d)) ", " e"]),
             ("a; 'b; c", ';', vec!["a", " 'b; c"]),
             (r"cd C:\;dir", ';', vec![r"cd C:\", "dir"]),
             ("节点，'甲，乙'", '，', vec!["节点", "'甲，乙'"]),

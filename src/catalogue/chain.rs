@@ -177,7 +177,10 @@ fn around_generic<'a>(lead: &'a Match, matches: &'a [Match]) -> (&'a Match, Opti
     let beside = || matches.iter().filter(|it| is_alarm(it.meaning.entry) && !overlaps(it, lead));
     // A cause that begins earlier has read the context too, even if it shares its last words with the generic one.
     let is_cause = |it: &&Match| role(it) == Role::Cause && is_alarm(it.meaning.entry) && !it.meaning.entry.general;
-    let has_own_words = |it: &&Match| !overlaps(it, lead) || it.literals.first().is_some_and(|(_, end)| *end < start(lead));
+    // So has one that spells out the value in the first slot of the generic one, such as a well-known address.
+    let spells_slot = |(from, to): (usize, usize)| lead.literals.get(1).is_some_and(|(next, _)| from == start(lead) && to >= *next);
+    let has_own_words =
+        |it: &&Match| !overlaps(it, lead) || it.literals.first().is_some_and(|first| first.1 < start(lead) || spells_slot(*first));
     if let Some(cause) = heaviest(matches.iter().filter(is_cause).filter(has_own_words)) {
         return (cause, None);
     }

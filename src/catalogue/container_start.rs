@@ -1,6 +1,8 @@
 //! The grammar of the kubelet's `Failed` and `BackOff` events, whose reasons do not show which step of a container's start they are about.
 //! Source: kubernetes/kubernetes, `pkg/kubelet/images` and `pkg/kubelet/kuberuntime`.
 
+use crate::base::pod_status::PodState;
+
 /// Why a container does not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Setback<'a> {
@@ -11,6 +13,16 @@ pub(crate) enum Setback<'a> {
     RestartBackOff,
     /// Another step failed, with this error or the name of the container's state.
     Error(&'a str),
+}
+
+impl Setback<'_> {
+    pub(crate) fn is_of_pull(self) -> bool {
+        match self {
+            Self::PullFailed | Self::PullBackOff => true,
+            Self::RestartBackOff => false,
+            Self::Error(state) => PodState::of(state) == PodState::CannotPull,
+        }
+    }
 }
 
 /// Reads the message of an event.

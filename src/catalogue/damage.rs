@@ -29,10 +29,13 @@ pub(super) fn with_single_spaces(text: &str) -> Cow<'_, str> {
 /// The text with the rest of the pattern in which it ends.
 pub(super) fn completed(text: &str, patterns: &[&(&'static Entry, Pattern)]) -> Option<String> {
     // A pager marks the cut with `>`. A pane does not, so its line could also be a whole sentence with another meaning.
-    let marked = text.strip_suffix(['>', '…']);
+    let marked = text.strip_suffix(['>', '…']).or_else(|| text.strip_suffix("...").filter(|kept| tells_of_failure(kept)));
     let kept = marked.unwrap_or(text.trim_end());
     let lower = folded(kept);
-    let (start, rest) = patterns.iter().filter_map(|(_, pattern)| pattern.completion(&lower)).min_by_key(|(_, rest)| rest.len())?;
+    let completions = patterns
+        .iter()
+        .filter_map(|(_, pattern)| pattern.completion(&lower).or_else(|| pattern.end_of_word(&lower).filter(|_| marked.is_some())));
+    let (start, rest) = completions.min_by_key(|(_, rest)| rest.len())?;
     let ending = kept.get(kept.floor_char_boundary(kept.len().saturating_sub(ENDING_LEN))..)?;
     let has_meaning = || patterns.iter().any(|(entry, pattern)| !entry.general && pattern.read(kept, &lower).is_some());
     let is_cut = rest.len() <= MAX_MISSING_LEN && (start.len() >= DISTINCT_LEN || tells_of_failure(ending)) && !has_meaning();

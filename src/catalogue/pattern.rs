@@ -15,6 +15,8 @@ pub struct Matched {
 
 /// A shorter prefix of a literal does not identify a truncated line.
 const MIN_CUT_LITERAL: usize = 24;
+/// Fewer letters do not identify a word: `connection re`.
+const MIN_CUT_WORD: usize = 3;
 
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 /// Punctuation that is trimmed from a captured word.
@@ -44,6 +46,14 @@ impl Pattern {
     pub fn completion(&self, lower: &str) -> Option<(&str, &str)> {
         let last = self.literals.last()?;
         (MIN_CUT_LITERAL..last.len()).rev().filter_map(|at| last.split_at_checked(at)).find(|(kept, _)| lower.ends_with(kept))
+    }
+
+    /// Like [`Self::completion`], for a last literal of any length, if only the end of its last word is missing.
+    pub(super) fn end_of_word(&self, lower: &str) -> Option<(&str, &str)> {
+        let (last, before) = self.literals.split_last()?;
+        let last_word = last.trim_end().rfind(' ')? + 1;
+        let mut cuts = (last_word + MIN_CUT_WORD..last.len()).rev().filter_map(|at| last.split_at_checked(at));
+        cuts.find(|(kept, _)| lower.ends_with(kept)).filter(|_| before.iter().all(|literal| lower.contains(literal.as_str())))
     }
 
     /// Matches the literals from index `next` on, after those already in `places`. Backtracks on failure.

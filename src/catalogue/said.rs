@@ -21,6 +21,8 @@ pub(crate) enum Said {
     DriverMissing,
     /// The kubelet timed out waiting for the volumes of a pod, or for their driver.
     MountTimedOut,
+    /// The ConfigMap, Secret or key of an environment variable does not exist.
+    EnvSourceMissing,
     BgpDown,
     /// An autoscaler has no resource request to compute a utilization from.
     RequestMissing,
@@ -54,6 +56,9 @@ impl Said {
             Self::AttachedElsewhere => &["attach-still-in-use", "attach-held-by-old-node"],
             Self::DriverMissing => &["mount-driver-not-registered"],
             Self::MountTimedOut => &["mount-timed-out", "mount-storage-silent"],
+            Self::EnvSourceMissing => {
+                &["env-configmap-missing", "env-secret-missing", "env-configmap-key-missing", "env-secret-key-missing"]
+            }
             Self::BgpDown => &["calico-no-bgp"],
             Self::RequestMissing => &["hpa-request-missing"],
             Self::ProbeUnanswered => &["probe-refused", "probe-timeout"],

@@ -15,7 +15,7 @@ pub(crate) struct Target {
     pub address: Option<String>,
     pub path: Option<String>,
     pub is_api_server: bool,
-    /// The kind of server, if the outer lines of a stack trace show it.
+    /// The kind of server, if the class of an exception shows it.
     pub server: Option<&'static str>,
 }
 
@@ -26,7 +26,7 @@ impl Target {
         let address = words().find_map(authority).or_else(|| words().find(|word| is_host_and_port(word)));
         let is_api_url = words().any(|word| word.starts_with("https://") && API_PATHS.iter().any(|path| word.contains(path)));
         Self {
-            server: None,
+            server: server_of_exception(message),
             is_api_server: is_api_url || address.is_some_and(|it| it.ends_with(":6443")),
             address: address.map(str::to_owned),
             path: words().find(|word| word.len() > 1 && word.starts_with('/')).map(str::to_owned),
@@ -84,13 +84,25 @@ pub(crate) const PORTS: [(&str, &str); 16] = [
     ("27017", "MongoDB"),
 ];
 
+/// Drivers whose package is not named after their server.
+const DRIVERS: [(&str, &str); 8] = [
+    ("amqp", "RabbitMQ"),
+    ("lettuce", "Redis"),
+    ("mariadb", "MariaDB"),
+    ("npgsql", "PostgreSQL"),
+    ("pika", "RabbitMQ"),
+    ("psycopg2", "PostgreSQL"),
+    ("pymongo", "MongoDB"),
+    ("pymysql", "MySQL"),
+];
+
 /// The server whose driver has thrown an exception: `MySQL` for `com.mysql.cj.exceptions.CJCommunicationsException: …`.
 pub(crate) fn server_of_exception(line: &str) -> Option<&'static str> {
     let class = line.split([' ', ':']).find(|word| word.contains('.') && (word.ends_with("Exception") || word.ends_with("Error")))?;
     let class = class.to_ascii_lowercase();
     let by_name =
         PORTS.iter().map(|(_, server)| *server).find(|server| class.split('.').any(|part| part.starts_with(&server.to_ascii_lowercase())));
-    by_name.or_else(|| class.contains(".amqp.").then_some("RabbitMQ"))
+    by_name.or_else(|| DRIVERS.iter().find(|(driver, _)| class.split('.').any(|part| part == *driver)).map(|(_, server)| *server))
 }
 
 #[cfg(test)]

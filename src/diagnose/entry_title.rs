@@ -5,7 +5,7 @@ use crate::catalogue::Meaning;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::complaint::is_of_people;
 use crate::catalogue::entry::slots;
-use crate::catalogue::schema::Speaker;
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::catalogue::terms::{Family, Term, shown_in};
 use crate::diagnose::read::facts::value_about;
 use crate::diagnose::read::innermost_error::{headline, innermost, with_short_paths};
@@ -81,7 +81,7 @@ pub(crate) fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, me
     // Only the last link of a chain of errors fits a title.
     let value = |name: &str| {
         slot(input, message, chain, meaning, name)
-            .or_else(|| if name == "address" { chain.target.server.map(str::to_owned) } else { None })
+            .or_else(|| if name == "address" && chain.has_tag(Tag::Unreachable) { chain.target.server.map(str::to_owned) } else { None })
             .map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
             .map(Wording::Value)
     };

@@ -277,7 +277,15 @@ fn weigh_lone_messages(input: &Input<'_>, candidates: &mut Vec<Candidate>, trace
     } else if shows_objects {
         candidates.iter_mut().filter(|it| is_hearsay(it)).for_each(|it| it.severity = Severity::Info);
     }
-    if shows_objects || candidates.iter().any(Candidate::is_alarm) {
+    if candidates.iter().any(Candidate::is_alarm) {
+        return;
+    }
+    // A server logs such errors for any passing client, but here the user's own request got one.
+    let is_response = |it: &Candidate| it.depth == Depth::Cause && it.lead(input).is_some_and(Message::is_from_client);
+    for candidate in candidates.iter_mut().filter(|it| is_possible_fault(it) && is_response(it)) {
+        candidate.severity = Severity::Warning;
+    }
+    if shows_objects {
         return;
     }
     let is_error = |at: &usize| input.message(*at).is_some_and(|it| it.statement.level >= Level::Error);

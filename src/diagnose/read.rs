@@ -12,6 +12,7 @@ pub(crate) mod standing;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
+use crate::base::command_line::clients::NETWORK_CLIENTS;
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
 use crate::catalogue::Circumstances;
@@ -189,6 +190,11 @@ impl Message<'_> {
         let mark = text.split(char::is_alphanumeric).next().unwrap_or_default();
         let names_exception = text.contains("Exception") || text.contains("Error");
         CAUSE_MARKS.iter().any(|words| text.starts_with(words)) || names_exception && ARROWS.iter().any(|arrow| mark.contains(arrow))
+    }
+
+    /// Whether a client such as curl printed it for a request that the user made.
+    pub(crate) fn is_from_client(&self) -> bool {
+        self.origin.is_some_and(|origin| !origin.collected && NETWORK_CLIENTS.contains(&&*origin.typed.program))
     }
 
     /// Whether a pod reports that it could not reach a target, or that the target failed.

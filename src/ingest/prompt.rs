@@ -1,5 +1,6 @@
 //! Recognises shell prompts, after which a typed command begins.
 
+use crate::base::command_line::clients::NETWORK_CLIENTS;
 use crate::base::scan;
 use crate::ingest::bare_command::{MARKS, find_bare_command, is_other_command};
 use crate::ingest::command::is_compound_with_tool;
@@ -125,6 +126,10 @@ fn is_known_command(typed: &str) -> bool {
     is_tool_command(typed) || is_other_command(typed)
 }
 
+fn is_network_test(typed: &str) -> bool {
+    typed.split(' ').next().is_some_and(|program| NETWORK_CLIENTS.contains(&program))
+}
+
 /// `[7:00:45] me:~ $ kubectl …`: any other prompt before a known command.
 fn after_host(line: &str) -> Option<&str> {
     let sign = memchr::memchr2(b'$', b'#', line.as_bytes()).filter(|at| *at < 60)?;
@@ -209,10 +214,15 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
             return Some(typed);
         }
     }
+    // The shell of BusyBox, in a container, shows only the directory: `/app # ping db`.
+    let typed = line.get(end + 1..)?;
+    let is_directory = words == 1 && head.starts_with('/') && head.ends_with(' ') && !head.ends_with("  ");
+    if is_directory && matches!(sign, Some(b'#' | b'$')) && typed.strip_prefix(' ').is_some_and(is_network_test) {
+        return Some(typed);
+    }
     let user_host = head.split([':', ' ', '~']).next()?;
     let (user, host) = user_host.split_once('@')?;
     let name = |word: &str| !word.is_empty() && word.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '.'));
-    let typed = line.get(end + 1..)?;
     let close = head.len() < 120 && head.split(' ').count() <= 4;
     (name(user) && name(host) && close && (typed.is_empty() || typed.starts_with(' '))).then_some(typed)
 }

@@ -1,6 +1,7 @@
 //! Tables inside descriptions: conditions, events, the pods of a node.
 
 use crate::base::span::Span;
+use crate::parse::formats::event_rows::is_typed_row;
 use crate::parse::outline::Field;
 use crate::parse::record::Cell;
 use crate::parse::table::align::align;
@@ -42,6 +43,11 @@ impl<'a> InnerTable<'a> {
     /// Reads the children of a field as a table.
     pub fn from_children(children: &'a [Field]) -> Self {
         let Some((head, rows)) = children.split_first() else { return Self { columns: Vec::new(), rows: &[], squeezed: false } };
+        // People cut the header of the events when they shorten a description.
+        if is_typed_row(&head.raw) {
+            let columns = ["Type", "Reason", "Age", "From", "Message"].map(|name| (0, name)).to_vec();
+            return Self { columns, rows: children, squeezed: !head.raw.trim().contains("  ") };
+        }
         let mut columns = words_apart(&head.raw, 2);
         let squeezed = columns.len() == 1;
         // Old releases separate some headers by a single space. None of their headers has two words.
@@ -61,7 +67,9 @@ impl<'a> InnerTable<'a> {
         let mut cells: Vec<Cell> = Vec::new();
         let text = row.raw.as_str();
         let is_legacy = self.columns.first().is_some_and(|(_, name)| *name == "FirstSeen");
-        if !(self.squeezed || is_legacy || self.shifted(text)) || !align(text, &self.cell_kinds(), self.squeezed, &mut cells) {
+        let has_places = self.columns.iter().any(|(start, _)| *start > 0);
+        if !(self.squeezed || is_legacy || !has_places || self.shifted(text)) || !align(text, &self.cell_kinds(), self.squeezed, &mut cells)
+        {
             self.by_place(text, &mut cells);
         }
         let cells =

@@ -147,7 +147,9 @@ fn of_client(line: &str) -> Option<&str> {
 
 /// Whether the line is only a notice.
 pub fn is_notice(line: &str) -> bool {
-    NOTICES.iter().any(|begin| line.starts_with(begin)) || line.starts_with(['I', 'W']) && of_client(line).is_some()
+    // The errors of an object follow on lines of their own, if it has several.
+    let is_heading = line.starts_with("The ") && line.ends_with("\" is invalid:");
+    is_heading || NOTICES.iter().any(|begin| line.starts_with(begin)) || line.starts_with(['I', 'W']) && of_client(line).is_some()
 }
 
 /// The description of a message.

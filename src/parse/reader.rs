@@ -14,7 +14,7 @@ use crate::ingest::window::{AHEAD, Lookahead, Window};
 use crate::parse::boundary::Boundaries;
 use crate::parse::correction::Correction;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading, Typed};
-use crate::parse::formats::{FORMATS, log, sentence, yaml};
+use crate::parse::formats::{FORMATS, log, sentence, unfinished, yaml};
 use crate::parse::issue::Issue;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
@@ -230,7 +230,8 @@ impl Reader<'_> {
     /// Finds the format of the lines ahead and begins to read them.
     fn begin_part(&mut self, look: Lookahead<'_>) -> Step {
         let text = look.text(0);
-        if text.trim().is_empty() {
+        // Cleaning leaves a blank line in place of `^C`.
+        if text.trim().is_empty() && !(self.just_typed && unfinished::FORMAT.matches(look, &self.context)) {
             self.after_blank = true;
             return Step::Lines(1);
         }

@@ -163,7 +163,7 @@ pub(crate) fn active_state(text: &str) -> Option<UnitState> {
 /// Whether a line of systemd says that the main process of a program's unit has exited with an error.
 pub(crate) fn has_failed(program: &str, text: &str) -> bool {
     !program.is_empty()
-        && text.trim_start_matches("snap.").starts_with(program)
+        && text.trim_start_matches("snap.").starts_with(program.strip_suffix('d').unwrap_or(program))
         && text.contains("ain process exited, code=exited")
         && !text.contains("status=0")
 }

@@ -4,6 +4,9 @@ use crate::base::command_line::options::takes_value;
 use crate::base::kind::Kind;
 
 const CLIENTS: [&str; 7] = ["kubectl", "Kubectl", "oc", "k", "kc", "kubecolor", "microk8s.kubectl"];
+/// Programs that people also run inside a pod, to test a Service.
+pub(crate) const NETWORK_CLIENTS: [&str; 13] =
+    ["curl", "wget", "nc", "telnet", "ping", "nslookup", "dig", "grpcurl", "psql", "mysql", "mongosh", "redis-cli", "openssl"];
 /// Programs that have kubectl as a subcommand, beside their own.
 pub(crate) const DISTRIBUTIONS: [&str; 4] = ["microk8s", "k3s", "k0s", "minikube"];
 /// Programs that run the rest of the line.

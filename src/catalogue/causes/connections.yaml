@@ -99,6 +99,14 @@
 
 - replaces: [connection-refused, grpc-unavailable]
   causes:
+    - &metadata
+      when: [address=169.254.169.254]
+      cause:
+        - the client looks for credentials at the cloud's metadata service, which is blocked or does not exist here
+        - 客户端在向云平台的元数据服务获取凭据，而该服务被拦截或在此环境中不存在
+      fix:
+        - give the client its own credentials or a workload identity
+        - 为客户端配置自己的凭据或工作负载身份
     - when: [port=10257|10259]
       cause:
         - the port is that of kube-controller-manager (10257) or kube-scheduler (10259), which is down or listens only on localhost
@@ -140,6 +148,7 @@
 - replaces: [connection-timed-out]
   causes:
     - *egress
+    - *metadata
     - cause:
         - '{address|the address} is wrong or out of date'
         - 所用的 {address|地址} 有误或已过时
@@ -171,6 +180,7 @@
 
 - replaces: [no-route-to-host]
   causes:
+    - *metadata
     - when: [says=network is unreachable, 'address=[']
       cause:
         - the target is an IPv6 address, and there is no IPv6 route

@@ -39,8 +39,8 @@
         - the kind or apiVersion has a letter in the wrong case
         - 清单中 kind 或 apiVersion 的大小写有误
       fix:
-        - write apiVersion in lower case, and start the kind with a capital letter
-        - 把 apiVersion 写成小写，kind 以大写字母开头
+        - write apiVersion in lower case, and start each word of the kind with a capital letter, as in `ConfigMap`
+        - 把 apiVersion 写成小写，kind 的每个单词以大写字母开头，例如 `ConfigMap`
     - when: [says=is registered for version]
       cause:
         - the program that reads the object does not support {kind|this kind} in {version|this version}
@@ -48,7 +48,7 @@
       fix:
         - use a version that it supports, or upgrade the program
         - 改用它支持的版本，或升级该程序
-    - when: ['says=version "resource.k8s.io/|version "extensions/|version "apps/|version "batch/|version "v1"|version "networking.k8s.io/|version "autoscaling/|version "policy/|version "rbac.authorization.k8s.io/|version "storage.k8s.io/']
+    - when: ['says=version "resource.k8s.io/|version "extensions/|version "extensions"|version "apps/|version "apps"|version "batch/|version "batch"|version "v1"|version "networking.k8s.io/|version "autoscaling/|version "policy/|version "rbac.authorization.k8s.io/|version "storage.k8s.io/']
       cause:
         - this cluster does not serve {kind|this kind} in the built-in API {version|version}
         - 该集群的内置 API {version|版本} 不提供 {kind|该类型}

@@ -2909,6 +2909,7 @@
     - 'failed to request the cluster-info ConfigMap: … dial tcp {server}: {reason...}'
     - 'couldn''t validate the identity of the API Server: … context deadline exceeded'
     - 'couldn''t validate the identity of the API Server: … Client.Timeout exceeded'
+    - 'couldn''t validate the identity of the API Server: abort connecting to API servers'
     - 'failed to request the cluster-info ConfigMap: … context deadline exceeded'
     - 'failed to request the cluster-info ConfigMap: … Client.Timeout exceeded'
   en:
@@ -2923,6 +2924,16 @@
     - run: 'kubectl get nodes -o wide'
       en: the addresses of the control-plane nodes
       zh: 控制平面节点的地址
+  variants:
+    - when: {contains: [abort connecting]}
+      en:
+        title: kubeadm timed out verifying the API server, so this host cannot join
+        why: Usually the join token has expired (after 24 hours by default), or this host cannot reach the API server.
+        fix: Get a new join command with `kubeadm token create --print-join-command` on a control-plane node. If that fails too, check the address and the firewall.
+      zh:
+        title: kubeadm 验证 API Server 超时，本机无法加入集群
+        why: 通常是加入令牌已过期（默认有效期 24 小时），或本机无法访问 API Server。
+        fix: 在控制平面节点上用 `kubeadm token create --print-join-command` 生成新的加入命令。如果仍然失败，检查地址和防火墙。
   samples:
     - 'couldn''t validate the identity of the API Server: failed to request the cluster-info ConfigMap: Get "https://10.0.0.10:6443/api/v1/namespaces/kube-public/configmaps/cluster-info?timeout=10s": dial tcp 10.0.0.10:6443: connect: no route to host'
 

@@ -4951,6 +4951,7 @@
   patterns:
     - 'current server API group list: <html'
     - 'current server API group list: <!DOCTYPE html'
+    - 'unable to parse the server version: invalid character ''<'''
   en:
     title: kubectl received a web page instead of the Kubernetes API
     why: Usually kubectl found no kubeconfig and used localhost:8080, where another program such as Jenkins listens, or a proxy returned its own page.
@@ -4963,6 +4964,7 @@
     - {run: kubectl config view --minify, en: the server address that kubectl uses, zh: kubectl 使用的服务器地址}
   samples:
     - "couldn't get current server API group list: <html><head><title>Sign in</title></head>"
+    - "error: unable to parse the server version: invalid character '<' looking for beginning of value"
 
 - id: cli-unknown-flag
   source: spf13/pflag flag.go
@@ -5809,6 +5811,7 @@
     - 'Failed to watch {type}: failed to list {type_again}: Unauthorized'
     - 'Failed to watch … failed to list … Unauthorized'
     - 'failed to get server groups: Unauthorized'
+    - 'complete list of server APIs: … Unauthorized'
     - 'connection is unauthorized: Unauthorized'
     - 'lease exists, will retry in … Unauthorized'
   en:

@@ -2077,6 +2077,7 @@
     - 'Error validating CNI config file {file}: {reason...}'
     - 'error loading CNI config file {file}: {reason...}'
     - 'Error loading CNI config list file {file}: {reason...}'
+    - 'failed to load CNI config list file {file}: {reason...}'
   en:
     title: 'the runtime cannot load the CNI configuration {file}'
     why: 'The runtime reports: {reason}.'

@@ -615,6 +615,10 @@
     - 'webhook'
     - ':6443'
     - ':2379'
+    - ':10248'
+    - ':10250'
+    - ':10257'
+    - ':10259'
     - '/api/'
     - '/api?'
     - '/apis/'
@@ -737,6 +741,24 @@
     - 'dial tcp 10.0.0.40:5432: i/o timeout'
     - 'Error: connect ETIMEDOUT 10.0.0.40:443'
     - 'java.net.SocketTimeoutException: Connect timed out'
+
+- id: request-unanswered
+  source: curl/curl src/tool_writeout.c
+  severity: warning
+  call_label: [no response, 无响应]
+  role: generic
+  speakers: any
+  tags: [unreachable]
+  stated: [address]
+  brief: [No response, 无响应]
+  en:
+    title: 'your request to {address|the server} got no response'
+    why: A firewall or NetworkPolicy may be dropping packets, the address may be wrong, or the server may be down or hung.
+    fix: Repeat the request with `curl -v --max-time 10`, which shows whether it connects. If it does not, check the address and the firewalls; otherwise, read the server's log.
+  zh:
+    title: '发往 {address|服务器} 的请求没有得到响应'
+    why: 可能是防火墙或 NetworkPolicy 丢弃了数据包、地址有误，或服务器已宕机或卡住。
+    fix: 用 `curl -v --max-time 10` 重发请求，查看能否建立连接。如果不能，检查地址和防火墙；否则查看服务器的日志。
 
 - id: ping-no-answer
   source: unconfirmed
@@ -873,6 +895,7 @@
     - 'wrong password'
     - 'invalid login'
     - 'invalid_client_credentials'
+    - ': Unauthorized'
     - 'Unauthenticated'
     - '密码错误'
     - '密码不正确'
@@ -883,6 +906,7 @@
     - 'failed to list refs'
     - 'repository not found'
     - 'extension-apiserver-authentication'
+    - 'executor error'
   brief: [Authentication fails, 认证失败]
   en:
     title: authentication failed or a token is invalid
@@ -892,6 +916,17 @@
     title: 认证失败或令牌无效
     why: 通常是用户名、密码或令牌缺失、有误、已过期，或属于另一台服务器。.NET 也把 TLS 握手失败报告为“Authentication failed”，解析器则用“invalid token”表示语法错误。
     fix: 确认 Secret 中的凭据与服务器上的一致。从文件创建的值末尾常有多余的换行符。
+  variants:
+    - when: {programs: [kube-, kubelet, k3s, rke2, k0s, microk8s], contains: [': Unauthorized']}
+      brief: [Credentials rejected, 凭据被拒绝]
+      en:
+        title: the API server rejected this component's credentials (401)
+        why: Usually the certificate or token in its kubeconfig has expired, or is from another cluster.
+        fix: Renew the credentials in the component's kubeconfig, then restart it.
+      zh:
+        title: API Server 不接受该组件的凭据（401）
+        why: 通常是其 kubeconfig 中的证书或令牌已过期，或属于其他集群。
+        fix: 更新该组件 kubeconfig 中的凭据，然后重启它。
   samples:
     - 'cannot send mail: 535 5.7.8 Error: authentication failed'
 
@@ -1636,7 +1671,7 @@
   source: unconfirmed
   severity: warning
   role: cause
-  speakers: [pod, controller, tool, installer]
+  speakers: any
   patterns:
     - 'proxyconnect tcp: … {reason...}'
     - 'Received HTTP code {code} from proxy after CONNECT'
@@ -1657,6 +1692,16 @@
     fix: 把 .svc、.cluster.local 以及 Pod 和 Service 网段加入 NO_PROXY。访问外部地址时，检查代理的 URL（通常为 http://）、凭据和允许列表。
   next:
     - kubectl describe {object}
+  variants:
+    - when: {speakers: [node]}
+      en:
+        title: the request through the HTTP proxy failed
+        why: The service has a proxy in its environment, and that proxy is unreachable or rejected the request.
+        fix: Add the addresses of the API server and the nodes to NO_PROXY in the service's unit, then restart it. For external addresses, check the proxy's URL and credentials.
+      zh:
+        title: 经由 HTTP 代理的请求失败
+        why: 该服务的环境变量中设置了代理，而该代理不可达或拒绝了请求。
+        fix: 在该服务的单元中，把 API Server 和各节点的地址加入 NO_PROXY，然后重启它。访问外部地址时，检查代理的 URL 和凭据。
   samples:
     - 'proxyconnect tcp: dial tcp 10.0.0.8:3128: i/o timeout'
     - 'curl: (56) Received HTTP code 403 from proxy after CONNECT'
@@ -2530,6 +2575,15 @@
   next:
     - kubectl describe {object}
   variants:
+    - when: {contains: ["invalid character '<' looking"]}
+      en:
+        title: 'the program received HTML or XML instead of JSON'
+        why: Usually a proxy, a login page or the wrong server responded with a web page.
+        fix: Request the same URL with curl and read the page. Then correct the address, or bypass the proxy with NO_PROXY.
+      zh:
+        title: '程序收到的是 HTML 或 XML，而不是 JSON'
+        why: 通常是代理、登录页或错误的服务器返回了网页。
+        fix: 用 curl 请求同一 URL 并查看该网页。然后修正地址，或用 NO_PROXY 绕过代理。
     - when: {speakers: [node, tool, installer]}
       en:
         title: 'cannot load the configuration or input: {reason|invalid format}'
@@ -5718,6 +5772,25 @@
     fix: 加上 `-v` 重新发送请求，查看它在哪一步失败。
   samples:
     - 'curl: (47) Maximum (50) redirects followed'
+
+- id: eks-cluster-missing
+  source: https://docs.aws.amazon.com/eks/latest/APIReference/API_DescribeCluster.html
+  severity: warning
+  site: [external]
+  role: cause
+  certain: true
+  speakers: [pod, controller, tool, installer]
+  patterns: 'No cluster found for name: {cluster}'
+  en:
+    title: 'EKS has no cluster named {cluster} in this region and account'
+    why: The name is wrong, the command uses another region or profile, or the cluster was deleted.
+    fix: List the clusters with `aws eks list-clusters`, then correct the name, `--region` or `--profile`.
+  zh:
+    title: '该区域和账号下没有名为 {cluster} 的 EKS 集群'
+    why: 名称有误、命令使用了其他区域或配置文件，或该集群已被删除。
+    fix: 用 `aws eks list-clusters` 列出集群，然后修正名称、`--region` 或 `--profile`。
+  samples:
+    - 'An error occurred (ResourceNotFoundException) when calling the DescribeCluster operation: No cluster found for name: prod.'
 
 - id: google-resource-missing
   source: googleapis/google-api-go-client googleapi/googleapi.go

@@ -239,6 +239,7 @@
     - 'Temporary failure in name resolution'
     - '域名解析暂时失败'
     - 'lookup {host} on {server}:53: '
+    - 'dial tcp: lookup {host}: '
   brief: [DNS lookup fails, DNS 解析失败]
   en:
     title: 'the DNS lookup of {host|a name} failed'

@@ -30,6 +30,7 @@ impl<'a> Lookup<'a> {
         let input = self.input;
         let found = variable::overridden(input, root)
             .or_else(|| self.missing_object(root))
+            .or_else(|| name::missing_pod(input, root))
             .or_else(|| name::missing_key(input, root))
             .or_else(|| self.unknown_host(root))
             .or_else(|| service::failing_call(input, root))
@@ -39,7 +40,8 @@ impl<'a> Lookup<'a> {
             .or_else(|| file::missing_program(input, root))
             .or_else(|| port::holder(input, root))
             .or_else(|| claim::released_volume(input, root))
-            .or_else(|| claim::named_volume(input, root));
+            .or_else(|| claim::named_volume(input, root))
+            .or_else(|| claim::no_class(input, root));
         let is_quoted = |line| root.evidence.iter().any(|own| own.span == line);
         if let Some(settled) = found.filter(|settled| !settled.lines.iter().all(|(line, _)| is_quoted(*line))) {
             settled.apply(root);

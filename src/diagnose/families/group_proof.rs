@@ -10,6 +10,12 @@ impl Group<'_> {
         if self.rest.is_empty() { one } else { several(self.rest.len() + 1, &self.workload) }
     }
 
+    /// The first pod's name for a title. A part of a description may show only its product.
+    pub(crate) fn title_name(&self) -> &str {
+        let product = self.first.component.as_ref().filter(|_| self.first.id.is_stand_in());
+        product.map_or(self.first.id.name.as_str(), |component| component.product.as_str())
+    }
+
     /// A proof with the line of each pod.
     pub(crate) fn quote(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(pod_line(self.first), note);

@@ -2,6 +2,7 @@
 
 use crate::base::span::Span;
 use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::prelude::*;
@@ -123,7 +124,8 @@ pub(crate) fn last_word<'a>(input: &'a Input<'_>, unit: &Unit) -> Option<&'a Log
 fn is_just_before_exit(unit: &Unit, fact: &LogFact) -> bool {
     let Some(exit) = unit.line(UnitState::Exited) else { return false };
     let is_above = exit.source == fact.last_span.source && exit.line.checked_sub(fact.last_span.last) == Some(1);
-    is_above && fact.level == Level::Unknown && tells_of_failure(&fact.message)
+    let is_known_fault = || fact.meaning().is_some_and(|known| matches!(known.entry.harm, Harm::Critical | Harm::Warning));
+    is_above && fact.level == Level::Unknown && (tells_of_failure(&fact.message) || is_known_fault())
 }
 
 /// The pods that cannot run because a unit is down.

@@ -180,16 +180,24 @@ fn is_chosen_log_line(input: &Input<'_>, fault: &Fault<'_>) -> bool {
 /// Whether a service of a node has logged why it fails, whichever object the line is about.
 fn is_logged_by_unit(input: &Input<'_>, cause: &Fault<'_>, effect: &Fault<'_>) -> bool {
     let Some(Record::Log(fact)) = cause.lead(input).map(|message| message.record) else { return false };
-    if effect.rule.is_none() || effect.depth != Depth::State || cause.severity < effect.severity || !is_chosen_log_line(input, cause) {
+    if effect.rule.is_none() || effect.depth != Depth::State {
+        return false;
+    }
+    let is_quoted = |line| effect.evidence.iter().any(|evidence| evidence.span == line);
+    let units: &[_] = if effect.has_tag(Tag::NodeServiceDown) { &input.provenance.units } else { &[] };
+    let unit = units.iter().find(|unit| unit.wrote(fact) && unit.lines().any(is_quoted));
+    // A program that has given its reason did not exit because of an earlier error.
+    if let Some(reason) = unit.and_then(|unit| last_word(input, unit)) {
+        return reason.last_span == fact.last_span && cause.is_alarm() && cause.depth >= Depth::GenericCause && !cause.is_vague();
+    }
+    if cause.severity < effect.severity || !is_chosen_log_line(input, cause) {
         return false;
     }
     // The kubelet may have to start the API server that it waits for.
     if effect.site() == [Site::Kubelet, Site::ApiServer] {
         return fact.node(input) == effect.subject && (cause.has_tag(Tag::BlocksSandboxes) || fact.message.contains("RunPodSandbox"));
     }
-    let is_quoted = |line| effect.evidence.iter().any(|evidence| evidence.span == line);
-    // A program that has given its reason did not exit because of an earlier error.
-    input.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.lines().any(is_quoted) && last_word(input, unit).is_none())
+    unit.is_some()
 }
 
 /// Whether a log without a pod's name is about a component of the control plane, of which only the effect's pod fails.

@@ -115,7 +115,10 @@ impl<'a> Facts<'a> {
             Topic::NetworkPolicy => self.has_policy(),
             Topic::EgressDenied => cluster.policy_denying_egress(self.object?).map(|_| true),
             Topic::WrongCase => {
-                Some((self.value)("kind")?.starts_with(char::is_lowercase) || (self.value)("version")?.contains(char::is_uppercase))
+                let kind = (self.value)("kind")?;
+                let known = Kind::parse(&kind);
+                let is_miscased = kind.starts_with(char::is_lowercase) || known.name() != kind && known.name().eq_ignore_ascii_case(&kind);
+                Some(is_miscased || (self.value)("version")?.contains(char::is_uppercase))
             }
             Topic::EksAutoMode => cluster.is_eks_auto_mode(),
             Topic::BareImage => Some(is_bare_image(&(self.value)("image")?)),

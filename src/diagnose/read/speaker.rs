@@ -1,5 +1,6 @@
 //! Who wrote a message, inferred from its carrier.
 
+use crate::base::command_line::clients::NETWORK_CLIENTS;
 use crate::base::kind::Kind;
 use crate::catalogue::schema::Speaker;
 use crate::catalogue::{OWN_SHELL, PEOPLE, container_start};
@@ -33,9 +34,6 @@ const RELAYS: [&str; 15] =
 const RELAYING_VERBS: [&str; 8] = ["get", "describe", "events", "cluster-info", "logs", "exec", "run", "debug"];
 
 const OF_KUBECTL: [&str; 2] = ["Unable to connect to the server", "The connection to the server"];
-/// Programs that people also run inside a pod, to test a Service.
-const CLIENTS: [&str; 13] =
-    ["curl", "wget", "nc", "telnet", "ping", "nslookup", "dig", "grpcurl", "psql", "mysql", "mongosh", "redis-cli", "openssl"];
 
 /// Paths and tags that only programs on a host print.
 const HOST_SIGNS: [&str; 8] = [
@@ -57,7 +55,7 @@ pub(super) fn is_outside_pods(speaker: Option<Speaker>, statement: &Statement<'_
     match speaker {
         Some(Speaker::Installer) => true,
         Some(Speaker::Node) => statement.carrier == Carrier::Log,
-        Some(Speaker::Tool) => origin.is_some_and(|it| !CLIENTS.contains(&&*it.typed.program)),
+        Some(Speaker::Tool) => origin.is_some_and(|it| !NETWORK_CLIENTS.contains(&&*it.typed.program)),
         _ => false,
     }
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::i18n::thousands;
 use crate::base::span::{Seen, Span};
 use crate::base::strings::{has_random_end, truncate, without_generated};
+use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::is_job_finished;
@@ -213,7 +214,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>, logs: &Logs<'_>) -> Candidate {
     } else if let Some(message) = failed.and_then(termination_message) {
         evidence = evidence.and(message.span, say!(note_termination_message));
         why = why.then(&say!(why_termination_message, message = shorten_message(&message.value)));
-        last_words = Some(truncate(headline(message.value.trim().lines().last().unwrap_or_default()).trim(), MAX_REASON_CHARS));
+        last_words = Some(truncate(headline(last_error_line(&message.value)).trim(), MAX_REASON_CHARS));
         None
     } else if let Some(log) = group.pods().find_map(|pod| worst_line(input, &pod.id)) {
         why = why.then(&quote_error(input, log, &mut evidence));
@@ -333,10 +334,14 @@ fn unread(logs: &Logs<'_>, pod: &ObjectRef) -> Option<Suggestion> {
     Some(command.suggest_on(host, say!(shows_log_read)))
 }
 
+/// A termination message can be the end of a log, where a stack trace or the shutdown follows the error.
+fn last_error_line(message: &str) -> &str {
+    let mut lines = message.trim().lines().rev();
+    lines.clone().find(|line| tells_of_failure(line) && !line.trim_start().starts_with("at ")).or_else(|| lines.next()).unwrap_or_default()
+}
+
 fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Wording>, count: Option<u64>, never_ran: bool) -> Wording {
-    // A part of a description may show the product, but not the name of its pod.
-    let product = group.first.component.as_ref().filter(|_| group.first.id.is_stand_in());
-    let name = product.map_or(group.first.id.name.as_str(), |it| it.product.as_str());
+    let name = group.title_name();
     if let Some(what) = refused {
         let start = group.one_or_several(say!(title_cannot_start, name), |n, workload| say!(title_pods_cannot, n, workload));
         return start.followed_by(what);

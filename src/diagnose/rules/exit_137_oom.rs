@@ -70,7 +70,8 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Candidate {
     // Source: containerd pkg/oom/v2/v2.go; Linux, Documentation/admin-guide/cgroup-v2.rst: `oom_kill` counts every OOM killer.
     let why = limit.map_or_else(|| say!(why_kernel_killed), |(container, limit)| explain_limit(container, limit));
     let of = namespace_flag(&pod.id);
-    Candidate::with_severity(severity, group.one_or_several(say!(title_ran_out, name), |n, workload| say!(title_pods_ran, n, workload)))
+    let title = group.one_or_several(say!(title_ran_out, name = group.title_name()), |n, workload| say!(title_pods_ran, n, workload));
+    Candidate::with_severity(severity, title)
         .about(&pod.id)
         .also(group.also())
         .why(why)

@@ -1,7 +1,7 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
 use crate::base::time::HOUR_SECS;
-use crate::catalogue::container_start::{Setback, setback};
+use crate::catalogue::container_start::{Setback, container, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
@@ -50,9 +50,14 @@ fn killed<'a>(input: &Input<'_>, pod: &'a Pod) -> Option<(&'a Event, &'a Event)>
 }
 
 /// The part of the control plane that an event has killed. Events that were copied without their pod still name the container.
-fn killed_component(kill: &Event) -> Option<&str> {
-    let container = kill.message.strip_prefix("Container ")?.split(' ').next().filter(|name| name.starts_with("kube-"))?;
-    matches!(duty(container)?, Duty::ApiServer | Duty::Scheduler | Duty::ControllerManager).then_some(container)
+fn killed_component<'a>(kill: &'a Event, failure: &Event) -> Option<&'a str> {
+    let name = container(&kill.message)?;
+    match duty(name)? {
+        Duty::ApiServer | Duty::Scheduler | Duty::ControllerManager if name.starts_with("kube-") => Some(name),
+        // Applications run etcd too, but only a static pod is probed on the node's loopback address.
+        Duty::Etcd if failure.message.contains("//127.0.0.1:") => Some(name),
+        _ => None,
+    }
 }
 
 /// This many restarts, at a rate of more than one per hour, indicate a persistent fault.
@@ -116,7 +121,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let (kill, failure) = killed(input, pod)?;
-    if let Some(component) = killed_component(kill).filter(|_| pod.id.is_stand_in()) {
+    if let Some(component) = killed_component(kill, failure).filter(|_| pod.id.is_stand_in()) {
         return Some(of_component(pod, component, kill, failure));
     }
     let broken = group.pods().any(|pod| failing(pod) || pod.is_ready() == Some(false));

@@ -104,7 +104,7 @@ fn is_stopped_agent(pod: &Pod) -> bool {
     let Some(component) = pod.component.as_ref().filter(|it| matches!(it.role, Role::KubeProxy | Role::Cni)) else { return false };
     // An installer's Job begins with the same name.
     let has_own_name = products::by_prefix(WorkloadId::around(pod).name()).is_some();
-    component.placement == Placement::PerNode && has_own_name && pod.is_completed() && !pod.has_restarted()
+    component.placement == Placement::PerNode && has_own_name && pod.is_completed()
 }
 
 fn held_up(input: &Input<'_>, pod: &Pod) -> bool {

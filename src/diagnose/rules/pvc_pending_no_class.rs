@@ -27,16 +27,17 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 fn finding(cluster: &Cluster, claim: &Other, has_free: bool, classless: &[&Other]) -> Option<Candidate> {
     let name = claim.id.name.as_str();
     let last_event = pending_event(cluster, claim);
+    let default = cluster.others_of(&Kind::StorageClass).find(|it| it.column("summary.isDefault").is_some());
     let proof = match last_event {
         Some(event) if Said::NoClass.is_in(&event.message) => {
             Proof::new(event.span, say!(note_no_matching)).and(state_line(claim), say!(note_claim_pending))
         }
         Some(_) => return None,
-        // Without an event: the table says that it has no class, and the volumes are all in use, or there is no class to get.
+        // Without an event: the table says that it has no class, and the volumes are all in use, or there is no default class.
         None => {
             let (list, note) = match cluster.scope.covering(&Kind::PersistentVolume, None) {
                 Some(volumes) => (volumes, say!(note_no_volume)),
-                None if cluster.others_of(&Kind::StorageClass).next().is_none() && cluster.has_had_time(claim, GRACE_SECS) => {
+                None if default.is_none() && cluster.has_had_time(claim, GRACE_SECS) => {
                     (cluster.scope.covering(&Kind::StorageClass, None)?, say!(note_no_class))
                 }
                 None => return None,
@@ -49,7 +50,6 @@ fn finding(cluster: &Cluster, claim: &Other, has_free: bool, classless: &[&Other
             Proof::new(state_line(claim), say!(note_claim_pending_shows)).and(list.span, note)
         }
     };
-    let default = cluster.others_of(&Kind::StorageClass).find(|it| it.column("summary.isDefault").is_some());
     // Source: kubernetes.io, feature gate RetroactiveDefaultStorageClass: since 1.26 a claim that leaves the class open gets the default later.
     let why = match default {
         Some(class) => say!(why_claim_no_manually, class = class.id.name),

@@ -17,7 +17,7 @@ en:
   shows_claim_size: the claim's size, access modes and `storageClassName`
   why_only_such_already: The only such volume, {volume}, is already bound to the claim {holder}.
   why_only_such_still: The only such volume, {volume}, is still reserved for the deleted claim {holder}.
-  note_no_class: the cluster has no StorageClass
+  note_no_class: the cluster has no default StorageClass
 zh:
   summary: 未指定存储类的 PVC 找不到可用的卷。
   note_no_matching: 没有可用的卷，也没有能创建卷的存储类
@@ -32,4 +32,4 @@ zh:
   shows_claim_size: 它的大小、访问模式与 `storageClassName`
   why_only_such_already: 唯一这样的卷 {volume} 已绑定到 PVC {holder}。
   why_only_such_still: 唯一这样的卷 {volume} 仍为已删除的 PVC {holder} 保留。
-  note_no_class: 集群中没有 StorageClass
+  note_no_class: 集群中没有默认的 StorageClass

@@ -160,7 +160,10 @@ fn asked_about(cluster: &Cluster) -> Option<Candidate> {
     let code = container.exit_code.as_ref().filter(|it| it.value != 0)?;
     let (meaning, name) = (exit_meaning(container, code.value), pod.id.name.as_str());
     let of = namespace_flag(&pod.id);
-    let title = say!(title_container_running, code = code.value);
+    let title = match container.restarts.as_ref().filter(|restarts| restarts.value > 1) {
+        Some(restarts) => say!(title_container_restarted, name, count = restarts.value, code = code.value),
+        None => say!(title_container_running, code = code.value),
+    };
     let evidence = Proof::new(code.span, say!(note_last_exit));
     Some(
         Candidate::warning(title)

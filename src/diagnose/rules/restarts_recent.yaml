@@ -3,6 +3,7 @@ short_why:
   why_together: [2, 3]
 brief:
   title: [Keeps restarting, 反复重启]
+  title_container_restarted: [Restarted earlier, 曾经重启]
   title_container_running: [Restarted earlier, 曾经重启]
   title_restarted: [Restarted earlier, 曾经重启]
   title_recovered: [Restarted earlier, 曾经重启]
@@ -12,6 +13,7 @@ en:
   summary: Pods keep restarting, most recently within the last hour.
   title_keeps_restarting: '{name} keeps restarting: {count} ‹time|times› in {days} ‹day|days›'
   title_pods_keep: '{n} pods of {workload} keep restarting: up to {count} ‹time|times› in {days} ‹day|days›'
+  title_container_restarted: '{name} is running again after {count} restarts; its last exit code was {code}'
   title_container_running: The container is running again after exiting with code {code}
   note_last_exit: the last exit code
   shows_probes_events: the exit code under `Last State`, and failed probes under `Events`
@@ -38,6 +40,7 @@ zh:
   summary: Pod 反复重启，最近一次在一小时内。
   title_keeps_restarting: '{name} 反复重启：{days} 天内 {count} 次'
   title_pods_keep: '{workload} 的 {n} 个 Pod 反复重启：{days} 天内最多 {count} 次'
+  title_container_restarted: '{name} 重启 {count} 次后已重新运行，上一次的退出码为 {code}'
   title_container_running: 容器已重新运行，上一次以退出码 {code} 退出
   note_last_exit: 上次运行的结束方式
   shows_probes_events: '`Last State` 中的退出码，以及 `Events` 中失败的探针'

@@ -47,6 +47,16 @@ fn unschedulable(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     }
 }
 
+/// The key of the one taint that keeps the pod off every node, if the text shows them all and they are not only the control plane.
+fn shared_taint<'a>(cluster: &'a Cluster, stuck: &Stuck<'_>) -> Option<&'a str> {
+    if usize::try_from(stuck.refusal.of?) != Ok(cluster.nodes.len()) || cluster.nodes.values().all(Node::is_control_plane) {
+        return None;
+    }
+    let mut taints = cluster.nodes.values().map(|node| untolerated(stuck.pod, node));
+    let first = taints.next().filter(|first| first.len() == 1)?;
+    taints.all(|other| other == first).then(|| first.first()?.split([':', '=']).next())?
+}
+
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let pod = stuck.pod;
     let sum = counts(&stuck.refusal);
@@ -75,7 +85,8 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         };
     }
     let fix = say!(fix_add_toleration_taint);
-    if let Some(taint) = reported_taint() {
+    let shared = if reported_taint().is_none() { shared_taint(cluster, stuck) } else { None };
+    if let Some(taint) = reported_taint().or(shared) {
         if let Some((_, why, fix)) = OWN.iter().find(|(own, _, _)| *own == taint) {
             return Words {
                 tail: say!(title_untolerated_taint, taint, sum),
@@ -84,6 +95,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
                 next: vec![command!("kubectl describe nodes").suggest(say!(shows_conditions_taints))],
             };
         }
+        let (fix, next) = if shared.is_some() { (say!(fix_shared_taint, taint), Vec::new()) } else { (fix, next) };
         return Words { tail: say!(title_untolerated_taint, taint, sum), why: say!(why_pod_no, taint), fix, next };
     }
     let (known, control_plane) = (cluster.nodes.len(), cluster.nodes.values().filter(|node| node.is_control_plane()).count());

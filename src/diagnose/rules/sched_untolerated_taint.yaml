@@ -39,6 +39,7 @@ en:
   why_text_shows: The text shows only control-plane nodes ({n}), whose taint keeps ordinary pods off. No worker node has joined.
   why_every_node: Every node that is not cordoned has a taint that the pod does not tolerate.
   title_untolerated_taints: untolerated taints ({sum})
+  fix_shared_taint: 'Add a toleration for {taint} to the workload, or remove the taint if any pod may run on those nodes.'
 zh:
   summary: 污点使 Pod 无法调度到节点上。
   why_kubernetes_taints: 节点就绪之前，Kubernetes 会给它加上这个污点。在新集群上，通常的原因是还没有安装 Pod 网络插件（CNI）。
@@ -72,4 +73,5 @@ zh:
   why_text_shows: 文本中的 {n} 个节点都是控制平面节点，其污点不接受普通 Pod。还没有工作节点加入。
   why_every_node: 未标记为不可调度的节点都带有该 Pod 不容忍的污点。
   title_untolerated_taints: 有它不容忍的污点（{sum}）
+  fix_shared_taint: '为工作负载添加对 {taint} 的容忍；如果这些节点可以运行任何 Pod，也可以移除该污点。'
 guesses: [why_kubernetes_taints, why_node_cordoned]

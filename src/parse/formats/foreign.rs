@@ -28,7 +28,7 @@ use crate::phrase;
 pub mod crictl;
 pub(crate) mod etcdctl;
 pub mod helm;
-mod http;
+pub(super) mod http;
 mod inspection;
 mod lookup;
 pub mod machine;
@@ -293,7 +293,8 @@ impl Reading for Output {
         );
         let taken_for = phrase!("output from `{tool}`, not kubectl", "`{tool}` 的输出，不是 kubectl 的输出", tool = program);
         let sure = if self.sign.is_some_and(Sign::certain) { MatchCertainty::Certain } else { MatchCertainty::Likely };
-        if self.emitted > 0 || self.inspection.is_some() || self.sign.is_some_and(|sign| machine::is_read(sign.program)) {
+        let is_read = self.inspection.is_some() || self.lookup.is_answered || self.sign.is_some_and(|sign| machine::is_read(sign.program));
+        if self.emitted > 0 || is_read {
             return Part { sure, ..Part::new("health", self.emitted, taken_for) };
         }
         let issues = self.first.map(|span| Issue { span, message }).into_iter().collect();

@@ -28,7 +28,12 @@ fn is_place(line: &str) -> bool {
     line.starts_with("At ") && line.contains(" char:") || line.starts_with("所在位置 ")
 }
 
-/// Whether a line is one of the last that PowerShell adds. The line above them repeats the command, and is read as a prompt.
+/// Whether a line repeats the failed command. As a prompt, it would pass for a second run without the error.
+fn is_echo(look: Lookahead<'_>) -> bool {
+    look.text(0).starts_with("+ ") && look.text(1).strip_prefix('+').is_some_and(|rest| rest.trim_start().starts_with('~'))
+}
+
+/// Whether a line is one of the last that PowerShell adds.
 fn is_trailer(line: &str) -> bool {
     let rest = line.trim_start().strip_prefix("+ ").map(str::trim_start);
     rest.is_some_and(|rest| ["~~~", "CategoryInfo ", "FullyQualifiedErrorId "].iter().any(|it| rest.starts_with(it)))
@@ -60,7 +65,7 @@ struct ErrorRecord {
 impl Reading for ErrorRecord {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let is_first = !std::mem::replace(&mut self.has_begun, true);
-        let Some((text, lines)) = error(look).filter(|_| is_first) else { return usize::from(is_trailer(look.text(0))) };
+        let Some((text, lines)) = error(look).filter(|_| is_first) else { return usize::from(is_echo(look) || is_trailer(look.text(0))) };
         let span = look.span(0).to(look.span(lines.saturating_sub(2)));
         if let Some((class, namespace)) = classify(&text) {
             sink.record(Record::Message(Message { class, text: &text, namespace, span }));
@@ -71,6 +76,10 @@ impl Reading for ErrorRecord {
             sink.record(Record::Log(LogLine { of: LogOf::default(), signature, level: Level::Unknown, at: None, message, span }));
         }
         lines
+    }
+
+    fn is_inside_object(&self, look: Lookahead<'_>) -> bool {
+        is_echo(look)
     }
 
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {

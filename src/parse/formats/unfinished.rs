@@ -8,6 +8,7 @@
 use crate::base::kind::Kind;
 use crate::ingest::window::{AHEAD, Lookahead};
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
+use crate::parse::formats::foreign::http::interrupted_request;
 use crate::parse::formats::rollout::deleted;
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
@@ -80,6 +81,12 @@ fn interrupted_deletion(look: Lookahead<'_>, context: &Context) -> Option<usize>
     is_interrupted(look, lines.checked_sub(1)?).then_some(lines)
 }
 
+/// A request that was interrupted at the first line ahead.
+fn unanswered(look: Lookahead<'_>, context: &Context) -> Option<Stated> {
+    let fault = interrupted_request(context, look.text(0))?;
+    (look.as_it_stands(0).trim_end().ends_with("^C") || is_interrupted(look, 0)).then_some(fault)
+}
+
 /// The wait in which an output ends, and the number of lines in which the tool repeats it.
 fn wait(look: Lookahead<'_>, context: &Context) -> Option<(Wait, usize)> {
     if look.len() >= AHEAD || context.asked.verb == "logs" {
@@ -146,7 +153,7 @@ fn typed_namespace(context: &Context) -> Option<&str> {
 
 impl Format for Unfinished {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
-        wait(look, context).is_some() || interrupted_deletion(look, context).is_some()
+        wait(look, context).is_some() || interrupted_deletion(look, context).is_some() || unanswered(look, context).is_some()
     }
 
     fn open(&self, _look: Lookahead<'_>, context: &Context) -> Opened {
@@ -186,6 +193,10 @@ impl Reading for End {
         if let Some(lines) = interrupted_deletion(look, &self.context) {
             self.emit_deletion(look, lines, sink);
             return lines;
+        }
+        if let Some(fault) = unanswered(look, &self.context) {
+            fault.emit(LogOf::default(), Level::Error, look.as_it_stands(0), look.span(0), sink);
+            return 1;
         }
         let Some((Wait { what, object, namespace }, lines)) = wait(look, &self.context) else { return 1 };
         let namespace = namespace.as_deref().or_else(|| typed_namespace(&self.context)).filter(|_| object.is_some());

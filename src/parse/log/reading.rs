@@ -2,7 +2,7 @@
 
 mod emit;
 
-use crate::base::failure::may_be_error;
+use crate::base::failure::{Strength, has_phrase, may_be_error};
 use crate::base::span::Span;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
@@ -13,7 +13,7 @@ use crate::parse::log::access::{OpenRequests, Request};
 use crate::parse::log::begin::{LogEvidence, is_prose};
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
-use crate::parse::log::meaning::signature;
+use crate::parse::log::meaning::{describes_option, signature};
 use crate::parse::log::owner::Owner;
 use crate::parse::log::said::{time_of_line, truncate};
 use crate::parse::log::section::{heading, is_section_end, section_start};
@@ -37,6 +37,8 @@ const MAX_REQUESTED_LOG_LINES: u32 = 60;
 const MAX_LINES_FOR_RUNS: u32 = 500;
 /// Fewer repetitions are no pattern.
 const MIN_REPEATS: u64 = 3;
+/// Fewer lines with different messages may be the warnings of a start.
+const MIN_VARIED_FAILURES: u64 = 10;
 
 /// What the previous line was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,6 +75,8 @@ pub struct LogReading {
     unmarked_failure: Option<(String, Span)>,
     /// The trailing lines without a record, as long as they repeat one message.
     run: Run,
+    /// The same for lines that may be errors, in any words. Only a log that was asked for has them.
+    failures: Run,
     /// The last line that has a time.
     last_line: String,
     /// Whether an error without a time has followed it.
@@ -109,6 +113,7 @@ impl LogReading {
             has_emitted: false,
             unmarked_failure: None,
             run: Run::default(),
+            failures: Run::default(),
             last_line: String::new(),
             awaits_time: false,
             is_in_traceback: false,
@@ -267,11 +272,12 @@ impl Reading for LogReading {
                 self.units.journal_line(line.host, line.program, line.rest, look.span(0));
                 self.emit_last_word(&line, sink);
             }
-            self.level = line.level;
+            let follows_level = std::mem::replace(&mut self.level, line.level) != Level::Unknown;
             self.emit_line(text, &line, look.span(0).to(look.span(lines - 1)), sink);
-            let is_unmarked = !line.host.is_empty() && line.level == Level::Unknown && self.last == Last::Skipped;
-            // After lines of normal progress, the last one may be just more progress.
-            let is_unmarked = is_unmarked && (self.follows_systemd || tells_of_failure(line.rest));
+            let is_help = || line.rest.starts_with("Usage:") || describes_option(line.rest.trim_start());
+            let is_unmarked = !line.host.is_empty() && line.level == Level::Unknown && self.last == Last::Skipped && !is_help();
+            // After lines of normal progress, the last one may be just more progress, unless it bypasses the program's logger.
+            let is_unmarked = is_unmarked && (self.follows_systemd || follows_level || has_phrase(line.rest, Strength::Clue));
             self.follows_systemd = line.program == "systemd";
             self.unmarked_line = is_unmarked.then(|| (text.to_owned(), look.span(0)));
         } else if first || self.belongs(look) {
@@ -300,7 +306,8 @@ impl Reading for LogReading {
         let (unmarked_failure, short_limit) = (self.unmarked_failure.take(), self.short_limit());
         let is_warning = self.is_short_and_quiet() && tells_of_failure(&self.run.message);
         let Owner { namespace, name, program, .. } = self.owner;
-        let Run { message, count, first, last } = &self.run;
+        let is_varied = self.run.count < MIN_REPEATS && self.failures.count >= MIN_VARIED_FAILURES;
+        let Run { message, count, first, last } = if is_varied { &self.failures } else { &self.run };
         if *count >= MIN_REPEATS && (is_warning || (name.is_some() && may_be_error(message))) {
             let level = if is_warning { Level::Warning } else { Level::Unknown };
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };

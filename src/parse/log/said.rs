@@ -15,6 +15,9 @@ pub use crate::parse::log::clock::TIMES;
 
 /// Keys that hold the kind of the object that a controller works on.
 const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];
+/// Source: kubernetes/kubernetes, `pkg/controller`.
+const CONTROLLER_FILES: [(&str, &str); 3] =
+    [("daemon_controller.go", "DaemonSet"), ("replica_set.go", "ReplicaSet"), ("stateful_set.go", "StatefulSet")];
 /// Longer messages are cut, because they may contain a whole object.
 const MAX_MESSAGE_LEN: usize = 1_000;
 
@@ -27,7 +30,9 @@ pub fn message_of_line<'a>(line: &Line<'a>, buffer: &'a mut String) -> &'a str {
         Body::Json => join_fields(line.rest, &mut Pairs::new(line.rest), buffer),
         Body::Logfmt => join_fields(line.rest, &mut Fields(line.rest), buffer),
     };
-    if let Some(object) = Some(line.rest).filter(|_| line.level >= Level::Warning).and_then(object_in_fields) {
+    if let Some(object) =
+        Some(line.rest).filter(|_| line.level >= Level::Warning).and_then(|text| object_in_fields(text).or_else(|| synced_object(text)))
+    {
         buffer.push_str(text.unwrap_or_default());
         buffer.insert_str(0, &object);
     }
@@ -40,6 +45,16 @@ fn object_in_fields(text: &str) -> Option<String> {
     let namespace = field(text, "namespace")?;
     let kind = KIND_KEYS.iter().find_map(|key| field(text, key)).filter(|it| it.starts_with(|c: char| c.is_ascii_uppercase()))?;
     Some(format!("[{kind} {namespace}/{}] ", field(text, "name")?))
+}
+
+/// The same for the controllers of kube-controller-manager, whose errors begin with `namespace/name`, and show the kind by their file.
+fn synced_object(text: &str) -> Option<String> {
+    let (caller, message) = klog::split_klog(text)?;
+    let (file, _) = caller.split_once(':')?;
+    let (_, kind) = CONTROLLER_FILES.iter().find(|(own, _)| *own == file)?;
+    let (before, _) = message.split_once(" failed").or_else(|| message.split_once(", requeuing"))?;
+    let path = before.rsplit([' ', '"', '\\']).find(|word| !word.is_empty()).filter(|word| word.contains('/'))?;
+    Some(format!("[{kind} {path}] "))
 }
 
 /// The last value of a key in JSON, logfmt or klog, if it is one word.

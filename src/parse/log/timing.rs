@@ -70,7 +70,15 @@ impl Run {
     /// Continues the run with a line, or starts a new run.
     pub(crate) fn push(&mut self, message: &str, span: Span, clock: Option<Clock>) {
         if self.count == 0 || !(same_but_for_digits(&self.message, message) || is_variant(&self.message, message)) {
-            (self.count, self.first) = (0, (span, clock));
+            self.count = 0;
+        }
+        self.add(message, span, clock);
+    }
+
+    /// Continues the run with a line, whatever its message.
+    pub(crate) fn add(&mut self, message: &str, span: Span, clock: Option<Clock>) {
+        if self.count == 0 {
+            self.first = (span, clock);
         }
         message.clone_into(&mut self.message);
         self.count += 1;

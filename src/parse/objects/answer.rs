@@ -122,7 +122,7 @@ impl Found<'_> {
                 self.state.extend(value.get(key).and_then(|it| self.field(name, it)));
             }
         }
-        let is_data = value.get("id").is_some();
+        let is_data = ["id", "number", "title"].iter().any(|key| value.get(key).is_some());
         for child in value.children().filter(|it| !failed || it.key() != "message") {
             if is_data && child.str().is_some() && !may_report(child.key()) {
                 continue;

@@ -1,16 +1,22 @@
 //! Looks up the volume of a claim that stays unbound. Source: kubernetes.io, "Persistent Volumes", reclaiming.
 
+use crate::catalogue::mention::missing;
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_claim as texts;
 use crate::model::query::storage::{state_line, volume_status};
 
+/// Another finding has the reason if a provisioner fails.
+fn is_unexplained_wait(root: &Candidate) -> bool {
+    root.has_tag(Tag::WaitsForClaim)
+        || root.subject.kind == Kind::PersistentVolumeClaim && (root.is_symptom() || root.depth <= Depth::State)
+}
+
 pub(super) fn released_volume(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
-    let claim = Some(&root.subject).filter(|id| id.kind == Kind::PersistentVolumeClaim);
-    // Another finding has the reason if a provisioner fails.
-    if !(root.has_tag(Tag::WaitsForClaim) || claim.is_some() && (root.is_symptom() || root.depth <= Depth::State)) {
+    if !is_unexplained_wait(root) {
         return None;
     }
+    let claim = Some(&root.subject).filter(|id| id.kind == Kind::PersistentVolumeClaim);
     let volumes = || input.others_of(&Kind::PersistentVolume);
     let is_kept = |volume: &&Other| volume_status(volume) == "Released" && volume.text_at("spec.persistentVolumeReclaimPolicy") == "Retain";
     let was_of_claim = |volume: &&Other| {
@@ -25,10 +31,10 @@ pub(super) fn released_volume(input: &Input<'_>, root: &Candidate) -> Option<Set
 
 /// A claim with `volumeName` binds only to that volume, and is never provisioned.
 pub(super) fn named_volume(input: &Input<'_>, root: &mut Candidate) -> Option<Settled> {
-    let is_claim = root.subject.kind == Kind::PersistentVolumeClaim;
-    if !(root.has_tag(Tag::WaitsForClaim) || is_claim && (root.is_symptom() || root.depth <= Depth::State)) {
+    if !is_unexplained_wait(root) {
         return None;
     }
+    let is_claim = root.subject.kind == Kind::PersistentVolumeClaim;
     let is_meant = |claim: &&Spec| {
         let was_bound = input.others.get(&claim.id).is_some_and(|live| matches!(live.text_at("status.phase"), "Bound" | "Lost"));
         claim.id.kind == Kind::PersistentVolumeClaim
@@ -48,4 +54,15 @@ pub(super) fn named_volume(input: &Input<'_>, root: &mut Candidate) -> Option<Se
     let settled = Settled::new(say!(why_named, name, volume), say!(fix_named, volume)).because(say!(wants_volume, name, volume));
     let next = command!("kubectl get pv {volume} -o yaml", volume).suggest(say!(shows_volume));
     Some(Settled { next: Some(next), ..settled.shown_by(field.span, say!(note_named)) })
+}
+
+/// Without a class, no volume is provisioned for any claim.
+pub(super) fn no_class(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
+    let list = input.scope.covering(&Kind::StorageClass, None).filter(|list| list.objects == 0 && is_unexplained_wait(root))?;
+    let has_free_volume = input.others_of(&Kind::PersistentVolume).any(|volume| volume_status(volume) == "Available");
+    let is_missing = root.quotes(input).any(|message| missing(message.statement.text).is_some());
+    if has_free_volume || is_missing {
+        return None;
+    }
+    Some(Settled::new(say!(why_no_class), say!(fix_no_class)).because(say!(no_class)).shown_by(list.span, say!(note_no_class)))
 }

@@ -2,6 +2,7 @@ short_why:
   why: [2]
 brief:
   wants_volume: [Claim needs one volume, PVC 指定了卷]
+  no_class: [No StorageClass, 没有 StorageClass]
   reason: [Volume is Released, 卷处于 Released 状态]
 en:
   why: 'No volume is Available. {name} is Released: it still refers to a deleted claim, so no new claim can bind to it, even one with the same name.'
@@ -13,6 +14,10 @@ en:
   wants_volume: 'claim {name} needs the volume {volume}'
   shows_volume: whether the volume exists and fits the claim
   note_named: the volume that the claim needs
+  why_no_class: 'Without a StorageClass, no volume is provisioned, so the claim can bind only to a volume that was created manually.'
+  fix_no_class: 'Install a storage provisioner and make its StorageClass the default, or create a PersistentVolume that matches the claim.'
+  no_class: the cluster has no StorageClass
+  note_no_class: the list of StorageClasses is empty
 zh:
   why: '没有处于 Available 状态的卷。{name} 处于 Released 状态：它仍指向已删除的 PVC，因此新的 PVC 即使同名也无法绑定。'
   fix: '如果新的 PVC 可以使用卷 {name} 中的旧数据，请删除该卷的 `spec.claimRef`。否则请另建一个卷。'
@@ -23,3 +28,7 @@ zh:
   wants_volume: 'PVC {name} 需要卷 {volume}'
   shows_volume: 该卷是否存在并符合 PVC 的要求
   note_named: PVC 需要的卷
+  why_no_class: '没有 StorageClass 就不会制备卷，因此该 PVC 只能绑定手动创建的卷。'
+  fix_no_class: '安装存储制备器并把它的 StorageClass 设为默认，或创建与该 PVC 匹配的 PersistentVolume。'
+  no_class: 集群中没有 StorageClass
+  note_no_class: StorageClass 列表为空

@@ -1,6 +1,7 @@
 //! Looks up the name of an object, a key or a host.
 
 use crate::base::span::Span;
+use crate::base::strings::without_generated;
 use crate::catalogue::mention::missing;
 use crate::catalogue::schema::{Role, Speaker};
 use crate::catalogue::target::PORTS;
@@ -11,9 +12,12 @@ use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_lookup_name as texts;
+use crate::model::failed_read::pod_not_found;
 use crate::model::graph::{Address, Break, closest, is_sibling};
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::POD;
 use crate::model::provenance::Origin;
+use crate::model::query::pods::pod_line;
 use crate::model::scope::Reach;
 use crate::model::statement::Carrier;
 
@@ -208,6 +212,24 @@ fn with_port<'a>(cluster: &'a Cluster, message: &Message<'_>, wanted: &ObjectRef
     let beside = cluster.graph.of_kind("Service").iter().filter(|service| service.id.namespace == wanted.namespace);
     let mut fitting = beside.filter(|service| service.service_ports().iter().any(|own| own.is(port)));
     fitting.next().filter(|_| fitting.next().is_none()).map(|service| (service, (*port).to_owned()))
+}
+
+/// A pod that the user's command has not found, but that a list shows in another namespace or under another name of its workload.
+pub(super) fn missing_pod(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
+    let message = root.lead(input).filter(|message| message.statement.carrier == Carrier::Answer)?;
+    let name = pod_not_found(message.statement.text)?;
+    let searched = message.statement.namespace.or(message.origin?.typed.option("namespace")).unwrap_or("default");
+    if let Some(pod) = input.pod_named(None, name) {
+        let other = pod.id.namespace.as_deref().filter(|other| *other != searched)?;
+        let settled = Settled::new(say!(why_pod_elsewhere, name, other), say!(fix_flag, other)).because(say!(is_elsewhere, other));
+        return Some(settled.shown_by(pod_line(pod), say!(note_exists)));
+    }
+    let is_near = |pod: &&Pod| pod.id.namespace.as_deref().is_none_or(|own| own == searched);
+    let workload = without_generated(name, true);
+    let pod = input.pods_anywhere_starting(workload).filter(is_near).find(|pod| WorkloadId::around(pod).name() == workload)?;
+    let why = if workload == name { say!(why_workload, name) } else { say!(why_replaced, workload) };
+    let settled = Settled::new(why, say!(fix_pod_name, other = pod.id.name));
+    Some(settled.shown_by(pod_line(pod), say!(note_exists)))
 }
 
 /// Source: kubelet, `makeEnvironmentVariables`: `couldn't find key url in ConfigMap shop/settings`.

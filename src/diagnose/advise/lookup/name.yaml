@@ -36,6 +36,10 @@ en:
   key_is_named: 'the key is named {other}'
   fix_key: 'Add the key {key} to {object}, or refer to one of its keys.'
   is_present: 'another output shows it'
+  why_pod_elsewhere: 'The command did not search namespace {other}, where the list shows {name}.'
+  why_workload: '{name} is the name of a workload, and the names of its pods are longer.'
+  why_replaced: 'The pods of {workload} get new names when they are replaced.'
+  fix_pod_name: 'Run the command with the name of a listed pod, such as {other}.'
 zh:
   note_exists: '实际存在的对象'
   note_list: '粘贴的列表中没有这个名称的对象'
@@ -67,3 +71,7 @@ zh:
   key_is_named: '实际的键是 {other}'
   fix_key: '在 {object} 中添加键 {key}，或改为引用它已有的键。'
   is_present: '另一份输出中却有它'
+  why_pod_elsewhere: '列表显示 {name} 位于命名空间 {other}，而该命令没有在其中查找。'
+  why_workload: '{name} 是工作负载的名称，其 Pod 的名称更长。'
+  why_replaced: '{workload} 的 Pod 被替换后会换名。'
+  fix_pod_name: '改用列表中某个 Pod 的名称执行命令，例如 {other}。'

@@ -86,7 +86,8 @@ pub(crate) fn unresolved_service<'a>(cluster: &'a Cluster, message: &Message<'_>
     if message.speaker != Some(Speaker::Pod) || !calls(message, Site::Dns) {
         return None;
     }
-    let host = message.chain.as_ref()?.cause().slot("host")?;
+    let address = message.chain.as_ref()?.cause().slot("host")?;
+    let host = address.split(':').next()?;
     let short = host.trim_end_matches('.').trim_end_matches(".svc.cluster.local").trim_end_matches(".svc");
     let (name, namespace) = match short.split_once('.') {
         Some(parts) => parts,

@@ -4,6 +4,7 @@ use crate::base::kind::Kind;
 use crate::base::pod_status::PodState;
 use crate::base::span::Span;
 use crate::catalogue::container_start::{Setback, setback};
+use crate::catalogue::said::Said;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -46,7 +47,7 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
 ];
 
 /// Words in the STATUS of the resources of Flux, Argo CD and External Secrets.
-const SYNC_SUCCESSES: [&str; 3] = ["applied", "succeeded", "synced"];
+const SYNC_SUCCESSES: [&str; 4] = ["applied", "stored", "succeeded", "synced"];
 /// A controller repeats its current error. An event that is this much older than a newer warning has been superseded.
 const REPLACED_SECS: i64 = 1_800;
 
@@ -68,7 +69,7 @@ impl Timeline<'_> {
         if let Some(resolution) = self.by_later_events(event, &later, state) {
             return Standing::Resolved(resolution);
         }
-        if has_started_since(self.cluster, event) || (state == State::Healthy && has_synced_since(self.cluster, event)) {
+        if has_got_further(self.cluster, event) || (state == State::Healthy && has_synced_since(self.cluster, event)) {
             return Standing::Resolved(Resolution::Succeeded);
         }
         // Controllers also log their events. Such a copy has no age, and may be as old as the log.
@@ -215,25 +216,37 @@ fn still_waits(cluster: &Cluster, event: &Event) -> bool {
         && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
 }
 
-/// Whether a later output shows the pod's only container crashing, so that it has its image and its volumes by now.
-fn has_started_since(cluster: &Cluster, event: &Event) -> bool {
-    let is_of_pull = matches!(setback(&event.message), Some(Setback::PullFailed | Setback::PullBackOff));
-    if !is_of_pull && !matches!(event.reason.as_str(), "FailedMount" | "FailedAttachVolume") {
-        return false;
-    }
+/// Whether a later output shows that the pod has got past the step of its start at which an event failed.
+fn has_got_further(cluster: &Cluster, event: &Event) -> bool {
     let Some(pod) = event.object.as_ref().and_then(|id| cluster.pods.get(id)) else { return false };
-    let Some((status, ready)) = pod.status.as_ref().zip(pod.ready.as_ref()) else { return false };
-    status.value == "CrashLoopBackOff" && ready.value.total == 1 && is_in_later_output(cluster, status.span, event)
+    let Some(status) = &pod.status else { return false };
+    let state = PodState::of(&status.value);
+    let is_creating_container = matches!(state, PodState::CannotPull | PodState::CannotConfigure);
+    // The STATUS of a pod with several containers is that of only one of them.
+    let is_alone = pod.ready.as_ref().is_some_and(|ready| ready.value.total == 1);
+    let is_past = match (event.reason.as_str(), setback(&event.message)) {
+        ("FailedScheduling", _) => state == PodState::Creating || is_creating_container || state.has_run(),
+        // After a reboot, a pod keeps the STATUS of its last run while its volumes and its sandbox are set up again.
+        ("FailedMount" | "FailedAttachVolume", _) => is_creating_container || state == PodState::CrashLooping,
+        ("FailedCreatePodSandBox", _) => is_creating_container || state == PodState::Running,
+        (_, Some(setback)) if setback.is_of_pull() => is_alone && (state == PodState::CannotConfigure || state.has_run()),
+        ("Failed", _) => is_alone && state.has_run() && Said::EnvSourceMissing.is_in(&event.message),
+        _ => false,
+    };
+    is_past && is_in_later_output(cluster, status.span, event)
 }
 
-/// Whether a custom resource that keeps synchronising reports a success after a single failure. Being ready alone shows less: a
+/// Whether a healthy object that keeps synchronising reports a success after a single failure. Being ready alone shows less: a
 /// Certificate is ready while its renewal fails.
 fn has_synced_since(cluster: &Cluster, event: &Event) -> bool {
-    let resource = event.object.as_ref().filter(|id| id.kind.is_custom()).and_then(|id| cluster.others.get(id));
-    let Some(status) = resource.and_then(|resource| resource.field(&["STATUS", "SYNC STATUS"])) else { return false };
-    let words = status.value.to_ascii_lowercase();
-    let is_success = SYNC_SUCCESSES.iter().any(|success| words.contains(success));
-    is_success && event.count < Some(MIN_REPEATS) && is_in_later_output(cluster, status.span, event)
+    let Some(object) = event.object.as_ref().and_then(|id| cluster.others.get(id)) else { return false };
+    let is_success = |status: &str| SYNC_SUCCESSES.iter().any(|success| status.to_ascii_lowercase().contains(success));
+    let success = if object.id.kind == Kind::HorizontalPodAutoscaler {
+        object.column("summary.metrics").filter(|_| event.reason.contains("Metric"))
+    } else {
+        object.field(&["STATUS", "SYNC STATUS"]).filter(|status| object.id.kind.is_custom() && is_success(&status.value))
+    };
+    success.is_some_and(|cell| event.count < Some(MIN_REPEATS) && is_in_later_output(cluster, cell.span, event))
 }
 
 fn is_in_later_output(cluster: &Cluster, line: Span, event: &Event) -> bool {

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::base::span::Span;
-use crate::base::strings::{scheduled_run, split_last_part};
-use crate::base::time::Stamp;
+use crate::base::strings::{is_generated, scheduled_run, split_last_part};
+use crate::base::time::{Stamp, parse_age};
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
 use crate::diagnose::texts::recovery_proof as texts;
@@ -30,6 +30,7 @@ pub(super) struct Series {
     kind: Kind,
     namespace: Option<String>,
     task: String,
+    /// Whether a time orders them, and not their ages.
     is_by_schedule: bool,
 }
 
@@ -91,10 +92,13 @@ fn positions(cluster: &Cluster, id: &ObjectRef) -> Vec<(Series, i64)> {
         let task = id.name.split_once("-manual").map_or(WorkloadId::of_task(id).name(), |(task, _)| task);
         positions.extend(run.and_then(|job| cluster.age_of(job)).map(|age| (series(task, false), -age)));
     } else if let Some(run) = run.filter(|run| has_succeeded(run).is_some())
-        && let Some(created) = Stamp::parse(run.text_at("metadata.creationTimestamp"))
         && let Some(parent) = parent_of(run)
     {
-        positions.push((series(&format!("{parent}/{}", run.text_at("metadata.labels.tekton.dev/pipelineTask")), false), created.0));
+        let task = format!("{parent}/{}", run.text_at("metadata.labels.tekton.dev/pipelineTask"));
+        let created = Stamp::parse(run.text_at("metadata.creationTimestamp"));
+        positions.extend(created.map(|created| (series(&task, true), created.0)));
+        let age = run.field(&["AGE", "STARTTIME"]).and_then(|cell| parse_age(&cell.value));
+        positions.extend(age.map(|age| (series(&task, false), -age)));
     }
     positions
 }
@@ -105,7 +109,8 @@ fn parent_of(run: &Other) -> Option<&str> {
         return Some(&field.value);
     }
     let (stem, stamp) = run.id.name.rsplit_once('-')?;
-    (stamp.len() >= MIN_STAMP_DIGITS && stamp.bytes().all(|byte| byte.is_ascii_digit())).then_some(stem)
+    let is_time = stamp.len() >= MIN_STAMP_DIGITS && stamp.bytes().all(|byte| byte.is_ascii_digit());
+    (is_time || is_generated(stamp, 5..=5)).then_some(stem)
 }
 
 /// `None` if the object is no run, or still runs.
@@ -116,9 +121,13 @@ pub(in crate::diagnose::recovery) fn has_succeeded(run: &Other) -> Option<bool> 
     if !run.id.kind.is_custom() {
         return None;
     }
-    match run.condition("Succeeded").map_or_else(|| run.text_at("status.phase"), |condition| condition.status) {
-        "True" | "Succeeded" | "Successful" | "Completed" | "Complete" => Some(true),
-        "False" | "Failed" | "PartiallyFailed" | "Error" => Some(false),
+    let verdict = run.condition("Succeeded").map(|condition| condition.status).or_else(|| Some(&run.field(&["SUCCEEDED"])?.value));
+    let phase = || run.at("status.phase").or_else(|| run.field(&["STATUS", "PHASE"])).map(|field| field.value.as_str());
+    match verdict.or_else(phase)?.to_ascii_lowercase().as_str() {
+        "true" if verdict.is_some() => Some(true),
+        "false" if verdict.is_some() => Some(false),
+        "succeeded" | "successful" | "completed" | "complete" => Some(true),
+        "failed" | "partiallyfailed" | "error" => Some(false),
         _ => None,
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::difference::{Difference, class_field, differences, volume_name};
+use crate::base::time::DAY_SECS;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::model::graph::is_similar;
@@ -88,12 +89,19 @@ impl<'a> Loose<'a> {
         let free: Vec<&'a Spec> = pool.iter().copied().filter(|it| reserved_for(it).is_none()).collect();
         let same_class = free.iter().copied().find(|it| class.is_some() && class_field(it).and_then(Node::text) == class);
         let only = match *free.as_slice() {
-            // A table lists unrelated volumes, and a claim with a class needs no volume that has none.
-            [only] if only.form > Form::Row && (class.is_none() || class_field(only).is_some()) => Some(only),
+            // A claim with a class needs no volume that has none.
+            [only] if may_be_made_for(cluster, only, claim) && (class.is_none() || class_field(only).is_some()) => Some(only),
             _ => None,
         };
         same_class.or(only.filter(|_| self.claims.len() <= 1))
     }
+}
+
+/// A table also lists unrelated volumes, so its row counts only if it is the only one, and about as old as the claim.
+fn may_be_made_for(cluster: &Cluster, volume: &Spec, claim: &Spec) -> bool {
+    let age = |spec: &Spec| cluster.age_of(cluster.others.get(&spec.id)?);
+    let is_as_old = age(volume).zip(age(claim)).is_some_and(|(volume, claim)| volume - claim < DAY_SECS);
+    volume.form > Form::Row || cluster.graph.of_kind("PersistentVolume").len() == 1 && is_as_old
 }
 
 fn may_bind(claim: &Spec, volume: &Spec, defaults: &[&str]) -> bool {

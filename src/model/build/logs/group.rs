@@ -152,7 +152,8 @@ impl Group {
         fact.last = line.at.or(fact.last);
         let repeated = !line.signature.is_empty() || is_variant(&fact.message, line.message);
         // Details printed below an error, such as its code or the statistics of a crash report, say less than the error.
-        let is_cut = line.message.len() < fact.message.len() && fact.message.starts_with(line.message);
+        let is_cut =
+            line.message.len() < fact.message.len() && fact.message.starts_with(line.message) || is_wrapped_in(line.message, &fact.message);
         let in_burst = line.level == fact.level && line.span.line == self.last_line + 1 && clock == self.series.last;
         let is_detail =
             is_cut || !repeated && in_burst && has_phrase(&fact.message, Strength::Vague) && !has_phrase(line.message, Strength::Vague);
@@ -175,6 +176,11 @@ impl Group {
         self.series.last = clock.or(self.series.last);
         self.last_line = line.span.last.max(line.span.line);
     }
+}
+
+/// Whether a line only repeats the exception that another one has wrapped. The wrapper also names the driver.
+fn is_wrapped_in(line: &str, wrapper: &str) -> bool {
+    line.strip_prefix("Caused by: ").and_then(|cause| wrapper.strip_suffix(cause)).is_some_and(|outer| outer.ends_with("Exception: "))
 }
 
 fn second_largest<T: Ord + Copy>(mut values: [T; RECENT_GAPS]) -> T {

@@ -54,7 +54,8 @@ fn system_component(container: &[Field]) -> Option<&'static str> {
     let (image, command) = (values("Image"), values("Command"));
     let runs = |name: &str| image.iter().chain(command.first()).any(|it| base_name(it).trim_end_matches("-amd64") == name);
     // Applications run etcd and CoreDNS, too.
-    let is_own = image.iter().any(|it| it.contains("k8s.")) || command.iter().any(|it| it.contains("/etc/kubernetes/"));
+    let is_own = image.iter().any(|it| it.contains("k8s.") || it.contains("/google_containers/"))
+        || command.iter().any(|it| it.contains("/etc/kubernetes/"));
     let shared = ["etcd", "coredns"].into_iter().filter(|_| is_own);
     ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].into_iter().chain(shared).find(|name| runs(name))
 }

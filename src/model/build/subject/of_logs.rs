@@ -17,11 +17,13 @@ use crate::model::log_fact::LogFact;
 use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::query::services::selector;
+use crate::model::query::workload::replica_set;
 use crate::model::spec::Selector;
 
 pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
-    let is_open =
-        |log: &LogFact| log.name.as_deref().is_none_or(|name| name.contains(['/', '$'])) && log.program.as_deref() != Some(OWN_SHELL);
+    let is_open = |log: &LogFact| {
+        log.name.as_deref().is_none_or(|name| name.contains('/') || is_placeholder(name)) && log.program.as_deref() != Some(OWN_SHELL)
+    };
     let index_of =
         |line: Span| parts.all.partition_point(|part| (part.first.source, part.first.line) <= (line.source, line.line)).saturating_sub(1);
     let mut by_command = BTreeMap::new();
@@ -35,7 +37,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
         let Some((_, earlier)) = parts.all.get(..=index_of(log.span)).and_then(<[Part]>::split_last) else { continue };
         if let Some(pod) = selected(cluster, log.span) {
             owners.push((at, pod, false));
-        } else if !cluster.provenance.is_collected(log.span) && log.name.as_deref().is_none_or(|name| name.contains('$')) {
+        } else if !cluster.provenance.is_collected(log.span) && log.name.as_deref().is_none_or(is_placeholder) {
             let program = log.program.as_deref();
             let only_failing = by_program.entry(program).or_insert_with(|| fitting(cluster, Stage::Running, program));
             owners.extend(guess(cluster, log, only_failing.as_ref(), earlier).map(|pod| (at, pod.id.clone(), true)));
@@ -66,6 +68,11 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
     cluster.provenance.traffic = traffic;
 }
 
+/// `$POD`, `$(…)` or `<pod>`.
+fn is_placeholder(name: &str) -> bool {
+    name.contains(['$', '<'])
+}
+
 /// The pod of `logs deploy/NAME` or `logs -l KEY=VALUE`. kubectl prefers a ready pod, so replicas in different states leave it open.
 fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
     let context = Some(&part.context).filter(|context| context.asked.verb == "logs")?;
@@ -75,7 +82,7 @@ fn selected_pod<'a>(cluster: &'a Cluster, part: &Part) -> Option<&'a Pod> {
         return None;
     }
     let is_selected = |pod: &&Pod| match &labels {
-        None => workload == Some(WorkloadId::around(pod).name()),
+        None => workload == Some(WorkloadId::around(pod).name()) || workload == replica_set(pod),
         // A table shows no labels, but one of them is usually the workload's name.
         Some(labels) if pod.labels.is_empty() => {
             labels.select("matchLabels.*").iter().any(|label| label.text() == Some(WorkloadId::around(pod).name()))

@@ -63,7 +63,9 @@ impl Members {
     fn count_health(&mut self, line: &str, span: Span) {
         let (endpoint, is_healthy) = match (line.split_once(" is "), cells(line).as_slice()) {
             (_, [endpoint, health @ ("true" | "false"), ..]) => (*endpoint, *health == "true"),
-            (Some((endpoint, rest)), _) if rest.starts_with("healthy") || rest.starts_with("unhealthy") => {
+            // The last line of `cluster-health` sums up the members.
+            (Some(("cluster", _)), _) => return,
+            (Some((endpoint, rest)), _) if ["healthy", "unhealthy", "unreachable"].iter().any(|state| rest.starts_with(state)) => {
                 (endpoint, rest.starts_with('h'))
             }
             _ => return,

@@ -7,7 +7,7 @@ use crate::base::span::Span;
 pub(super) struct Lookup {
     errors: Vec<(String, Span)>,
     has_name: bool,
-    is_answered: bool,
+    pub is_answered: bool,
     has_ended: bool,
 }
 
@@ -19,7 +19,9 @@ impl Lookup {
     pub(super) fn holds(&mut self, text: &str, span: Span) -> bool {
         self.has_name |= text.starts_with("Name:");
         self.is_answered |= self.has_name && text.starts_with("Address");
-        let is_held = text.contains("can't ") && !self.has_ended && self.errors.len() < MAX_ERRORS;
+        // BusyBox exits with an error if any search domain has failed.
+        let is_held =
+            (text.contains("can't ") || text.starts_with("command terminated ")) && !self.has_ended && self.errors.len() < MAX_ERRORS;
         self.errors.extend(is_held.then(|| (text.to_owned(), span)));
         is_held
     }

@@ -1,6 +1,6 @@
 //! Turns one line of a log into records: a request, an error, or a sign of normal work.
 
-use crate::base::failure::begins_with_failure;
+use crate::base::failure::{begins_with_failure, may_be_error};
 use crate::base::span::Span;
 use crate::base::time::Clock;
 use crate::catalogue::complaint::tells_of_failure;
@@ -55,7 +55,7 @@ impl LogReading {
         if let Some(served) = request.and_then(|request| self.requests.complete(request, span.line)) {
             self.has_served = true;
             if served.status < 400 {
-                self.run.count = 0;
+                (self.run.count, self.failures.count) = (0, 0);
             }
             sink.request(self.owner.owner_of(line), served, clock_of(text, line), span);
         }
@@ -156,7 +156,7 @@ impl LogReading {
             let is_of_pod = matches!(self.how, LogEvidence::Asked | LogEvidence::Block) && line.body != Body::Klog;
             let may_end_log = self.is_short_and_quiet() || (line.level == Level::Unknown && line.host.is_empty());
             if !may_end_log {
-                self.run.count = 0;
+                (self.run.count, self.failures.count) = (0, 0);
             }
             if is_of_pod || may_end_log {
                 let (time, message) = (clock_of(text, line), message_of_line(line, &mut self.buffer));
@@ -165,6 +165,11 @@ impl LogReading {
                 }
                 if may_end_log {
                     self.run.push(message, span, time);
+                    if self.how == LogEvidence::Asked && may_be_error(message) {
+                        self.failures.add(message, span, time);
+                    } else {
+                        self.failures.count = 0;
+                    }
                 }
             }
         }
