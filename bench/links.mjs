@@ -31,14 +31,15 @@ export async function measureLinks({ programs, smoke }) {
 }
 
 /** The median over the first incidents, and the whole link, each as a multiple of the diagnosis. @param {Options} options */
-export async function measureManyFaults({ programs, smoke }) {
+export async function measureManyFaults({ programs, runs, smoke }) {
   const path = store('many-faults.txt', manyFaults(smoke ? 5 : 120));
   const numbers = smoke ? ['1'] : ['1', '2', '3', '4', '5'];
-  return programs.map((program) => {
+  const samples = await alternate(programs, runs, (program) => {
     const diagnosis = median(numbers.map(() => timed(program, ['diagnose', path]).processor));
     const incident = median(numbers.map((number) => timed(program, ['link', '--incident', number, path]).processor));
     return { incident: incident / diagnosis, whole: timed(program, ['link', path]).processor / diagnosis };
   });
+  return samples.map((ratios) => ({ incident: median(ratios.map((it) => it.incident)), whole: median(ratios.map((it) => it.whole)) }));
 }
 
 /** One visit to the site beside each page, served with gzip. The network decides these times, so they hardly vary. @param {Options} options */
