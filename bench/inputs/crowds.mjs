@@ -78,6 +78,12 @@ function victims(count, later) {
   return nodes(count / 20) + list('pods', pods) + list('services', services) + logs.join('');
 }
 
+/** Only events: no list shows the state of any pod, and each workload lacks its image. @type {Kind['make']} */
+function eventsAlone(count, later) {
+  const event = (/** @type {number} */ n) => ['40s', 'Warning', 'Failed', `pod/${podName(n)}`, `Failed to pull image "${word(n)}:2": not found`];
+  return table('get events -n retail', 'LAST SEEN,TYPE,REASON,OBJECT,MESSAGE', times(count, event).slice(Number(later)));
+}
+
 /** @type {Kind[]} */
 export const CROWDS = [
   { name: 'failed-runs', usual: 1_000, make: failedRuns, expected: () => 'invoices' },
@@ -85,4 +91,5 @@ export const CROWDS = [
   { name: 'dead-replicas', usual: 1_000, make: deadReplicas, expected: () => 'basket' },
   { name: 'namespaces', usual: 200, make: namespaces, expected: () => 'crash-looping' },
   { name: 'victims', usual: 100, make: victims, expected: () => 'crash-looping', commands: ['draw --view timeline'] },
+  { name: 'events-alone', usual: 1_000, make: eventsAlone, expected: () => 'cannot pull their images' },
 ];

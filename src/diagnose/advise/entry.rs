@@ -64,7 +64,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
         return;
     }
     // If the text has nothing else, the user has pasted the message to ask about it.
-    let is_alone = !cluster.shows_state() && input.messages.len() == candidate.messages.len();
+    let is_alone = input.messages.len() == candidate.messages.len() && !cluster.shows_state();
     let is_noise = chain.harm() == Harm::None && !candidate.is_alarm() && !is_alone;
     candidate.title = core.about(who(input, candidate, message, chain), is_noise);
     if chain.is_doubted() {
