@@ -57,7 +57,7 @@ impl Payload {
     /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `max_len` bytes.
     fn pack_up_to(&self, max_len: usize) -> Vec<u8> {
         if self.size() > MAX_LINK_TEXT {
-            return framed(squeeze(&weave(self, true), Effort::Quick, max_len));
+            return self.pack_quickly(max_len);
         }
         let plain = weave(self, false);
         let mut body = squeeze(&plain, Effort::Smallest, max_len);
@@ -70,6 +70,11 @@ impl Payload {
             }
         }
         framed(body)
+    }
+
+    /// Like [`Self::pack_up_to`], with one layout and little effort.
+    fn pack_quickly(&self, max_len: usize) -> Vec<u8> {
+        framed(squeeze(&weave(self, true), Effort::Quick, max_len))
     }
 
     /// Encodes the payload without compression, which is faster.

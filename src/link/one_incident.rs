@@ -33,7 +33,7 @@ const CHAT_PAYLOAD: usize = 3_850;
 const REPLICAS: [&str; 4] = ["spec.replicas", "status.readyReplicas", "status.desiredNumberScheduled", "status.numberReady"];
 
 pub(super) fn fits_chat(payload: &Payload) -> bool {
-    fits(payload, CHAT_PAYLOAD)
+    !payload.is_far_longer_than(CHAT_PAYLOAD) && fits(payload, CHAT_PAYLOAD)
 }
 
 /// `whole` reduced to one incident of `original`. `None` if `report`, which is that of `whole`, does not show that incident.

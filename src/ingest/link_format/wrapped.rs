@@ -31,6 +31,12 @@ impl Payload {
         (MARK.len() + 1 + letters::encode(&packed).len()).min(max_len + 1)
     }
 
+    /// A quick estimate of whether the link is much longer than `max_len`. The slow compression does not halve the result of the quick one.
+    pub(crate) fn is_far_longer_than(&self, max_len: usize) -> bool {
+        let max_bytes = 2 * max_len.div_ceil(4) * 3;
+        self.pack_quickly(max_bytes).len() > max_bytes
+    }
+
     /// Encodes for the link of a drill.
     pub fn drill_link(&self) -> String {
         format!("{DRILL}.{}", letters::encode(&self.pack()))
