@@ -91,5 +91,5 @@ export const CROWDS = [
   { name: 'dead-replicas', usual: 1_000, make: deadReplicas, expected: () => 'basket' },
   { name: 'namespaces', usual: 200, make: namespaces, expected: () => 'crash-looping' },
   { name: 'victims', usual: 100, make: victims, expected: () => 'crash-looping', commands: ['draw --view timeline'] },
-  { name: 'events-alone', usual: 1_000, make: eventsAlone, expected: () => 'cannot pull their images' },
+  { name: 'events-alone', usual: 1_000, make: eventsAlone, expected: () => 'was not found in the registry' },
 ];
