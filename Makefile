@@ -139,7 +139,7 @@ fmt: lint-tools ## formats the code
 lint: native-lints page-lints ## clippy for the host and for the page
 
 .PHONY: all-tests all-checks idle-page quick-page native-tests unit-tests quick-tests slow-tests diagnosis-tests program-tests script-tests chromium-tests release-page-tests \
-	rust-format script-lints workflow-lints library-lints native-lints page-lints driver-lints documentation cargo-checks public-paths installation page-module page-tools
+	rust-format script-lints workflow-lints library-lints native-lints page-lints driver-lints documentation cargo-checks installation page-module page-tools
 all-tests: test-tools
 	@$(MAKE) --jobs=2 native-tests idle-page
 	@$(MAKE) chromium-tests
@@ -149,7 +149,7 @@ all-checks: lint-tools
 	@$(MAKE) engine-tools
 	@$(MAKE) test-all TESTED_PAGE=dist
 	@$(MAKE) release-page-tests
-	@$(MAKE) --jobs=2 cargo-checks page-lints public-paths rust-format script-lints workflow-lints
+	@$(MAKE) --jobs=2 cargo-checks page-lints rust-format script-lints workflow-lints
 
 # The native tests often use only one core. The page is built with what they leave.
 idle-page:
@@ -223,9 +223,6 @@ documentation:
 # One after the other, because Cargo locks its folder.
 cargo-checks:
 	@$(IN_ORDER) native-lints driver-lints documentation installation
-
-public-paths:
-	@$(STEP) "public paths: none lost, none added by accident" node scripts/public-api.mjs
 
 installation: program
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh "$(PROGRAM)"

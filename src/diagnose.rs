@@ -29,20 +29,16 @@ use crate::model::query::replicas::Replicas;
 pub(crate) mod advise;
 pub(crate) mod alike;
 pub(crate) mod candidate;
-#[doc(hidden)]
-pub mod catalogue_findings;
 pub(crate) mod chain_steps;
 mod collect;
 pub(crate) mod command;
 pub mod commands;
-pub(crate) mod definition;
+pub mod definition;
 pub(crate) mod depth;
 pub mod diagnosis;
 pub mod dismissal;
 mod duration;
 pub mod edit;
-#[doc(hidden)]
-pub mod effect;
 pub(crate) mod entry_fix;
 mod entry_title;
 pub mod facts;
@@ -72,7 +68,6 @@ pub(crate) mod read;
 pub mod read_back;
 pub(crate) mod recovery;
 pub(crate) mod render;
-pub mod rule;
 pub mod rules;
 pub(crate) mod search;
 pub(crate) mod shell_quote;
@@ -84,16 +79,10 @@ pub mod unexplained;
 pub mod verdict;
 pub(crate) mod wording;
 
-#[doc(hidden)]
-pub use crate::compat::paths::diagnose::*;
-
 pub(crate) use self::read::node_trouble::{Trouble, node_trouble};
 
 // The stages see the list of rules, never a single rule.
-use self::rules::DEFINITIONS;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::diagnose::*;
+use self::rules::RULES;
 
 /// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
@@ -172,7 +161,7 @@ fn diagnose_state<'a>(
 }
 
 pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {
-    DEFINITIONS.iter().find(|rule| rule.id == id)
+    RULES.iter().find(|rule| rule.id == id)
 }
 
 fn set_aside(candidates: Vec<Candidate>, dismissals: &[Dismissal]) -> (Vec<Candidate>, Vec<(Candidate, Dismissal)>) {

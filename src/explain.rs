@@ -21,6 +21,3 @@ pub mod words;
 #[cfg(test)]
 #[path = "../tests/support/prose.rs"]
 mod prose;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::explain::*;

@@ -20,6 +20,3 @@ pub mod unpack;
 pub mod viewer_prefix;
 mod white_space;
 pub mod window;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::ingest::*;

@@ -1,4 +1,4 @@
-//! What Porthole's own programs and tests need beyond the released paths. It exists only with the feature `internal`, and any release may
+//! What Porthole's own programs and tests need from private modules. It exists only with the feature `internal`, and any release may
 //! change it.
 //!
 //! To add an item, make it `pub` in a module that is not public, and re-export it here.
@@ -11,9 +11,7 @@ pub use crate::collect::logs::{
 };
 pub use crate::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
 pub use crate::collect::table::table_of;
-pub use crate::export::compose::assistant::{
-    ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, assistant_text_with_paste, incident_blocks, size_with_paste,
-};
+pub use crate::export::compose::assistant::{ASSISTANT_SIZE, MIN_ASSISTANT_SIZE, Source, assistant_text, incident_blocks, size_with_paste};
 pub use crate::export::compose::headlines::{closing_line, headlines};
 pub use crate::export::compose::object::{object_blocks, object_of_line};
 pub use crate::export::json::handbook::{explanation_json, rules_json};
@@ -110,4 +108,9 @@ pub fn namespaces(report: &crate::report::Report) -> std::collections::BTreeSet<
 /// How many findings of a report were dismissed; `None` if none was.
 pub fn dismissed_notice(report: &crate::report::Report) -> Option<crate::base::i18n::Phrase> {
     crate::export::words::dismissed_count(report.dismissed_count())
+}
+
+/// Whether one of these inputs was printed by this command, whatever the order of its words and what it was piped through.
+pub fn was_run(sources: &[crate::report::SourceReport], command: &str) -> bool {
+    crate::report::outputs::Outputs::new(sources).was_run(command)
 }

@@ -29,16 +29,10 @@ use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::Scene;
 use crate::report::Report;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::layout::*;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::{spaces, squares};
-
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
-        Picture::Architecture | Picture::Nodes | Picture::Traffic | Picture::Workloads => diagram::layout(report, request),
+        Picture::Architecture | Picture::Nodes | Picture::Traffic => diagram::layout(report, request),
         Picture::Timeline => timeline::layout(report, request),
     }
 }

@@ -42,11 +42,6 @@
 //! println!("{}", markdown(&compose(&report, Lang::En, &quote), Lang::En));
 //! # Ok::<(), serde_json::Error>(())
 //! ```
-//!
-//! # Other modules
-//!
-//! The modules are hidden from this documentation, and gain no public items. Paths that a release offered keep working, with the
-//! exceptions listed in `docs/upgrading.md`. `ARCHITECTURE.md` describes the modules.
 
 #![cfg_attr(not(feature = "internal"), allow(dead_code, unused_imports, reason = "only the programs use some private items"))]
 
@@ -111,8 +106,6 @@ pub mod ui; // the page and its worker
 #[doc(hidden)]
 pub mod internal; // for the terminal program and the tests; not part of any release
 
-mod compat; // paths and items of earlier releases
-
 #[doc(inline)]
 pub use crate::{
     base::i18n::{Lang, Phrase},
@@ -131,10 +124,3 @@ pub use crate::{
     report::Report,
     session::Session,
 };
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::root::*;
-#[doc(hidden)]
-pub use crate::compat::paths::root::*;
-#[doc(hidden)]
-pub use crate::compat::wire;

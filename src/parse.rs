@@ -29,6 +29,3 @@ mod talk;
 pub(crate) mod unit;
 pub(crate) mod unit_report;
 pub mod unrecognised;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::parse::*;

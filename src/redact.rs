@@ -46,9 +46,6 @@ use crate::base::order::SharedSort;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::redact::*;
-
 /// The replacement for a secret.
 pub const MASK: &str = crate::base::strings::MASK;
 

@@ -11,7 +11,6 @@ use crate::model::cluster::Cluster;
 use crate::parse::format::MatchCertainty;
 use crate::parse::skim::MAX_MISSES;
 use crate::parse::table::reading::NO_HEADER;
-use crate::report::outputs::Outputs;
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";
@@ -155,11 +154,6 @@ pub fn understood(sources: &[SourceReport]) -> bool {
     sources.iter().flat_map(|source| &source.blocks).any(|block| block.format != "unknown")
 }
 
-/// Whether one of these inputs was printed by this command, whatever the order of its words and what it was piped through.
-pub fn answered(sources: &[SourceReport], command: &str) -> bool {
-    Outputs::new(sources).was_run(command)
-}
-
 impl BlockReport {
     /// Whether kubectl printed an error or a notice in place of an output.
     pub(crate) fn is_error(&self) -> bool {
@@ -195,6 +189,7 @@ mod tests {
 
     #[test]
     fn a_command_is_answered_however_it_was_typed() {
+        let answered = |sources: &[SourceReport], command| outputs::Outputs::new(sources).was_run(command);
         let suggested = "kubectl logs -n shop cart-1 --previous --tail=50";
         for (command, is) in [
             ("kubectl logs -n shop cart-1 --previous --tail=50", true),

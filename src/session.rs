@@ -31,7 +31,7 @@ use crate::diagnose::dismissal::Dismissal;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 use crate::ingest::sources::{STEP, Source, lines_of};
-use crate::ingest::unpack::{Limits, unpack_with};
+use crate::ingest::unpack::{Limits, unpack};
 use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::{Amounts, Resource};
@@ -367,7 +367,7 @@ impl Session {
 
     fn read_again(&self, source: &Source, read: &mut dyn FnMut(&mut dyn Read)) {
         let Some(input) = self.inputs.get(source.input) else { return };
-        unpack_with(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
+        unpack(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
             if packed.path != source.name {
                 return ControlFlow::Continue(());
             }

@@ -67,6 +67,3 @@ pub mod icons;
 pub(crate) mod ids;
 #[cfg(any(feature = "web", test))]
 mod logs;
-
-#[doc(hidden)]
-pub use crate::compat::paths::ui::*;

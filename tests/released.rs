@@ -1,4 +1,4 @@
-//! Compatibility with earlier releases: their APIs still work and their stored data opens. `tests/released/` has a folder for each.
+//! Compatibility with earlier releases: what their docs show still works and their stored data opens. `tests/released/` has a folder for each.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -21,18 +21,7 @@ use serde_json::{Map, Value, json};
 
 #[cfg(feature = "cli")]
 mod calls;
-#[path = "released/196af58e/library.rs"]
-mod library_196af58e;
-#[path = "released/647526c7/library.rs"]
-mod library_647526c7;
-#[path = "released/d0b3e55/library.rs"]
-mod library_d0b3e55;
-#[path = "released/de44c01f/library.rs"]
-mod library_de44c01f;
-#[path = "released/f09e732/library.rs"]
-mod library_f09e732;
-#[path = "released/f09e732/removed.rs"]
-mod removed_f09e732;
+mod library;
 
 /// The files with this name in the folders of all releases.
 fn kept(name: &str) -> Vec<PathBuf> {

@@ -78,18 +78,6 @@ jobs:
       - uses: ./.github/actions/setup
       - run: scripts/summary.sh make lint-tools rust-format script-lints workflow-lints lint driver-lints documentation
 
-  public-paths:
-    runs-on: ubuntu-latest
-    container: debian:trixie
-    timeout-minutes: 30
-    steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git
-      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
-        with:
-          persist-credentials: false
-      - uses: ./.github/actions/setup
-      - run: scripts/summary.sh make public-paths
-
   chromium:
     needs: page
     strategy:
@@ -140,7 +128,7 @@ jobs:
 
   # The only job that writes the artifacts for pages.yml and release.yml.
   keep-page:
-    needs: [page, native, lints, public-paths, chromium, engines]
+    needs: [page, native, lints, chromium, engines]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:

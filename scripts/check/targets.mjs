@@ -14,13 +14,12 @@ const TRIGGERS = {
   'script-tests': [/^(scripts|\.github|tests\/release)\/|^action\.yml$|^Cargo\.toml$/],
   'library-lints': [RUST, /^src\//],
   'native-lints': [BUILD, /^tests\/.*\.rs$/],
-  'page-lints': [BUILD, /^src\/(ui|compat|bin\/page)\b/],
+  'page-lints': [BUILD, /^src\/(ui|bin\/page)\b/],
   'driver-lints': [/^packaging\/bindgen\//],
   'unit-tests': [BUILD],
   // The Rust tests also read the documents, the styles and the gallery.
   'quick-tests': [/^(?!tests\/(browser|release)\/|\.github\/)/],
   'program-tests': [USES_PROGRAM],
-  'public-paths': [/^src\/(lib\.rs|compat)|^scripts\/public-api|\/api\.txt$/],
 };
 
 /** `native-lints` includes `library-lints`. */

@@ -1,6 +1,6 @@
 //! Maps and sets stored as sorted vectors, and sorting helpers.
 //!
-//! Unlike `BTreeMap` and `BTreeSet`, they give access by position, and they appear in released signatures.
+//! Unlike `BTreeMap` and `BTreeSet`, they give access by position.
 
 use std::cmp::Ordering;
 
@@ -11,22 +11,6 @@ pub(crate) use crate::base::order::shared_sort::SharedSort;
 mod map;
 mod set;
 mod shared_sort;
-
-#[expect(deprecated, reason = "the released path")]
-#[doc(hidden)]
-pub use crate::compat::order::{sort, sort_by_key};
-
-/// A stable sort that accepts a comparison which is not a total order. `slice::sort_by` may panic on one.
-pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
-    if items.len() < 2 {
-        return;
-    }
-    let order = order(items.len(), &mut |a, b| match (items.get(a), items.get(b)) {
-        (Some(a), Some(b)) => compare(a, b),
-        _ => Ordering::Equal,
-    });
-    shared_sort::rearrange(order, &mut |a, b| items.swap(a, b));
-}
 
 /// The first 16 bytes as a sort key. It decides most comparisons without a cache miss on the string itself.
 pub fn beginning(text: &str) -> u128 {
@@ -59,74 +43,43 @@ pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
     items.into_iter().collect()
 }
 
-/// Merge-sorts the indices `0..len`.
-fn order(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
-    let mut sorted: Vec<usize> = (0..len).collect();
-    let mut width = 1;
-    while width < len {
-        let mut merged = Vec::with_capacity(len);
-        for pair in sorted.chunks(width * 2) {
-            let (mut left, mut right) = pair.split_at(width.min(pair.len()));
-            // Runs that are already in order need no merging.
-            let needs_merge = matches!((left.last(), right.first()), (Some(a), Some(b)) if compare(*a, *b) == Ordering::Greater);
-            while let (true, [a, after_a @ ..], [b, after_b @ ..]) = (needs_merge, left, right) {
-                if compare(*b, *a) == Ordering::Less {
-                    merged.push(*b);
-                    right = after_b;
-                } else {
-                    merged.push(*a);
-                    left = after_a;
-                }
-            }
-            merged.extend_from_slice(left);
-            merged.extend_from_slice(right);
-        }
-        sorted = merged;
-        width *= 2;
-    }
-    sorted
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use proptest::prelude::*;
 
     proptest! {
-            #[test]
-            fn a_map_is_like_the_standard_one(steps in proptest::collection::vec((0u8..3, 0u8..20, any::<u16>()), 0..80)) {
-                let (mut ours, mut theirs) = (Map::default(), std::collections::BTreeMap::new());
-                let pairs = || steps.iter().map(|(_, key, value)| (*key, *value));
-                prop_assert!(pairs().collect::<Map<_, _>>().into_iter().eq(pairs().collect::<std::collections::BTreeMap<_, _>>()));
-                for (step, key, value) in steps {
-                    match step {
-                        0 => prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value)),
-                        1 => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
-                        _ => prop_assert_eq!(ours.slot(key, || value), theirs.entry(key).or_insert(value)),
-                    }
+        #[test]
+        fn a_map_is_like_the_standard_one(steps in proptest::collection::vec((0u8..3, 0u8..20, any::<u16>()), 0..80)) {
+            let (mut ours, mut theirs) = (Map::default(), std::collections::BTreeMap::new());
+            let pairs = || steps.iter().map(|(_, key, value)| (*key, *value));
+            prop_assert!(pairs().collect::<Map<_, _>>().into_iter().eq(pairs().collect::<std::collections::BTreeMap<_, _>>()));
+            for (step, key, value) in steps {
+                match step {
+                    0 => prop_assert_eq!(ours.insert(key, value), theirs.insert(key, value)),
+                    1 => prop_assert_eq!(ours.remove(&key), theirs.remove(&key)),
+                    _ => prop_assert_eq!(ours.slot(key, || value), theirs.entry(key).or_insert(value)),
                 }
-                prop_assert_eq!(ours.iter().collect::<Vec<_>>(), theirs.iter().collect::<Vec<_>>());
-                prop_assert_eq!((0..20).map(|key| ours.get(&key)).collect::<Vec<_>>(), (0..20).map(|key| theirs.get(&key)).collect::<Vec<_>>());
             }
-
-            #[test]
-            fn a_range_has_all_equal_items(mut items in proptest::collection::vec(0u8..5, 0..60), wanted in 0u8..5) {
-                items.sort_unstable();
-                prop_assert!(equal_range(&items, |it| it.cmp(&wanted)).iter().eq(items.iter().filter(|it| **it == wanted)));
-            }
-
-            #[test]
-            fn sorts_like_the_standard_library_and_stably(items in proptest::collection::vec((0u8..9, any::<u16>()), 0..60)) {
-                let mut expected = items.clone();
-                expected.sort_by_key(|it| it.0);
-                let mut got = items.clone();
-                sort_by(&mut got, |a, b| a.0.cmp(&b.0));
-                prop_assert_eq!(&got, &expected);
-    let mut shared = items.clone();
-    shared.order_by_key(|item| item.0);
-    prop_assert_eq!(shared, expected);
-                let set: Vec<_> = set(items.clone()).into_iter().collect();
-                prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());
-            }
+            prop_assert_eq!(ours.iter().collect::<Vec<_>>(), theirs.iter().collect::<Vec<_>>());
+            prop_assert_eq!((0..20).map(|key| ours.get(&key)).collect::<Vec<_>>(), (0..20).map(|key| theirs.get(&key)).collect::<Vec<_>>());
         }
+
+        #[test]
+        fn a_range_has_all_equal_items(mut items in proptest::collection::vec(0u8..5, 0..60), wanted in 0u8..5) {
+            items.sort_unstable();
+            prop_assert!(equal_range(&items, |it| it.cmp(&wanted)).iter().eq(items.iter().filter(|it| **it == wanted)));
+        }
+
+        #[test]
+        fn sorts_like_the_standard_library_and_stably(items in proptest::collection::vec((0u8..9, any::<u16>()), 0..60)) {
+            let mut expected = items.clone();
+            expected.sort_by_key(|it| it.0);
+            let mut shared = items.clone();
+            shared.order_by_key(|item| item.0);
+            prop_assert_eq!(shared, expected);
+            let set: Vec<_> = set(items.clone()).into_iter().collect();
+            prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());
+        }
+    }
 }

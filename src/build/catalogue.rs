@@ -58,7 +58,7 @@ pub(crate) fn compile(mut definitions: Vec<Definition>) -> Result<(String, Vec<u
         for (nth, pattern) in definition.patterns.iter().enumerate() {
             let mut anchor = Pattern::new(pattern).anchor().to_owned();
             anchor.truncate(anchor.floor_char_boundary(MAX_ANCHOR_LEN));
-            anchors.push((anchor, definition.matches_info || definition.level.is_some()));
+            anchors.push((anchor, definition.matches_info));
             index.patterns.push((at, nth));
         }
     }

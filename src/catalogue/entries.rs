@@ -8,9 +8,6 @@ use crate::catalogue::index::Index;
 use crate::catalogue::schema::{
     Definition, Group, LastResort, Next, PullFailure, Role, Severity, Site, Speaker, Speakers, Tag, Texts, Variant, When,
 };
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::catalogue::read;
 
 static JSON: &str = include_str!(concat!(env!("OUT_DIR"), "/catalogue.json"));
 /// `build.rs` wrote the index and the JSON from the same types, so parsing cannot fail.
@@ -188,10 +185,10 @@ fn to_entry(definition: &'static Definition) -> Entry {
         },
         fatal: definition.fatal,
         by: list(&definition.programs),
-        known: definition.requires_program || definition.program.is_some(),
+        known: definition.requires_program,
         general: definition.fallback,
         reason: list(&definition.event_reasons),
-        info: definition.matches_info || definition.level.is_some(),
+        info: definition.matches_info,
         says: list(&definition.patterns),
         not: list(&definition.unless),
         en: definition.en.as_ref().map(to_text).unwrap_or_default(),

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::fact::Fact;
 
-/// An entry as it is written. The aliases are the keys of earlier releases.
+/// An entry as it is written.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a key of the catalogue")]
@@ -16,7 +16,6 @@ pub(crate) struct Definition {
     pub id: String,
     /// Where the message is printed or documented, or `unconfirmed`.
     pub source: String,
-    #[serde(alias = "sign")]
     pub signal: String,
     pub severity: Option<Severity>,
     /// The part that fails, then the part that it cannot reach or use, if any. `Site::Pod` stands for whichever program wrote the line.
@@ -36,22 +35,21 @@ pub(crate) struct Definition {
     pub variants: Vec<Variant>,
     #[serde(deserialize_with = "one_or_many")]
     pub aliases: Vec<String>,
-    #[serde(alias = "rule", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub superseded_by: Vec<String>,
     pub fatal: bool,
-    #[serde(alias = "by", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub programs: Vec<String>,
     pub requires_program: bool,
-    #[serde(alias = "general")]
     pub fallback: bool,
-    #[serde(alias = "reason", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub event_reasons: Vec<String>,
     pub matches_info: bool,
-    #[serde(alias = "says", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub patterns: Vec<String>,
     /// The slots that a parser fills in, for an entry without patterns.
     pub stated: Option<Vec<String>>,
-    #[serde(alias = "not", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub unless: Vec<String>,
     pub en: Option<Texts>,
     pub zh: Option<Texts>,
@@ -59,14 +57,10 @@ pub(crate) struct Definition {
     pub short_why: Option<Vec<usize>>,
     pub last_resort: Vec<LastResort>,
     pub next: Vec<Next>,
-    #[serde(alias = "sample", deserialize_with = "one_or_many")]
+    #[serde(deserialize_with = "one_or_many")]
     pub samples: Vec<String>,
     /// The rare words of its samples and texts, if it has a short pattern. The build fills this in.
     pub vocabulary: String,
-    /// The earlier spelling of `requires_program: true`.
-    pub program: Option<Known>,
-    /// The earlier spelling of `matches_info: true`.
-    pub level: Option<Info>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
@@ -287,18 +281,6 @@ pub(crate) struct When {
     pub contains: Vec<String>,
     /// Facts from the rest of the text, such as `distribution=eks` or `pull_secret`.
     pub facts: Vec<Fact>,
-}
-
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum Known {
-    Known,
-}
-
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum Info {
-    Info,
 }
 
 /// The texts of an entry in one language.

@@ -8,9 +8,6 @@ use crate::diagnose::finding::{Evidence, Severity};
 use crate::model::object_ref::ObjectRef;
 use crate::text;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::compare_comparison::*;
-
 /// The differences between two texts about one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {

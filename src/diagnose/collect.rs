@@ -5,7 +5,7 @@ pub(super) mod intentions;
 mod last_error;
 mod self_reported;
 
-use crate::diagnose::DEFINITIONS;
+use crate::diagnose::RULES;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Input, Message};
@@ -16,7 +16,7 @@ use crate::model::health::Health;
 pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {
     let mut candidates = Vec::new();
     let mut past = Vec::new();
-    for rule in DEFINITIONS {
+    for rule in RULES {
         for candidate in rule.candidates(input) {
             let candidate = with_messages(input, candidate);
             match resolution(input, &candidate) {
@@ -34,7 +34,7 @@ pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {
         }
     }
     candidates.extend(from_messages::candidates(input));
-    for rule in DEFINITIONS {
+    for rule in RULES {
         let found = rule.candidates_for(input, &candidates);
         candidates.extend(found);
     }

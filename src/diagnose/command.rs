@@ -200,12 +200,12 @@ impl Suggestion {
     }
 }
 
-/// [`Suggestion::fitted`] for the steps of the inspector and of what-if, which are collected in released types.
+/// [`Suggestion::fitted`] for the steps of the inspector and of what-if.
 pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
     *steps = steps.iter().filter_map(|step| step.suggestion().fitted(cluster, None)).collect();
 }
 
-/// A [`Step`] is a released type that cannot gain a field, and users can build one. So its command must be read from its text.
+/// A [`Step`] holds its command only as text, so the command is read from that.
 impl Step {
     pub(crate) fn suggestion(&self) -> Suggestion {
         Command::parse(&self.command).suggest_at(self.place.clone(), self.purpose.wording())

@@ -3,9 +3,6 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::order::SharedSort;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::commands::{complete, complete_all};
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::finding::{Finding, Place, Step};
 use crate::diagnose::fix::{Clause, Fix, FixCommand, Piece, Prose};

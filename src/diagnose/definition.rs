@@ -12,40 +12,40 @@ use crate::diagnose::wording::Wording;
 /// A rule as its file defines it.
 #[derive(Clone, Copy)]
 #[expect(clippy::struct_excessive_bools, reason = "independent properties, each set by name")]
-pub(crate) struct Rule {
+pub struct Rule {
     /// The file name in `rules/`, in kebab-case, and the fixture folder in `tests/rules/`. Filled in by the list of rules.
     pub id: &'static str,
     /// What it finds, in one line.
     pub summary: Text,
     /// The outputs that can show it.
     pub needs: &'static str,
-    pub depth: Depth,
+    pub(crate) depth: Depth,
     /// Whether what it finds has a cause of its own that is still unknown, although it explains other findings: a node that is low on disk space.
-    pub is_symptom: bool,
+    pub(crate) is_symptom: bool,
     /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.
-    pub site: &'static [Site],
+    pub(crate) site: &'static [Site],
     /// The phases that it stops, if they do not follow from its site, its messages or the state of its pod.
-    pub phases: &'static [Phase],
-    pub tags: &'static [Tag],
+    pub(crate) phases: &'static [Phase],
+    pub(crate) tags: &'static [Tag],
     /// The id of the article about the part of the cluster whose absence it reports. The diagram draws that part as an outline.
-    pub absent_part: Option<&'static str>,
+    pub(crate) absent_part: Option<&'static str>,
     /// Whether the catalogue's entry with the same id supplies its candidates, their site and their tags.
-    pub is_entry: bool,
+    pub(crate) is_entry: bool,
     /// All its candidates. [`Rule::candidates`] adds the id and the depth.
-    pub check: fn(&Input<'_>) -> Vec<Candidate>,
+    pub(crate) check: fn(&Input<'_>) -> Vec<Candidate>,
     /// Candidates that are needed only as the cause of the others. It runs after all checks, and what explains nothing becomes a note.
-    pub for_effects: Option<CauseSearch>,
+    pub(crate) for_effects: Option<CauseSearch>,
     /// Whether it is about hardening, not about faults.
-    pub posture: bool,
+    pub(crate) posture: bool,
     /// Whether it only passes on what an object reports, so that an entry for those words explains them better.
-    pub relays: bool,
+    pub(crate) relays: bool,
     /// The entries that it may supersede although they are deeper, because it reads their messages and states their cause itself.
     #[cfg_attr(not(test), expect(dead_code, reason = "a declaration that the test below checks"))]
-    pub restates: &'static [&'static str],
+    pub(crate) restates: &'static [&'static str],
     /// Special knowledge, such as etcd's quorum. Links within an object, to its owners and to its dependants need no declaration.
-    pub explains: &'static [Link],
+    pub(crate) explains: &'static [Link],
     /// The impact and the alternative causes for an incident whose root is this rule's candidate.
-    pub story: fn(&Input<'_>, root: &Candidate) -> Story,
+    pub(crate) story: fn(&Input<'_>, root: &Candidate) -> Story,
 }
 
 impl Rule {
@@ -122,15 +122,15 @@ pub(crate) struct Story {
 mod tests {
     use crate::catalogue::entries::{entries, entry};
     use crate::catalogue::schema::Tag;
-    use crate::diagnose::DEFINITIONS;
+    use crate::diagnose::RULES;
     use crate::diagnose::depth::Depth;
 
     #[test]
     fn declared_links_are_few_and_name_a_rule_or_an_entry() {
-        let effects: Vec<&str> = DEFINITIONS.iter().flat_map(|rule| rule.explains).map(|link| link.effect).collect();
+        let effects: Vec<&str> = RULES.iter().flat_map(|rule| rule.explains).map(|link| link.effect).collect();
         assert!(effects.len() <= 103, "{} links; can a phase or a need replace some?", effects.len());
         for effect in effects {
-            assert!(entry(effect).is_some() || DEFINITIONS.iter().any(|rule| rule.id == effect), "nothing is called {effect}");
+            assert!(entry(effect).is_some() || RULES.iter().any(|rule| rule.id == effect), "nothing is called {effect}");
         }
     }
 
@@ -141,7 +141,7 @@ mod tests {
             // Either kind of cause can be the more exact one.
             let needed = Depth::from(replaced.role()).min(Depth::GenericCause);
             for id in replaced.rule.split_whitespace() {
-                let is_deep = match DEFINITIONS.iter().find(|it| it.id == id && !it.is_entry) {
+                let is_deep = match RULES.iter().find(|it| it.id == id && !it.is_entry) {
                     // A rule about a failed operation takes the words of the entry.
                     Some(rule) => rule.depth >= needed.min(Depth::Failure) || rule.restates.contains(&replaced.id),
                     None => Depth::from(entry(id).unwrap().role()) >= needed,

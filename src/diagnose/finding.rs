@@ -6,8 +6,6 @@ use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::catalogue::entries::entry;
 use crate::catalogue::schema::Tag;
-#[doc(hidden)]
-pub use crate::compat::draft::Draft;
 use crate::diagnose::edit::Edit;
 use crate::diagnose::marks::{Essentials, Marks, Reported};
 use crate::diagnose::recovery::PastIncident;

@@ -9,9 +9,6 @@ use crate::base::order::SharedSort;
 use crate::base::pod_status::PodState;
 use crate::base::time::{Stamp, age};
 use crate::catalogue::schema::Tag;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::statements::is_cause;
 use crate::diagnose::command::Request;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};

@@ -7,9 +7,6 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::strings::without_ordinal;
 use crate::base::time::parse_age;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::rules::{holds, lost_with};
 use crate::diagnose::finding::Finding;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;

@@ -2,12 +2,6 @@
 
 use crate::catalogue::server_answer::is_answer;
 use crate::catalogue::{Circumstances, look_up};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::commands::{host_and_port, on_control_plane};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::rules::{finding, view_kubeconfig};
 use crate::diagnose::finding::Place;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::kubectl_errors as texts;

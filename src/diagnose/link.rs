@@ -202,12 +202,6 @@ fn edges(faults: &Faults<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     edges
 }
 
-/// Why one candidate explains another, if it does.
-pub(super) fn because(input: &Input<'_>, cause: Candidate, effect: Candidate) -> Option<Wording> {
-    let pair = [cause, effect];
-    edges(&Faults::new(input, &pair), &pair).into_iter().find(|edge| edge.cause == 0).map(|edge| edge.because)
-}
-
 /// Whether two causes explain different parts of an effect: one etcd member crashes and the node of another is silent, or one report
 /// lists two failed checks.
 fn add_up(cluster: &Cluster, effect: &Candidate, one: &Candidate, other: &Candidate) -> bool {

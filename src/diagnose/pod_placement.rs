@@ -8,11 +8,9 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
 
-/// All nodes that the text shows, and the pods without a node in their row.
+/// The pods without a node in their row.
 #[derive(Debug)]
 pub struct Placing<'a> {
-    /// The names of the nodes, in order.
-    pub nodes: Vec<&'a str>,
     /// Static pods whose names end with that of a node, by node.
     pub by_name: Map<&'a str, Vec<&'a Pod>>,
     /// Pods that wait for a node.
@@ -24,11 +22,8 @@ pub struct Placing<'a> {
 /// Assigns every pod to a node, or to the waiting or unplaced pods.
 pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
-    let mut nodes: Vec<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
-    nodes.sort_unstable();
-    nodes.dedup();
-    let all: BTreeSet<&str> = nodes.iter().copied().collect();
-    let mut placing = Placing { nodes, by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };
+    let all: BTreeSet<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
+    let mut placing = Placing { by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };
     for pod in cluster.pods.values().filter(|it| it.node.is_none()) {
         match static_node(pod, &all) {
             Some(name) => placing.by_name.slot(name, Vec::new).push(pod),

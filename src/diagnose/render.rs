@@ -7,6 +7,7 @@ mod dependents;
 pub(crate) mod entry;
 mod errors;
 pub(crate) mod essentials;
+mod finding;
 mod fix;
 mod follow_up;
 pub(crate) mod impact;
@@ -16,14 +17,13 @@ pub(super) mod missing_input;
 mod owners;
 pub(crate) mod quote;
 mod reasoning;
-mod released;
-pub(crate) mod single_rule;
+mod story;
 mod subject;
 mod times;
 mod title;
 mod words;
 
-use crate::diagnose::DEFINITIONS;
+use crate::diagnose::RULES;
 use crate::diagnose::advise::change::describe_rollout;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::commands::{Completer, odd_names};
@@ -95,7 +95,7 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         posture: indices(Candidate::is_posture),
         causes: indices(|it| it.depth >= Depth::Failure && it.confidence > Confidence::Possible),
         dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: dismissed(input, &names, it), by: by.clone() }).collect(),
-        rules_run: u32::try_from(DEFINITIONS.len()).unwrap_or(u32::MAX),
+        rules_run: u32::try_from(RULES.len()).unwrap_or(u32::MAX),
         looked_at: coverage::coverage(input),
         limit: judgement.limit,
         doubt,

@@ -4,8 +4,6 @@ mod of_entries;
 
 use self::of_entries::ENTRIES;
 use crate::diagnose::definition::Rule;
-use crate::diagnose::render::single_rule::publish;
-use crate::diagnose::rule;
 
 macro_rules! id {
     ($name:ident) => {{
@@ -21,11 +19,8 @@ macro_rules! rules {
     ($($name:ident),* ; $($entry:literal),*) => {
         $(mod $name;)*
 
-        /// Every rule, as the stages run it.
-        pub(crate) static DEFINITIONS: &[Rule] = &[$(Rule { id: id!($name), ..$name::RULE },)* $(ENTRIES[$entry]),*];
-
         /// Every rule.
-        pub static RULES: &[rule::Rule] = &[$(publish!(id!($name), $name::RULE),)* $(publish!(ENTRIES[$entry].id, ENTRIES[$entry])),*];
+        pub static RULES: &[Rule] = &[$(Rule { id: id!($name), ..$name::RULE },)* $(ENTRIES[$entry]),*];
     };
 }
 

@@ -4,9 +4,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::statements::{is_over, unexplained};
 use crate::diagnose::finding::{Evidence, Step};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

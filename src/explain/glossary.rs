@@ -13,9 +13,6 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::text;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::explain_glossary::*;
-
 /// The entries of `glossary.yaml`: category, words separated by commas, and definition.
 static ENTRIES: &[(TermKind, &str, Text)] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));
 

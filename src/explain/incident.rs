@@ -42,8 +42,6 @@ pub enum Form {
     Way,
     /// Side by side, each with its details.
     Cards,
-    /// Side by side, with little more than their names.
-    Tiles,
 }
 
 /// The state of an item, as far as the text shows it.
@@ -137,7 +135,6 @@ fn mark_faulty(item: &mut Item, findings: &[&Finding]) {
 
 fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
     let Some(root) = findings.first() else { return Vec::new() };
-    let nodes = node::tiles(cluster, findings.iter().flat_map(|it| it.objects()));
     let lost = || cluster.pods.get(&root.subject).filter(|pod| on_lost_node(cluster, pod))?.node.as_ref().map(|it| it.value.as_str());
     let node = if root.subject.kind == Kind::Node {
         Some(root.subject.name.as_str())
@@ -148,10 +145,10 @@ fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
         let about = findings.iter().find(|it| it.subject.kind == Kind::Node);
         let named: BTreeSet<_> = findings.iter().flat_map(|it| it.objects()).collect();
         let pods = named.iter().filter_map(|id| cluster.pods.get(*id)).collect();
-        return nodes.into_iter().chain([node::group(cluster, node, about, pods)]).collect();
+        return vec![node::group(cluster, node, about, pods)];
     }
     if let Some(group) = node::unnamed(cluster, root) {
-        return nodes.into_iter().chain([group]).collect();
+        return vec![group];
     }
     let mut groups: Vec<Group> = way::group(cluster, root).into_iter().collect();
     // If the cause is not about a pod, show its effect on the first affected pod.
@@ -168,6 +165,5 @@ fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
     if groups.is_empty() {
         groups.extend(parts::group(cluster, findings));
     }
-    groups.extend(nodes);
     groups
 }

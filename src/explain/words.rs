@@ -1,19 +1,10 @@
 //! Display names for the core's enums, and durations in words.
 
 use crate::base::i18n::{Phrase, Text, thousands};
-use crate::diagnose::finding::{Confidence, Severity};
-use crate::explain::explanation::Verdict;
-use crate::model::component::{Certainty, Placement, Role};
+use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::Section;
 use crate::{phrase, text};
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::explain_words::*;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::unused::where_to_run;
 
 /// A component's role in the cluster.
 pub const fn role(role: Role) -> Text {
@@ -42,24 +33,6 @@ pub const fn role(role: Role) -> Text {
     }
 }
 
-/// How severe a finding is.
-pub const fn severity(severity: Severity) -> Text {
-    match severity {
-        Severity::Critical => text!("failing now", "正在故障"),
-        Severity::Warning => text!("needs attention", "需要关注"),
-        Severity::Info => text!("informational", "供参考"),
-    }
-}
-
-/// How certain a cause is.
-pub const fn confidence(confidence: Confidence) -> Text {
-    match confidence {
-        Confidence::Certain => text!("certain", "确定"),
-        Confidence::Likely => text!("likely", "很可能"),
-        Confidence::Possible => text!("possible", "可能"),
-    }
-}
-
 /// A section of the picture.
 pub const fn section(section: Section) -> Text {
     match section {
@@ -67,34 +40,6 @@ pub const fn section(section: Section) -> Text {
         Section::EveryNode => text!("On every node", "每个节点都有"),
         Section::Workloads => text!("Other pods", "其他 Pod"),
         Section::ClusterServices => text!("Services and apps", "服务与应用"),
-    }
-}
-
-/// How certain it is that something was recognised correctly.
-pub const fn certainty(certainty: Certainty) -> Text {
-    match certainty {
-        Certainty::Certain => text!("observed", "明确看到"),
-        Certainty::Likely => text!("likely", "很可能"),
-        Certainty::Inferred => text!("inferred", "推断"),
-    }
-}
-
-/// The verdict on a flag's value.
-pub const fn verdict(verdict: Verdict) -> Text {
-    match verdict {
-        Verdict::Bad => text!("risk", "有风险"),
-        Verdict::Notable => text!("notable", "值得注意"),
-        Verdict::Good => text!("good", "良好"),
-        Verdict::Plain => text!("normal", "常规"),
-    }
-}
-
-/// How a product is deployed.
-pub const fn placement(placement: Placement) -> Text {
-    match placement {
-        Placement::Static => text!("static Pod", "静态 Pod"),
-        Placement::PerNode => text!("one per node", "每个节点一个"),
-        Placement::Replicas => text!("a few replicas", "若干副本"),
     }
 }
 
@@ -167,31 +112,8 @@ mod tests {
 
     #[test]
     fn every_word_is_there_in_both_languages() {
-        let words = [
-            severity(Severity::Critical),
-            severity(Severity::Warning),
-            severity(Severity::Info),
-            confidence(Confidence::Certain),
-            confidence(Confidence::Likely),
-            confidence(Confidence::Possible),
-            section(Section::ControlPlane),
-            section(Section::EveryNode),
-            section(Section::Workloads),
-            section(Section::ClusterServices),
-            certainty(Certainty::Certain),
-            certainty(Certainty::Likely),
-            certainty(Certainty::Inferred),
-            verdict(Verdict::Bad),
-            verdict(Verdict::Notable),
-            verdict(Verdict::Good),
-            verdict(Verdict::Plain),
-            placement(Placement::Static),
-            placement(Placement::PerNode),
-            placement(Placement::Replicas),
-            role(Role::Cni),
-            role(Role::Scheduler),
-        ];
-        for word in words {
+        let sections = [Section::ControlPlane, Section::EveryNode, Section::Workloads, Section::ClusterServices].map(section);
+        for word in sections.into_iter().chain([role(Role::Cni), role(Role::Scheduler)]) {
             prose::check(word.en(), word.en(), word.zh());
         }
     }

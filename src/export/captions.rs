@@ -5,7 +5,7 @@ use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::base::time::{Stamp, age};
 use crate::base::visible::reveal_for_page;
-use crate::explain::words::{ago, happened, role as role_word};
+use crate::explain::words::{ago, happened};
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::measure::SIGN_CHARS;
 use crate::layout::request::Grouping;
@@ -24,7 +24,6 @@ fn phrase_of(caption: &Caption) -> Phrase {
     match caption {
         Caption::Name(text) | Caption::Verbatim(text) => Phrase::untranslated(text),
         Caption::Product(id) => Phrase::untranslated(products::name(id)),
-        Caption::ProductCount(id, n) => Phrase::untranslated(format!("{} ×{n}", products::name(id))),
         Caption::Restarts(count, None) => restarts(*count),
         Caption::Restarts(count, Some(secs)) => {
             let (all, ago) = (restarts(*count), age(*secs));
@@ -39,7 +38,6 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::Setting(setting) => setting.phrase(),
         Caption::Reason(words) => words.clone(),
         Caption::Component(id) => record(id).map(|record| record.label.phrase()).unwrap_or_default(),
-        Caption::Role(role) => role_word(*role).phrase(),
         Caption::Section(section) => section_name(*section).phrase(),
         Caption::NodeLine { ip, roles, version } => {
             let roles = (!roles.is_empty()).then_some(roles);
@@ -52,10 +50,9 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::ExpectedAbsent => text!("expected here, not in the list", "本应在此，列表中没有").phrase(),
         Caption::NamespaceNotPasted => text!("namespace not pasted", "所在命名空间未粘贴").phrase(),
         Caption::PlacedByCounting => text!("one per node, by count", "按数量推断：每节点一个").phrase(),
-        Caption::NodeNotShown => text!("nodes unknown: listed without -o wide", "列表未加 -o wide，不知在哪个节点").phrase(),
         Caption::EndpointKind { balanced: true } => text!("API endpoint · load-balanced", "API 入口 · 负载均衡").phrase(),
         Caption::EndpointKind { balanced: false } => text!("API endpoint", "API 入口").phrase(),
-        Caption::Words(text) | Caption::Field(text) | Caption::Reference { words: text, .. } => text.clone(),
+        Caption::Words(text) | Caption::Reference { words: text, .. } => text.clone(),
         Caption::Port(ports) => Phrase::untranslated(format!(":{ports}")),
         Caption::Refused => text!("refused", "拒绝连接").phrase(),
         Caption::More(n) => phrase!("+{n} more", "另有 {n} 个", n = n),
@@ -99,21 +96,9 @@ fn of_nodes(caption: &Caption) -> Phrase {
         Caption::PodsReady(ready, n) => {
             phrase!("{ready} of {n} ‹pod|pods› ready", "{n} 个 Pod 中 {ready} 个就绪", ready = grouped(*ready), n = grouped(*n))
         }
-        Caption::Trouble(words) => Phrase::untranslated(words),
-        Caption::Taint(taint, 0) => phrase!("taint {taint}", "污点 {taint}", taint = taint),
-        Caption::Taint(taint, n) => phrase!("taint {taint}, +{n} more", "污点 {taint}，另有 {n} 个", taint = taint, n = n),
         Caption::CpuRequests(n) => phrase!("CPU requests {n}%", "CPU 请求 {n}%", n = n),
         Caption::MemoryRequests(n) => phrase!("memory requests {n}%", "内存请求 {n}%", n = n),
         Caption::PodsOf(n, most) => phrase!("pods {n}/{most}", "Pod {n}/{most}", n = n, most = most),
-        Caption::PodsWaiting(1) => text!("1 unscheduled pod", "1 个 Pod 等待分配节点").phrase(),
-        Caption::PodsWaiting(n) => phrase!("{n} unscheduled pods", "{n} 个 Pod 等待分配节点", n = grouped(*n)),
-        Caption::PodsUnplaced(1) => text!("1 pod on an unknown node", "1 个 Pod 所在节点未知").phrase(),
-        Caption::PodsUnplaced(n) => phrase!("{n} pods on unknown nodes", "{n} 个 Pod 所在节点未知", n = grouped(*n)),
-        Caption::CapacityNotShown => text!(
-            "To see requests against node capacity, paste the output of `kubectl describe nodes`.",
-            "粘贴 `kubectl describe nodes` 的输出，即可看到节点的请求量与可分配量之比。"
-        )
-        .phrase(),
         _ => of_objects(caption),
     }
 }
@@ -126,34 +111,9 @@ fn of_objects(caption: &Caption) -> Phrase {
         Caption::NamespaceNotTold => text!("namespace not shown", "未显示命名空间").phrase(),
         Caption::Workloads(1) => text!("1 workload", "1 个工作负载").phrase(),
         Caption::Workloads(n) => phrase!("{n} workloads", "{n} 个工作负载", n = grouped(*n)),
-        Caption::Services(1) => text!("1 Service", "1 个 Service").phrase(),
-        Caption::Services(n) => phrase!("{n} Services", "{n} 个 Service", n = grouped(*n)),
         Caption::Completed(done, n) => phrase!("{done} of {n} complete", "已完成 {done}/{n}", done = done, n = n),
-        Caption::Rollout => text!("rollout in progress", "正在滚动更新").phrase(),
-        Caption::Revision(true) => text!("newer ReplicaSet", "较新的 ReplicaSet").phrase(),
-        Caption::Revision(false) => text!("older ReplicaSet", "较旧的 ReplicaSet").phrase(),
         Caption::ScaledToZero => text!("scaled to zero", "已缩容到零").phrase(),
-        Caption::Suspended => text!("suspended", "已挂起").phrase(),
-        Caption::StaticPods => text!("static pods", "静态 Pod").phrase(),
-        Caption::BarePod => text!("standalone pod", "没有属主的 Pod").phrase(),
-        Caption::OwnerNotShown => text!("owner not shown", "未显示属主").phrase(),
-        Caption::Scales { least, most, now } if now.is_empty() => Phrase::untranslated(format!("HPA {least}–{most}")),
-        Caption::Scales { least, most, now } => {
-            phrase!("HPA {least}–{most}, now {now}", "HPA {least}–{most}，当前 {now}", least = least, most = most, now = now)
-        }
-        Caption::Disruptions(n) => phrase!("PDB: {n} may be evicted", "PDB：可驱逐 {n} 个", n = n),
-        Caption::Headless => text!("headless Service", "无头 Service").phrase(),
-        Caption::NoEndpoints => text!("no endpoints", "没有端点").phrase(),
-        Caption::Addresses(1) => text!("1 address", "1 个地址").phrase(),
-        Caption::Addresses(n) => phrase!("{n} addresses", "{n} 个地址", n = n),
-        Caption::PodsNotShown => text!("pods not shown", "未显示其 Pod").phrase(),
-        Caption::BackendsNotShown => text!("backends not shown", "未显示其后端").phrase(),
         Caption::NodePort(ports) => phrase!("every node, port {ports}", "每个节点的 {ports} 端口", ports = ports),
-        Caption::BehindHint => text!(
-            "Some Services' pods are not shown. Paste the output of kubectl get services,endpoints,pods -A -o wide.",
-            "部分 Service 背后的 Pod 未显示：粘贴 kubectl get services,endpoints,pods -A -o wide 的输出即可看到。"
-        )
-        .phrase(),
         Caption::Talks { what, port, told } => purpose_and_port(what, port, *told),
         _ => Phrase::default(),
     }
@@ -166,8 +126,6 @@ pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
         EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),
         EdgePurpose::Store => text!("reads and writes the state of the whole cluster", "读写整个集群的状态").phrase(),
         EdgePurpose::Agree => text!("leader election and replication of every write", "选举 leader，并相互复制每次写入").phrase(),
-        EdgePurpose::Route(path) if path.is_empty() => text!("external requests", "来自集群外的请求").phrase(),
-        EdgePurpose::Route(path) => phrase!("requests for {path}", "发往 {path} 的请求", path = path),
         EdgePurpose::Spread => text!("balances connections across these pods", "把连接分配给这些 Pod").phrase(),
     };
     let port = match (port, told) {

@@ -7,12 +7,6 @@ use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
 use crate::model::part::PartId;
 use crate::text;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::views::lines_of;
-#[doc(hidden)]
-pub use crate::export::captions::purpose_and_port;
-
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
     let purpose = caption_text(edge.purpose.as_ref()?, lang);

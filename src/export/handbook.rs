@@ -2,7 +2,7 @@
 
 use crate::base::i18n::{Lang, Text};
 use crate::base::order::SharedSort;
-use crate::diagnose::rule::Rule;
+use crate::diagnose::definition::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
 use crate::explain::reference::topics;

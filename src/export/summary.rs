@@ -1,9 +1,6 @@
 //! The short form of an incident as plain lines, for the incident channel.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::summary::summary;
 use crate::diagnose::commands::CHANGES_MARK;
 use crate::diagnose::finding::{Finding, Place, Step, node_in_words};
 use crate::diagnose::recovery::PastIncident;
@@ -20,10 +17,6 @@ use crate::export::words;
 use crate::report::outputs::Outputs;
 use crate::report::{Report, stop_notices};
 use crate::{phrase, text};
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::NOT_SHOWN;
 
 /// Longer lines are truncated.
 const MAX_LINE_CHARS: usize = 300;

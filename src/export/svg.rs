@@ -2,12 +2,12 @@
 
 mod band;
 pub mod card;
+mod cells;
 pub mod chip;
 pub mod decimal;
 pub mod edge;
 mod face;
 pub mod gauge;
-pub mod group;
 pub mod head;
 pub mod icon;
 pub mod labels;
@@ -15,9 +15,9 @@ mod names;
 mod overview;
 mod panel;
 pub mod parts;
+mod section;
 pub mod shapes;
 mod symbols;
-pub mod tile;
 pub mod timeline;
 pub mod tree;
 

@@ -5,10 +5,6 @@ use crate::diagnose::finding::{Confidence, Severity};
 pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::coverage;
-
 /// The word for a severity.
 pub const fn severity(severity: Severity) -> Text {
     match severity {

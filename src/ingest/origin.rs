@@ -1,7 +1,7 @@
 //! Where an input's bytes come from: memory, a file in the terminal, a file that the browser holds. They can be read again from any
 //! position, so they need not be kept in memory.
 
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io::{self, Read};
 
 /// Bytes that can be read from any position, any number of times.
 pub trait Origin {
@@ -31,38 +31,5 @@ impl Origin for Vec<u8> {
         let at = usize::try_from(at).unwrap_or(usize::MAX);
         let mut rest = self.get(at..).unwrap_or_default();
         rest.read(into)
-    }
-}
-
-/// Reads an origin from a position on.
-pub struct Cursor<'a> {
-    origin: &'a dyn Origin,
-    at: u64,
-}
-
-impl<'a> Cursor<'a> {
-    /// At the start.
-    pub fn new(origin: &'a dyn Origin) -> Self {
-        Self { origin, at: 0 }
-    }
-}
-
-impl Read for Cursor<'_> {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let n = self.origin.read_at(self.at, into)?;
-        self.at += n as u64;
-        Ok(n)
-    }
-}
-
-impl Seek for Cursor<'_> {
-    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
-        let at = match to {
-            SeekFrom::Start(at) => Some(at),
-            SeekFrom::End(back) => self.origin.size().checked_add_signed(back),
-            SeekFrom::Current(by) => self.at.checked_add_signed(by),
-        };
-        self.at = at.ok_or_else(|| io::Error::from(io::ErrorKind::InvalidInput))?;
-        Ok(self.at)
     }
 }

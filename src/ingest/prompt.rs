@@ -4,9 +4,7 @@ use crate::base::command_line::clients::NETWORK_CLIENTS;
 use crate::base::scan;
 use crate::ingest::bare_command::{MARKS, find_bare_command, is_other_command};
 use crate::ingest::command::is_compound_with_tool;
-
-#[doc(hidden)]
-pub use crate::ingest::command::{find_tool, is_tool_command};
+use crate::ingest::command::{find_tool, is_tool_command};
 
 /// A line with a prompt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -52,19 +52,8 @@ pub struct Packed<'a> {
 pub type Visit<'a> = dyn FnMut(Packed<'_>) -> ControlFlow<()> + 'a;
 
 /// Visits every file of an input in archive order, or the input itself if it is not an archive. Unread content is skipped, and a break
-/// stops unpacking. Returns what could not be opened.
-pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, visit: &mut Visit<'_>) -> Vec<Refused> {
-    unpack_with(name, origin, limits, None, visit)
-}
-
-/// Like [`unpack`], with a decoder for file names in GBK.
-pub(crate) fn unpack_with(
-    name: &str,
-    origin: &dyn Origin,
-    limits: Limits,
-    gb18030: Option<MakeGb18030>,
-    visit: &mut Visit<'_>,
-) -> Vec<Refused> {
+/// stops unpacking. The decoder is for file names in GBK. Returns what could not be opened.
+pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, gb18030: Option<MakeGb18030>, visit: &mut Visit<'_>) -> Vec<Refused> {
     let mut meter = Meter::new(limits);
     meter.gb18030 = gb18030;
     let mut walk = Walk { meter: &meter, visit, refused: Vec::new(), unlisted: 0, entries: 0, held: 0, is_aborted: false };

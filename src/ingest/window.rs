@@ -21,9 +21,6 @@ use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::ingest_window::*;
-
 /// Minimum number of lines ahead, unless the text ends before: enough to recognise a wrapped table.
 pub(crate) const AHEAD: usize = 32;
 /// How many bytes are read at a time.

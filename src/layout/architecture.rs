@@ -3,9 +3,3 @@
 pub mod gather;
 pub mod plan;
 pub mod talks;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::architecture::{bands, cards, columns, flow, grid, nodes, placement, pools, routes, tile_width, workload};
-#[doc(hidden)]
-pub use crate::layout::diagram::layout;

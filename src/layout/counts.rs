@@ -14,14 +14,9 @@ pub(super) fn without_partial_counts(report: &Report, mut scene: Scene) -> Scene
         let is_workload = has_whole_workloads && matches!(part.shape, Shape::App(_));
         part.captions.retain(|it| match it {
             Caption::ReadyOf(..) => is_workload,
-            Caption::PodsReady(..) | Caption::NodesReady(..) | Caption::Workloads(_) | Caption::Services(_) => false,
+            Caption::PodsReady(..) | Caption::NodesReady(..) | Caption::Workloads(_) => false,
             _ => true,
         });
-        for caption in &mut part.captions {
-            if let Caption::ProductCount(id, _) = caption {
-                *caption = Caption::Product(std::mem::take(id));
-            }
-        }
     }
     scene
 }

@@ -12,8 +12,6 @@ pub enum EdgePurpose {
     Store,
     /// The etcd members replicate to each other.
     Agree,
-    /// Requests from outside for this host and path are forwarded to a Service.
-    Route(String),
     /// A Service distributes connections to its pods.
     Spread,
 }

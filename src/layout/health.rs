@@ -18,9 +18,6 @@ use crate::phrase;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_health::*;
-
 /// A report with its findings indexed by object, because pictures look up every pod.
 #[derive(Debug)]
 pub struct Ranked<'a> {
@@ -191,11 +188,6 @@ impl Readiness {
             all: self.all.saturating_add(other.all),
             is_of_excerpt: self.is_of_excerpt || other.is_of_excerpt,
         }
-    }
-
-    /// The count that a controller reports. It lags behind a lost node, so the pods correct it.
-    pub(crate) fn against(self, ready: u32, wanted: u32) -> Self {
-        Self { ready: if self.unreachable > 0 { ready.min(self.ready) } else { ready }, all: wanted, unknown: 0, ..self }
     }
 
     pub(crate) fn caption(self) -> Caption {

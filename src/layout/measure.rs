@@ -3,25 +3,15 @@
 //! text.
 
 use crate::base::strings::truncate;
-use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::scene::{Caption, Fineness};
 use crate::model::moment::MomentKind;
 use crate::model::products;
 use crate::model::records::record;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_measure::*;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::content::NODE_NAME;
-
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;
 /// Maximum characters of an incident's headline in the timeline.
 pub const SIGN_CHARS: usize = 64;
-/// Font size of a card's title.
-pub const TITLE: f32 = 13.5;
 /// Font size of a card's details.
 pub const DETAIL: f32 = 11.5;
 /// Height of a card with one line.
@@ -30,12 +20,6 @@ pub(crate) const ONE_LINE_CARD: f32 = 36.0;
 pub const HEAVY: f32 = 1.13;
 /// The width of a title's em, at a font size of 13.
 pub(crate) const BOLD: f32 = 13.0 * HEAVY;
-/// Font size of the words beside a bar.
-pub const METER: f32 = 10.5;
-/// Room for the words beside a bar.
-pub const METER_WORDS: f32 = 134.0;
-/// Width of the separator between two details.
-pub const SEPARATOR: f32 = 11.0;
 
 /// Width of a proportional text in units of its font size.
 pub fn ems(text: &str) -> f32 {
@@ -94,28 +78,18 @@ pub fn quorum_ems() -> f32 {
     19.0
 }
 
-/// Width of a detail beside a title, where restarts are an icon with a number.
-pub fn beside_width(captions: &[Caption]) -> f32 {
-    match captions {
-        [Caption::Restarts(count, _)] => digits(*count) * DETAIL + 20.0,
-        _ => details_width(captions),
-    }
-}
-
 /// Width of a caption in units of its font size, in whichever language is wider.
 pub fn caption_ems(caption: &Caption) -> f32 {
     let shown = |text: &str| mono_ems(&truncate(text, SHOWN_CHARS));
     match caption {
         Caption::Name(name) | Caption::Verbatim(name) => shown(name),
         Caption::Product(id) => ems(&truncate(products::name(id), SHOWN_CHARS)),
-        Caption::ProductCount(id, n) => ems(&truncate(products::name(id), SHOWN_CHARS)) + digits(u64::from(*n)) + 1.1,
         Caption::Restarts(count, last) => digits(*count) + 4.8 + last.map_or(0.0, |_| 8.0),
         Caption::StatusRestarts(status, count) => ems(status) + digits(*count) + 6.0,
         Caption::ReadyOf(ready, total) => digits(u64::from(*ready)) + digits(u64::from(*total)) + 5.6,
         Caption::Component(id) => record(id).map_or(0.0, |record| ems(record.label.en()).max(ems(record.label.zh()))),
         Caption::JoinedByName => 17.0,
         Caption::Setting(setting) => ems(&setting.phrase().en),
-        Caption::Role(_) => 11.0,
         Caption::Section(_) => 16.0,
         Caption::NodeLine { ip, roles, version } => {
             ip.as_deref().map_or(0.0, |it| ems(it) + 1.13) + ems(roles) + version.as_deref().map_or(0.0, |it| ems(it) + 1.13)
@@ -124,12 +98,9 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::ExpectedAbsent => 16.0,
         Caption::NamespaceNotPasted => 20.0,
         Caption::PlacedByCounting => 18.0,
-        Caption::NodeNotShown => 24.0,
         Caption::EndpointKind { .. } => 15.2,
         Caption::Refused => 4.6,
-        Caption::Words(text) | Caption::Reason(text) | Caption::Field(text) | Caption::Reference { words: text, .. } => {
-            ems(&text.en).max(ems(&text.zh))
-        }
+        Caption::Words(text) | Caption::Reason(text) | Caption::Reference { words: text, .. } => ems(&text.en).max(ems(&text.zh)),
         Caption::Port(ports) => ems(ports) + letter(':'),
         Caption::More(n) => digits(u64::from(*n)) + 4.0,
         Caption::OnlyNamespaces(names) => names.iter().map(|it| ems(it) + 1.0).sum::<f32>() + 56.0,
@@ -137,14 +108,9 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::NodesReady(all, ready) => number(*all) + ready.map_or(0.0, |it| number(it) + 4.9) + 3.6,
         Caption::NoValue(_) => 10.6,
         Caption::PodsReady(ready, all) => number(*ready) + number(*all) + 9.4,
-        Caption::Trouble(words) => ems(words),
-        Caption::Taint(first, more) => ems(first) + 3.4 + if *more > 0 { number(*more) + 4.8 } else { 0.0 },
         Caption::CpuRequests(percent) => number(*percent) + 8.6,
         Caption::MemoryRequests(percent) => number(*percent) + 10.6,
         Caption::PodsOf(count, most) => number(*count) + number(*most) + 3.5,
-        Caption::PodsWaiting(count) => number(*count) + 11.8,
-        Caption::PodsUnplaced(count) => number(*count) + 16.8,
-        Caption::CapacityNotShown => 62.0,
         Caption::Happened(what) => happened_ems(what),
         Caption::Times(count) => digits(*count) + 2.0,
         Caption::Ago(_) => 10.0,
@@ -155,25 +121,11 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::FirstSign { headline, .. } => ems(&truncate(&headline.en, SIGN_CHARS)).max(ems(&truncate(&headline.zh, SIGN_CHARS))) + 8.0,
         Caption::Fold(_) => 4.9,
         Caption::NamespaceNotTold => 14.5,
-        Caption::Workloads(n) | Caption::Services(n) => digits(u64::from(*n)) + 6.8,
+        Caption::Workloads(n) => digits(u64::from(*n)) + 6.8,
         Caption::Completed(done, all) => digits(u64::from(*done)) + digits(u64::from(*all)) + 7.2,
-        Caption::Rollout => 9.8,
-        Caption::Revision(_) => 9.8,
         Caption::ScaledToZero => 7.6,
-        Caption::Suspended => 6.2,
-        Caption::StaticPods => 6.2,
-        Caption::BarePod => 11.5,
-        Caption::OwnerNotShown => 9.2,
-        Caption::Scales { least, most, now } => ems(least) + ems(most) + ems(now) + 7.2,
-        Caption::Disruptions(n) => digits(u64::from(*n)) + 11.8,
-        Caption::Headless => 9.8,
-        Caption::NoEndpoints => 7.4,
-        Caption::Addresses(n) => digits(u64::from(*n)) + 6.0,
-        Caption::PodsNotShown => 8.6,
-        Caption::BackendsNotShown => 10.8,
         Caption::NodePort(ports) => ems(ports) + 10.6,
-        Caption::BehindHint => 70.0,
-        Caption::Talks { what, port, .. } => ems(port) + if let EdgePurpose::Route(path) = what { ems(path) } else { 0.0 } + 72.0,
+        Caption::Talks { port, .. } => ems(port) + 72.0,
     }
 }
 
@@ -184,12 +136,6 @@ fn happened_ems(what: &MomentKind) -> f32 {
         MomentKind::Created | MomentKind::Deleted | MomentKind::Restarted | MomentKind::Renewed => &[],
     };
     names.iter().map(|it| ems(it)).sum::<f32>() + 18.0
-}
-
-/// Width of a card's details on one line.
-pub fn details_width(captions: &[Caption]) -> f32 {
-    let separators = captions.len().saturating_sub(1);
-    captions.iter().map(|it| caption_ems(it) * DETAIL).sum::<f32>() + separators as f32 * SEPARATOR
 }
 
 fn number(n: u32) -> f32 {

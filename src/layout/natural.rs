@@ -2,9 +2,6 @@
 
 use std::cmp::Ordering;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_natural::*;
-
 /// Compares two names part by part: digits as numbers, everything else as text.
 pub fn compare_names(a: &str, b: &str) -> Ordering {
     runs(a).cmp(runs(b)).then_with(|| a.cmp(b))

@@ -7,9 +7,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::report::Report;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_objects::*;
-
 /// An object, if the text shows it.
 pub fn find_object<'a>(report: &'a Report, kind: Kind, namespace: Option<&str>, name: &str) -> Option<&'a Other> {
     report.cluster.others.get(&object_ref(kind, namespace, name))

@@ -49,8 +49,6 @@ pub enum Picture {
     Nodes,
     /// The application map alone.
     Traffic,
-    /// The same as `Traffic`.
-    Workloads,
     /// What happened when.
     Timeline,
 }

@@ -64,8 +64,7 @@ impl Part {
     /// The id of the component or add-on that it draws.
     pub(crate) fn product(&self) -> Option<&str> {
         match (&self.id, self.captions.first()) {
-            (PartId::Product(id) | PartId::Component { product: id, .. }, _)
-            | (_, Some(Caption::Product(id) | Caption::ProductCount(id, _))) => Some(id),
+            (PartId::Product(id) | PartId::Component { product: id, .. }, _) | (_, Some(Caption::Product(id))) => Some(id),
             _ => None,
         }
     }
@@ -151,8 +150,6 @@ impl Cells {
 /// The shape of a part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Shape {
-    /// A large rounded area.
-    Group,
     /// A title with parts below it, without a border.
     Section,
     /// A rounded box with a title and one or two lines.
@@ -170,10 +167,6 @@ pub enum Shape {
         /// Members needed.
         needed: u32,
     },
-    /// A plain line of text.
-    Note,
-    /// A box for a node among many: a name, and squares for its pods.
-    Tile,
     /// A bar with its fill level in thousandths; above 1000 means overcommitted.
     Meter { permille: u32 },
     /// A row of the timeline, with a name at its left end.

@@ -3,7 +3,3 @@
 pub mod behind;
 pub mod ports;
 pub mod routes;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::traffic::{draw, gather, layout};

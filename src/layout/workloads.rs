@@ -3,7 +3,3 @@
 mod alike;
 pub mod gather;
 pub mod owner;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::workloads::{draw, grow, guards, layout, tree};

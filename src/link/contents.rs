@@ -1,8 +1,5 @@
 //! Builds the payload that reproduces a report when it is opened.
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::excerpts::parcel;
 use crate::diagnose::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;

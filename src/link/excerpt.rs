@@ -13,9 +13,6 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 
 use crate::base::scan;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::excerpts::excerpt;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::kept::Kept;
 use crate::link::excerpt::needless::Needless;

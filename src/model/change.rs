@@ -7,9 +7,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Pod, Ratio, Restarts};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::model_change::*;
-
 /// A field whose value changed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Change {

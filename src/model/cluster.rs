@@ -22,9 +22,6 @@ use crate::model::topology::Topology;
 pub use crate::parse::record::MessageClass;
 use crate::phrase;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::model_cluster::*;
-
 /// A cluster as the text shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {

@@ -15,9 +15,6 @@ use crate::model::cluster::Cluster;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::model_moment::*;
-
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum MomentKind {

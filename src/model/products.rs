@@ -7,12 +7,6 @@ use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
 use crate::model::records::record;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::model_products::*;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::products::may_be_known;
-
 static ROWS: &[Row] = include!(concat!(env!("OUT_DIR"), "/products.rs"));
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
 

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use crate::base::kind::Kind;
 use crate::base::span::{Seen, Span};
 use crate::catalogue::level::Level;
-use crate::catalogue::{Circumstances, Meaning};
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
@@ -55,13 +54,6 @@ pub struct Statement<'a> {
 }
 
 impl Statement<'_> {
-    /// Its meaning, if the catalogue has it.
-    pub fn meaning(&self) -> Option<Meaning> {
-        // Normal events may well matter, but log lines at level info seldom do.
-        let level = if self.carrier == Carrier::Log { self.level } else { Level::Unknown };
-        crate::catalogue::find(self.text, Circumstances { program: self.program, reason: self.reason, level })
-    }
-
     /// Whether it is reported as a problem.
     pub fn is_loud(&self) -> bool {
         self.level >= Level::Warning

@@ -13,10 +13,6 @@ pub enum EtcdLayout {
     Stacked,
     /// Remote members, given by `--etcd-servers`.
     External,
-    /// Inside the distribution's own process (k3s, k0s, microk8s).
-    Embedded,
-    /// Hidden behind a managed control plane.
-    Managed,
 }
 
 /// Whether a component was seen where it belongs.

@@ -19,9 +19,6 @@ use crate::parse::record::LogOf;
 use crate::parse::record::Record;
 use crate::parse::unit_report::UnitReport;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_format::*;
-
 /// What is known before a block is read.
 #[derive(Clone, Debug, Default)]
 pub struct Context {

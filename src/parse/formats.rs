@@ -14,9 +14,6 @@ macro_rules! formats {
 
 pub mod sentence;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_formats::*;
-
 formats! {
     pub answer,
     pub(crate) alerts,

@@ -4,9 +4,6 @@ use crate::base::i18n::Phrase;
 use crate::parse::record::MessageClass;
 use crate::phrase;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_message::*;
-
 /// Begins the line that a collection has in place of the output of a command that was stopped or skipped.
 pub(crate) const NOT_COLLECTED: &str = "porthole: not collected: ";
 /// Begins a line in which Porthole records a fact about the text that it has written.

@@ -26,11 +26,6 @@ use crate::parse::talk::is_talk;
 use crate::parse::unrecognised::Unrecognised;
 use crate::phrase;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_reader::*;
-#[doc(hidden)]
-pub use crate::parse::unrecognised::empty_part;
-
 /// Longest command that someone would type.
 const MAX_COMMAND_LEN: usize = 250;
 /// A line that is indented this much further than the first line of a part is a value in it.

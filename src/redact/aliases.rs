@@ -6,14 +6,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Text;
 use crate::base::order::SharedSort;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
-use crate::text;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::redact_aliases::*;
 
 /// What to hide in addition to secrets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,19 +56,7 @@ pub enum AliasKind {
     Workload,
 }
 
-impl AliasKind {
-    /// The display name. All secrets share one, because [`Secret`] has its own wording.
-    pub fn label(self) -> Text {
-        match self {
-            Self::Secret(_) => text!("secret", "敏感信息"),
-            Self::Address => text!("IP address", "IP 地址"),
-            Self::Host => text!("host", "主机名"),
-            Self::Namespace => text!("namespace", "命名空间"),
-            Self::Registry => text!("image registry", "镜像仓库"),
-            Self::Workload => text!("workload", "工作负载"),
-        }
-    }
-}
+impl AliasKind {}
 
 /// One replacement, as listed in the preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

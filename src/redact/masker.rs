@@ -65,7 +65,7 @@ pub struct Masker {
 }
 
 impl Masker {
-    /// Masks the secrets in a line. Call it for each line of a text, in order.
+    /// Masks the secrets in a line. The tests call it for each line of a text, to check the faster scan of a whole text.
     pub fn line<'a>(&mut self, line: &'a str) -> Cow<'a, str> {
         let mut found = Vec::new();
         self.find(line, 0, 1, &mut found);

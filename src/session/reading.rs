@@ -9,7 +9,7 @@ use crate::base::i18n::Phrase;
 use crate::base::span::SourceId;
 use crate::ingest::sources::{Source, offset};
 use crate::ingest::unpack::Refusal;
-use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack_with};
+use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::model::provenance::Renderer;
@@ -132,7 +132,7 @@ impl<'a> Reading<'a> {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
             let is_shared = is_shared_file(input.origin.as_ref());
-            let refused = unpack_with(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
+            let refused = unpack(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
                 let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
                 let is_whole_input = packed.path.len() <= input.name.len();
                 let mut head = Vec::new();

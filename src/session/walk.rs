@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 
 use crate::base::span::SourceId;
 use crate::ingest::sources::offset;
-use crate::ingest::unpack::{Limits, unpack_with};
+use crate::ingest::unpack::{Limits, unpack};
 use crate::ingest::window::Window;
 use crate::report::UNREAD_REST;
 use crate::session::Session;
@@ -16,7 +16,7 @@ impl Session {
         for (at, input) in self.inputs.iter().enumerate() {
             // The files of an input come in the order of its sources. Skipped files have none, nor have those after the last source.
             let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at)).peekable();
-            unpack_with(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
+            unpack(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
                 if sources.peek().is_none_or(|(_, it)| it.input != at || it.bytes == 0 && it.name == UNREAD_REST) {
                     return ControlFlow::Break(());
                 }

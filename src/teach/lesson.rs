@@ -45,9 +45,6 @@ pub enum Chapter {
 }
 
 impl Chapter {
-    /// All chapters, in course order.
-    pub const ALL: [Self; 7] = [Self::Nodes, Self::Components, Self::ApiServer, Self::Pods, Self::Network, Self::Failure, Self::Reading];
-
     /// The chapter heading.
     pub const fn name(self) -> Text {
         match self {

@@ -60,27 +60,14 @@ pub mod view;
 #[cfg(feature = "web")]
 mod viewport;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::ui_diagram::*;
-
-#[cfg(feature = "web")]
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::paint;
-#[doc(hidden)]
-pub use crate::export::svg::{decimal, labels};
-
 #[cfg(test)]
 mod tests;
-
-#[doc(hidden)]
-pub use crate::compat::paths::ui_diagram::*;
 
 #[cfg(feature = "web")]
 use {
     crate::{
+        base::i18n::Lang,
         export::svg::decimal::tenths,
-        i18n::Lang,
         layout::geometry::Size,
         model::{object_ref::ObjectRef, part::PartId},
         ui::diagram::{emphasis::Emphasis, sheet::Sheet, view::View},

@@ -14,14 +14,8 @@ mod received;
 pub mod view;
 mod walk;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::ui_state::*;
-
 #[cfg(test)]
 pub(crate) mod tests;
-
-#[doc(hidden)]
-pub use crate::compat::paths::ui_state::*;
 
 use std::rc::Rc;
 
@@ -220,7 +214,6 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Theme(theme) => next.theme = theme,
         Msg::Offered(inputs) => next.offer(inputs),
         Msg::Opened(opened) => next.open_shared(*opened),
-        Msg::Noted(input, notes) => next.take_notes(input, *notes),
         Msg::Cover(cover) => next.take_cover(cover),
         Msg::SharedLog(is_open) => next.show_shared_log(is_open),
         Msg::LinkOffered(route) => next.offered_link = route,
@@ -330,7 +323,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
             next.has_pasted_command = false;
         }
     }
-    next.settle_view();
+    next.settle_pause();
     if may_bring_steps || next.plan != state.plan || next.inputs != state.inputs {
         next.settle_class();
     }

@@ -10,9 +10,6 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// All themes, in the order in which the button cycles through them.
-    pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
-
     /// The theme after one click on the button.
     pub const fn next(self) -> Self {
         match self {

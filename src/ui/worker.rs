@@ -13,6 +13,7 @@ pub mod handler;
 mod pictures;
 pub mod protocol;
 pub mod report_summary;
+pub mod sharing;
 pub mod state;
 pub mod storable;
 
@@ -29,8 +30,3 @@ mod masked;
 pub mod panic_hook;
 #[cfg(feature = "web")]
 mod progress;
-#[cfg(feature = "web")]
-pub(crate) mod sharing;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::modules::ui_worker::*;

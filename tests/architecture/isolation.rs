@@ -22,9 +22,8 @@ fn only_the_page_uses_web_crates() {
     report("the core has no web crate", violations);
 }
 
-/// `compat` counts too, because it keeps released items of the page.
 fn is_page(source: &Source) -> bool {
-    matches!(layer(&source.path), Some("ui" | "compat")) || source.path.starts_with("src/bin/page")
+    layer(&source.path) == Some("ui") || source.path.starts_with("src/bin/page")
 }
 
 #[test]

@@ -26,7 +26,6 @@ const LAYERS: &[(&str, &str)] = &[
     ("teach", "redact ingest catalogue parse model diagnose report session explain whatif link"),
     ("export", "parse model diagnose report explain compare whatif layout teach"),
     ("ui", "redact ingest parse model diagnose report collect session explain compare whatif layout link teach export"),
-    ("compat", "redact ingest catalogue parse model diagnose report session explain compare whatif layout link teach export ui"),
     ("internal", "redact ingest catalogue parse model diagnose report collect session explain compare whatif layout link teach export ui"),
     ("bin", "internal redact ingest catalogue model diagnose report collect session explain compare whatif layout link teach export ui"),
 ];
@@ -39,8 +38,6 @@ struct Import<'a> {
     /// The offset of the path in the file.
     at: usize,
     name: &'a str,
-    /// Distinguishes the macro `text` from the released module of that name.
-    is_macro: bool,
 }
 
 /// Finds the paths that start with `root::`. A brace group yields one import per member.
@@ -52,8 +49,7 @@ fn imports<'a>(code: &'a str, root: &'a str) -> Vec<Import<'a>> {
             continue;
         }
         for path in rest.strip_prefix('{').map_or_else(|| vec![rest], group_members) {
-            let name = first_word(path);
-            found.push(Import { at, name, is_macro: MACROS.contains(&name) && !path[name.len()..].starts_with("::") });
+            found.push(Import { at, name: first_word(path) });
         }
     }
     found
@@ -83,19 +79,6 @@ fn library_imports(source: &Source) -> Vec<Import<'_>> {
     imports(source.product_code(), if layer(&source.path) == Some("bin") { "porthole" } else { "crate" })
 }
 
-fn is_hidden(code: &str, item: usize) -> bool {
-    code[..item].rsplit([';', '{', '}']).next().is_some_and(|attributes| attributes.contains("#[doc(hidden)]"))
-}
-
-/// Whether the path at `at` is in a `pub use` that is hidden from rustdoc, by its own attribute or by that of its module.
-fn is_hidden_reexport(source: &Source, at: usize, all: &[Source]) -> bool {
-    let (folder, name) = source.path.trim_end_matches(".rs").rsplit_once('/').expect("a file below src/");
-    let parent = all.iter().find(|file| file.path == format!("{folder}.rs"));
-    let is_module_hidden = parent.is_some_and(|file| file.code.find(&format!("mod {name};")).is_some_and(|at| is_hidden(&file.code, at)));
-    ["pub use ", "pub(crate) use "].iter().any(|start| source.code[..at].ends_with(start))
-        && (is_hidden(&source.code, at) || is_module_hidden)
-}
-
 #[test]
 fn no_layer_may_import_a_higher_one() {
     let mut violations = Vec::new();
@@ -113,17 +96,14 @@ fn the_table_lists_exactly_the_layers_that_exist() {
     assert_eq!(existing, LAYERS.iter().map(|(name, _)| *name).collect::<BTreeSet<_>>());
 }
 
-/// This also rejects the released aliases at the crate root, such as `crate::i18n`, because they are not layers.
 #[test]
 fn imports_follow_the_table() {
     let mut violations = Vec::new();
     for source in sources("src") {
         let Some((own, allowed)) = LAYERS.iter().copied().find(|(name, _)| layer(&source.path) == Some(*name)) else { continue };
-        // Imports of `compat` have their own test, and `compat` may refer to the released `wire`.
-        let is_allowed = |name: &str| {
-            [own, "base", "compat"].contains(&name) || allowed.split(' ').any(|other| other == name) || (own, name) == ("compat", "wire")
-        };
-        for Import { at, name, .. } in library_imports(&source).into_iter().filter(|it| !it.is_macro && !is_allowed(it.name)) {
+        let is_allowed =
+            |name: &str| [own, "base"].contains(&name) || MACROS.contains(&name) || allowed.split(' ').any(|other| other == name);
+        for Import { at, name } in library_imports(&source).into_iter().filter(|it| !is_allowed(it.name)) {
             violations.push(format!("{}:{}: `{own}` may not import `{name}`", source.path, source.line(at)));
         }
         // A relative path would bypass this check.
@@ -136,17 +116,6 @@ fn imports_follow_the_table() {
 }
 
 #[test]
-fn compat_is_only_used_in_hidden_reexports() {
-    let all = sources("src");
-    let mut violations = Vec::new();
-    for source in all.iter().filter(|file| layer(&file.path) != Some("compat")) {
-        let uses = library_imports(source).into_iter().filter(|it| it.name == "compat" && !is_hidden_reexport(source, it.at, &all));
-        violations.extend(uses.map(|it| format!("{}:{}", source.path, source.line(it.at))));
-    }
-    report("`compat` appears only in `#[doc(hidden)] pub use`", violations);
-}
-
-#[test]
 fn the_terminal_program_does_not_import_the_page() {
     let files = sources("src/bin/porthole").into_iter().filter(|file| library_imports(file).iter().any(|it| it.name == "ui"));
     report("`ui` is for src/bin/page.rs", files.map(|file| file.path).collect());
@@ -154,9 +123,9 @@ fn the_terminal_program_does_not_import_the_page() {
 
 #[test]
 fn imports_and_layers_are_recognised() {
-    let code = "use crate::model::pod::Pod;\nuse crate::{ui::x, text::{Lang, Text}, text};\nlet a = crate::parse::b();\nmy_crate::c();\n";
-    let found: Vec<(&str, bool)> = imports(code, "crate").into_iter().map(|it| (it.name, it.is_macro)).collect();
-    assert_eq!(found, [("model", false), ("ui", false), ("text", false), ("text", true), ("parse", false)]);
+    let code = "use crate::model::pod::Pod;\nuse crate::{ui::x, base::{Lang, Text}, text};\nlet a = crate::parse::b();\nmy_crate::c();\n";
+    let found: Vec<&str> = imports(code, "crate").into_iter().map(|it| it.name).collect();
+    assert_eq!(found, ["model", "ui", "base", "text", "parse"]);
     assert_eq!(layer("src/model/pod.rs"), Some("model"));
     assert_eq!(layer("src/report.rs"), Some("report"));
     assert_eq!(layer("src/bin/porthole/main.rs"), Some("bin"));

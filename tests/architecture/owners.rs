@@ -21,7 +21,7 @@ const CONCEPTS: [(&[&str], &[&str], usize); 6] = [
 #[test]
 fn no_concept_has_a_second_copy() {
     let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|file| !file.path.starts_with("src/compat/") && !file.path.ends_with("/tests.rs")) {
+    for source in sources("src").iter().filter(|file| !file.path.ends_with("/tests.rs")) {
         let end = source.product_code().len();
         for (owners, literals, limit) in CONCEPTS {
             let found = literals.iter().filter(|wanted| source.literals.iter().any(|(at, text)| *at < end && text == **wanted));

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { details, drawer, linesCome, openLesson, part, press, refusal, showView, unfold } from './lesson.mjs';
+import { details, drawer, linesCome, openLesson, openStages, part, press, refusal, showView, unfold } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
@@ -139,11 +139,12 @@ for (const { lang, colorScheme, viewport } of [
 ]) {
   test(`axe-core finds nothing on any picture: ${lang}, ${colorScheme}, ${viewport.width} px`, async (t) => {
     const faults = [];
-    const { page } = await openPage(t, { view: 'fault', lang, colorScheme, viewport });
+    const { page } = await openPage(t, { lang, colorScheme, viewport });
     await paste(page, await corpus('04-node-notready'));
-    await page.locator('.fault-group').first().waitFor();
+    await openStages(page);
     await linesCome(page);
     faults.push(...(await violations(page, 'the fault')));
+    await page.keyboard.press('Escape');
     for (const view of ['architecture', 'nodes', 'timeline']) {
       await showView(page, view);
       await page.locator('.dg-canvas .dg-part').first().waitFor();

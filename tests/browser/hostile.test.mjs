@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { details, linesCome, showView, unfold } from './lesson.mjs';
+import { details, linesCome, openStages, showView, unfold } from './lesson.mjs';
 
 const names = [
   '<img src=x onerror="portholePanic(1)">',
@@ -71,14 +71,14 @@ const look = () => {
 };
 
 test('a hostile paste is plain text in every view and panel, and its invisible characters are shown', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+  const { page } = await openPage(t);
   const check = async (where) => assert.deepEqual(await page.evaluate(look), [], where);
   await paste(page, text);
-  await page.locator('.fault').waitFor();
-  await check('the fault');
-  await showView(page, 'architecture');
   await page.locator('.diagram').waitFor();
   await check('the architecture');
+  await openStages(page);
+  await check('the fault');
+  await page.keyboard.press('Escape');
 
   for (const view of ['nodes', 'timeline', 'table']) {
     await showView(page, view);

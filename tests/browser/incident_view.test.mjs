@@ -1,9 +1,9 @@
-// The incident view, through an old URL and in the inspector, and the font sizes of every view.
+// The stages of an incident in the inspector, and the font sizes of every view.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { addressBecomes, openPage, paste } from './browser.mjs';
-import { details, showView } from './lesson.mjs';
+import { openPage, paste } from './browser.mjs';
+import { details, openStages, showView } from './lesson.mjs';
 
 const rule = (path) => readFile(new URL(`../rules/${path}.txt`, import.meta.url), 'utf8');
 const view = (page) => page.locator('.fault');
@@ -33,35 +33,34 @@ function isFitted() {
 }
 
 test('a pod that cannot start shows how far it got, and what is missing', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+  const { page } = await openPage(t);
   await paste(page, await rule('config-error/fires-secret-absent'));
+  await openStages(page);
   await view(page).getByText('Pod startup:').waitFor();
-  await addressBecomes(page, /v=fault/);
   assert.equal(await view(page).locator('.is-steps .is-failed .fault-name').innerText(), 'Configured');
   assert.equal(await view(page).locator('.is-steps .is-done').count(), 5);
   assert.equal(await view(page).locator('.is-cards .is-failed .fault-name').innerText(), 'smtp-login');
   await view(page).getByRole('button', { name: 'Volumes' }).click();
   await view(page).getByText('The kubelet mounts all volumes').waitFor();
-  await page.locator('.dg-canvas .dg-part').first().waitFor();
   await view(page).getByRole('button', { name: 'smtp-login', exact: true }).click();
   await details(page).getByRole('heading', { level: 2, name: 'smtp-login' }).waitFor();
 });
 
 test('one event highlights one step, and input without a node still has a diagram', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+  const { page } = await openPage(t);
   await paste(page, '  Warning  FailedScheduling  38s (x10 over 3m)  default-scheduler  0/1 nodes are available: 1 Insufficient cpu.\n');
-  await view(page).waitFor();
+  await openStages(page);
   assert.equal(await view(page).locator('.is-steps .is-failed .fault-name').innerText(), 'Scheduled');
   assert.equal(await view(page).locator('.is-steps .is-unseen').count(), 8);
 });
 
-test('an unreachable API server is a broken hop, and every other hop has a test command', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
-  await paste(page, await rule('apiserver-down/fires-refused'));
-  await view(page).waitFor();
+test('a Service without endpoints is a broken hop, and every later hop has a test command', async (t) => {
+  const { page } = await openPage(t);
+  await paste(page, await rule('svc-no-endpoints/fires-none'));
+  await openStages(page);
   assert.equal(await view(page).locator('.is-way .is-failed').count(), 1);
   const unseen = await view(page).locator('.is-way .is-unseen').count();
-  assert.ok(unseen > 1 && unseen === (await view(page).locator('.is-way .is-unseen .command').count()));
+  assert.ok(unseen > 0 && unseen === (await view(page).locator('.is-way .is-unseen .command').count()));
 });
 
 test('no text in any view is initially smaller than 12 pixels, on a phone or a laptop', async (t) => {

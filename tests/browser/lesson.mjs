@@ -33,6 +33,13 @@ export function part(page, name) {
   return page.locator('.diagram').getByRole('button', { name });
 }
 
+// Selects the first card that has a fault, and resolves to the stages that the inspector shows for it.
+export async function openStages(page) {
+  await page.locator('.dg-canvas .dg-card[aria-label]:is(.is-broken, .is-look)').first().click();
+  await page.locator('.fault').waitFor();
+  return page.locator('.fault');
+}
+
 // Hovers over the edge to the right of kubectl until its tooltip appears. The diagram moves once after its viewport has been measured.
 export async function pointAtLine(page) {
   const kubectl = page.locator('.dg-canvas .dg-is-client');

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { manyFaults } from '../../bench/inputs/many-faults.mjs';
 import { address, addressBecomes, eventually, openPage, paste, titleBecomes } from './browser.mjs';
 import { large } from './clusters.mjs';
-import { choose, details, findings, linesCome, openLesson, part, parts, press, showView, shareOptions } from './lesson.mjs';
+import { choose, details, findings, linesCome, openLesson, openStages, part, parts, press, shareOptions, showView } from './lesson.mjs';
 
 const share = (page) => press(page, /^(Share a link|分享链接)$/);
 const layer = (page) => page.getByRole('dialog', { name: /^(Share|分享)$/ });
@@ -94,19 +94,18 @@ test('a truncated or altered link shows an error and no cluster', async (t) => {
 });
 
 test('a link for a large cluster carries only its incidents', async (t) => {
-  const { page } = await openPage(t, { view: 'fault', isHosted: true });
+  const { page } = await openPage(t, { isHosted: true });
   await paste(page, large(500));
-  await page.locator('.fault').waitFor();
   const title = await titleBecomes(page, /20 pods of web-399 are crash-looping/);
-  const fault = (/** @type {import('playwright-core').Page} */ of) => of.locator('.fault-name, .fault-note').allInnerTexts();
+  const fault = async (/** @type {import('playwright-core').Page} */ of) => (await openStages(of)).locator('.fault-name, .fault-note').allInnerTexts();
   const address = await link(page, 'The whole diagnosis');
   assert.ok(address.length <= 8000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText('Shared excerpt').click();
   await there.getByText(/This is an excerpt: [\d,]+ of 8,?001 lines/).waitFor();
-  await there.locator('.fault').waitFor();
   await titleBecomes(there, title);
   assert.deepEqual(await fault(there), await fault(page));
+  await there.keyboard.press('Escape');
   await findings(there).getByText('CrashLoopBackOff').first().waitFor();
 });
 

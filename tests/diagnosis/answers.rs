@@ -8,7 +8,8 @@ use std::fmt::Write as _;
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::read_back::is_read;
 use porthole::session::Session;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
 
 use crate::support::fixture::Cases;
 use crate::support::rule_inputs::rule_inputs;

@@ -7,7 +7,7 @@ use porthole::catalogue::entry::{Command, Entry, EntryText, Harm, slots};
 use porthole::catalogue::{Circumstances, find, slot_names};
 use porthole::diagnose::rules::RULES;
 
-use crate::support::catalogue::{FOLDER, areas, definitions, parse};
+use crate::support::catalogue::{definitions, parse};
 
 /// Slots that are filled from the affected object rather than from a pattern.
 const OF_OBJECT: &[&str] = &["object", "pod", "in", "all", "name", "namespace", "node"];
@@ -57,33 +57,13 @@ fn the_schema_rejects_unknown_keys_and_values() {
         ("- {id: a}", "a needs a `severity`"),
         ("- {severity: info}", "entry 1 needs an `id` or a `signal`"),
         ("- {id: a, severity: info, fatal: maybe}", "expected a boolean"),
-        ("- {id: a, severity: info, program: unknown}", "unknown variant `unknown`"),
+        ("- {id: a, severity: info, role: unknown}", "unknown variant `unknown`"),
         ("- {id: a, severity: info, en: {title: t, why: w}}", "missing field `fix`"),
         ("- {id: a, severity: info, next: [{run: ls, ch: x}]}", "a command, or `run` or `node`"),
         ("- id: a\n  severity: info\n  patterns: cause: effect", "mapping values are not allowed"),
     ] {
         let found = parse(yaml).expect_err(yaml);
         assert!(found.contains(error), "{yaml}: {found}");
-    }
-}
-
-#[test]
-fn the_schema_accepts_the_keys_of_earlier_releases() {
-    let yaml = "- {id: a, severity: info, sign: s, rule: r, by: p, general: true, reason: [E], says: w, not: n, sample: x, program: known, level: info}";
-    let entry = &parse(yaml).unwrap()[0];
-    let lists = [&entry.superseded_by, &entry.programs, &entry.event_reasons, &entry.patterns, &entry.unless, &entry.samples];
-    assert_eq!(lists.map(|it| it.concat()), ["r", "p", "E", "w", "n", "x"]);
-    assert!(entry.signal == "s" && entry.fallback && entry.program.is_some() && entry.level.is_some());
-}
-
-#[test]
-#[expect(deprecated, reason = "the released reader has to keep working")]
-fn the_released_reader_agrees_with_the_embedded_catalogue() {
-    let files = areas().into_iter().map(|(area, _)| std::fs::read_to_string(format!("{FOLDER}/{area}.yaml")).unwrap());
-    let read: Vec<Entry> = files.flat_map(|text| porthole::catalogue::entries::read(&text)).collect();
-    assert_eq!(read.len(), entries().len());
-    for (read, embedded) in read.into_iter().zip(entries()) {
-        assert_eq!(&Entry { sample: Vec::new(), ..read }, embedded);
     }
 }
 

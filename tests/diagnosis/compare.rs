@@ -15,9 +15,10 @@ use porthole::export::text::text;
 use porthole::layout::scene::Scene;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::protocol::{decode, encode};
 use porthole::ui::worker::report_summary::ReportSummary;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
-use porthole::wire::{self, Wire, encode};
+use porthole::ui::worker::state::WorkerState;
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;
@@ -119,7 +120,7 @@ fn the_worker_shows_either_side_and_quotes_both() {
     for (name, bytes) in folder("src/teach/examples/lesson-mended") {
         worker.add(&name, Box::new(bytes));
     }
-    let (result, _): (ReportSummary<'static>, Scene) = crossed(&worker.analyze(AnalysisOptions::default()));
+    let (result, _): (ReportSummary<'static>, Scene) = decode(&encode(&worker.analyze(AnalysisOptions::default())).unwrap()).unwrap();
     assert!(!missing(&result), "the newer text is shown");
     assert_eq!(result.sources.iter().map(|it| it.input).collect::<Vec<_>>(), [0, 1, 2, 3, 4, 5]);
     let compared = result.compared.first().unwrap();
@@ -144,10 +145,6 @@ fn the_worker_shows_either_side_and_quotes_both() {
         (alone + 1, 0, true),
         "what cannot be compared changes nothing"
     );
-}
-
-fn crossed<T: Wire>(value: &impl Wire) -> T {
-    wire::decode(&encode(value)).unwrap()
 }
 
 #[test]

@@ -2,7 +2,8 @@
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::follow_up::Outcome;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
 
 const ETCD_MISSING: &str = "$ kubectl get nodes\n\
     NAME   STATUS   ROLES           AGE   VERSION\n\

@@ -10,8 +10,9 @@ use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::json::json;
 use porthole::export::line::Line;
-use porthole::report::answered;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::internal::was_run;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
 
 use crate::support::session;
 
@@ -62,7 +63,7 @@ fn after(pastes: &[&str]) -> Shown {
     }
     let (result, _) = worker.analyze(AnalysisOptions::default());
     let steps =
-        result.diagnosis.incidents.iter().take(1).flat_map(|it| next_steps(&result.diagnosis, it, &|it| answered(&result.sources, it)));
+        result.diagnosis.incidents.iter().take(1).flat_map(|it| next_steps(&result.diagnosis, it, &|it| was_run(&result.sources, it)));
     Shown {
         next: steps.map(|step| step.command.clone()).collect(),
         outcomes: result.rounds.last().into_iter().flat_map(|round| &round.answers).map(|it| it.outcome).collect(),

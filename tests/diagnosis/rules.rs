@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::support::fixture::{fixture, is_recording, record, verdict};
 use crate::support::parallel;
-use porthole::catalogue::entries::{entries, entry};
+use porthole::catalogue::entries::entry;
 use porthole::diagnose::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
 use porthole::session::Session;
@@ -79,14 +79,6 @@ fn every_folder_is_a_rule_or_an_entry_and_every_file_a_case() {
         }
         let source = format!("src/diagnose/rules/{}.rs", id.replace('-', "_"));
         assert!(meaning || Path::new(&source).exists(), "{id} lives in {source}");
-    }
-}
-
-#[test]
-fn every_link_names_a_rule_or_an_entry() {
-    let ids: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).chain(entries().iter().map(|it| it.id)).collect();
-    for link in RULES.iter().flat_map(|rule| rule.explains) {
-        assert!(ids.contains(link.effect), "nothing is called {}", link.effect);
     }
 }
 

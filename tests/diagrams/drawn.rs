@@ -4,5 +4,4 @@ pub mod clusters;
 pub mod edges;
 pub mod invariants;
 pub mod many;
-pub mod pasted;
 pub mod print;

@@ -87,7 +87,6 @@ fn a_missing_reference_is_marked() {
 #[test]
 fn a_lost_node_shows_the_replacements_of_its_pods() {
     let groups = groups("pod-terminating-node-lost/fires-not-ready");
-    assert_eq!(outline(&groups, Form::Tiles), "Xw-1, +w-2");
     let pods = "Xpg-0 (Xnot replaced until the node recovers or is deleted), Xweb-6f8d9c7b5d-2x4kz (+web-6f8d9c7b5d-8fqvn)";
     assert_eq!(outline(&groups, Form::Cards), format!("Xw-1 ({pods})"));
 }

@@ -11,7 +11,4 @@ mod moments;
 mod overview;
 mod room;
 mod scene_architecture;
-mod scene_nodes;
 mod scene_timeline;
-mod scene_traffic;
-mod scene_workloads;

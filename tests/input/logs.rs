@@ -13,8 +13,8 @@ use porthole::catalogue::PEOPLE;
 use porthole::catalogue::entries::entries;
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, Sink};
-use porthole::parse::log::line::line;
 use porthole::parse::log::said::time_of_line;
+use porthole::parse::log::shapes::line;
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::{LogLine, Record};
 

@@ -11,7 +11,7 @@ use porthole::model::part::PartId;
 use porthole::model::pod::{Pod, Ratio, Restarts};
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::wire::{decode, encode};
+use porthole::ui::worker::protocol::{decode, encode};
 
 fn all() -> RowsRequest {
     RowsRequest { to: 400, ..RowsRequest::default() }
@@ -46,7 +46,7 @@ fn the_lesson_is_sorted_by_state_and_restarts_and_filtered() {
     let some = page(&report, &RowsRequest { filter: "CrashLoop kube-api".to_owned(), ..all() });
     assert_eq!(some.total, 1);
     assert_eq!(page(&report, &RowsRequest { filter: "no-such-thing".to_owned(), ..all() }).total, 0);
-    assert_eq!(decode::<Option<Rows>>(&encode(&Some(some.clone()))), Some(Some(some)), "they cross as they are");
+    assert_eq!(decode::<Option<Rows>>(&encode(&Some(some.clone())).unwrap()), Ok(Some(some)), "they cross as they are");
 }
 
 #[test]

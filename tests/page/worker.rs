@@ -62,9 +62,9 @@ fn cached_scenes_equal_fresh_ones() {
         let request = DiagramRequest { width, height, incident, ..DiagramRequest::default() };
         assert_eq!(worker.diagram(&request), Some(draw(&report, &request)), "{request:?}");
     }
-    let [nodes, workloads] = [Picture::Nodes, Picture::Workloads].map(|picture| LayoutRequest { picture, ..LayoutRequest::default() });
+    let [nodes, traffic] = [Picture::Nodes, Picture::Traffic].map(|picture| LayoutRequest { picture, ..LayoutRequest::default() });
     let mut handler = Handler::new(worker);
-    for request in [&nodes, &workloads, &nodes] {
+    for request in [&nodes, &traffic, &nodes] {
         assert_eq!(call(&mut handler, &Request::Scene(request.clone())), Response::Scene(layout(&report, request)), "{request:?}");
     }
     add(&mut handler, "more", NODES);
@@ -72,7 +72,7 @@ fn cached_scenes_equal_fresh_ones() {
     let mut fresh = seeded_worker();
     fresh.add("more", Box::new(NODES.as_bytes().to_vec()));
     fresh.analyze(AnalysisOptions::default());
-    let expected = Response::Scene(fresh.scene(&nodes).expect("analysed"));
+    let expected = call(&mut Handler::new(fresh), &Request::Scene(nodes.clone()));
     assert_eq!(call(&mut handler, &Request::Scene(nodes)), expected, "nothing is kept of the earlier report");
 }
 

@@ -12,7 +12,6 @@ const CASES = [
   ['src/diagnose/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
   ['src/session.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
   ['src/ui/app.rs', '', 'rust-format library-lints page-lints quick-tests'],
-  ['src/compat.rs', '', 'rust-format library-lints page-lints quick-tests public-paths'],
   ['src/bin/porthole/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],
   ['build.rs', '', 'rust-format native-lints page-lints unit-tests quick-tests'],
   ['tests/diagnosis/rules.rs', '#[test]', 'rust-format native-lints quick-tests'],

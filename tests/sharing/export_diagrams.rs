@@ -46,7 +46,7 @@ fn part(name: &str, parent: Option<usize>, shape: Shape) -> Part {
         captions: vec![Caption::Name(name.to_owned()), Caption::Verbatim(name.to_owned())],
         objects: Vec::new(),
         focusable: true,
-        cells: (shape == Shape::Tile).then(|| Cells {
+        cells: (shape == Shape::Chip).then(|| Cells {
             at: Point { x: 12.0, y: 30.0 },
             columns: 2,
             pitch: 10.0,
@@ -56,9 +56,9 @@ fn part(name: &str, parent: Option<usize>, shape: Shape) -> Part {
 }
 
 fn hostile() -> Scene {
-    let mut parts = vec![part("around", None, Shape::Group)];
+    let mut parts = vec![part("around", None, Shape::Band)];
     parts.extend(HOSTILE.iter().map(|name| part(name, Some(0), Shape::Card)));
-    parts.push(part("tile", None, Shape::Tile));
+    parts.push(part("tile", None, Shape::Chip));
     let edge = |name: &&str| Edge {
         from: PartId::Node("tile".to_owned()),
         to: PartId::Node((*name).to_owned()),

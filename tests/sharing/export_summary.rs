@@ -3,7 +3,8 @@
 use porthole::base::i18n::Lang;
 use porthole::diagnose::glance::{impact, next_steps};
 use porthole::redact::aliases::HideOptions;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
 
 const EVENTS: &str = "$ kubectl describe pod -n shop mailer-6db745bb65-mc99q\n\
     Name:             mailer-6db745bb65-mc99q\n\

@@ -40,7 +40,7 @@ fn the_text_for_an_assistant_quotes_only_the_proof() {
     let leaking = cases_that_leak(|session, report| {
         let outgoing = porthole::internal::Outgoing::reduced(session, report);
         let quote = |span| outgoing.line_text(span).into();
-        assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE)
+        assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, &[], ASSISTANT_SIZE)
     });
     assert!(leaking.is_empty(), "{leaking:?}");
 }

@@ -21,8 +21,11 @@ use porthole::redact::masks::Masks;
 use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
-use porthole::wire::encode;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::protocol::Response;
+use porthole::ui::worker::protocol::encode;
+use porthole::ui::worker::sharing::{Sharing, SharingRequest};
+use porthole::ui::worker::state::WorkerState;
 
 /// Files of a folder below `tests/`, in order.
 fn files(folder: &str) -> Vec<(String, String)> {
@@ -42,12 +45,23 @@ fn leak(way: &str, out: &[u8]) -> Option<String> {
     Some(format!("{way}: …{}…", out.get(around(at.saturating_sub(80))..around(at + 20)).unwrap_or_default()))
 }
 
+fn review(worker: &WorkerState) -> String {
+    match worker.answer_sharing(&SharingRequest::FileText(Sharing::default())) {
+        Some(Response::Text(text)) => text,
+        other => panic!("{other:?}"),
+    }
+}
+
 /// Everything that the page shares, unpacked.
 fn shared(worker: &WorkerState) -> Vec<(&'static str, String)> {
     let hide = HideOptions::default();
-    let unpacked = |whole| format!("{:?}", Payload::of_link(&worker.share(whole, hide).unwrap().payload).unwrap());
+    let unpacked = |request| match worker.answer_sharing(&request) {
+        Some(Response::Handover(handover)) => format!("{:?}", Payload::of_link(&handover.payload).unwrap()),
+        other => panic!("{other:?}"),
+    };
+    let (link, file) = (unpacked(SharingRequest::Link(Sharing::default())), unpacked(SharingRequest::File(Sharing::default())));
     let drill = format!("{:?}", Drill::of_link(&worker.make_drill("").unwrap().payload).unwrap());
-    let mut all = vec![("link", unpacked(false)), ("file", unpacked(true)), ("review", worker.file_text(hide).unwrap()), ("drill", drill)];
+    let mut all = vec![("link", link), ("file", file), ("review", review(worker)), ("drill", drill)];
     for lang in Lang::ALL {
         all.push(("JSON", worker.report(true, lang).unwrap()));
         all.push(("Markdown", worker.report(false, lang).unwrap()));
@@ -72,7 +86,7 @@ fn text_that_the_user_masks_is_in_no_output() {
         assert!(way == "drill" || text.contains("masked1-api"), "{way} names the pod: {text}");
     }
     worker.set_masks(Masks::default());
-    assert!(worker.file_text(HideOptions::default()).unwrap().contains("LEAK_*open<sesame>"));
+    assert!(review(&worker).contains("LEAK_*open<sesame>"));
 }
 
 #[test]
@@ -93,7 +107,7 @@ fn no_output_contains_a_planted_secret() {
         };
         for lang in Lang::ALL {
             out.push(("text".to_owned(), format!("{:?}", text(&compose(&report, lang, &quote), lang, 100)).into_bytes()));
-            for picture in [Picture::Architecture, Picture::Nodes, Picture::Traffic, Picture::Workloads, Picture::Timeline] {
+            for picture in [Picture::Architecture, Picture::Nodes, Picture::Traffic, Picture::Timeline] {
                 let scene = layout(&report, &LayoutRequest { picture, ..LayoutRequest::default() });
                 let say = |caption: &_| caption_text(caption, lang);
                 out.push((format!("{picture:?} mermaid"), mermaid(&scene, &say, lang).into_bytes()));
@@ -103,15 +117,15 @@ fn no_output_contains_a_planted_secret() {
         let mut worker = WorkerState::default();
         worker.add("paste", Box::new(planted.into_bytes()));
         let (result, scene) = worker.analyze(AnalysisOptions::default());
-        out.push(("summary and scene".to_owned(), encode(&(result, scene.clone()))));
+        out.push(("summary and scene".to_owned(), encode(&(result, scene.clone())).unwrap()));
         out.extend(shared(&worker).into_iter().map(|(way, text)| (way.to_owned(), text.into_bytes())));
         out.push(("lesson".to_owned(), format!("{:?} {:?}", worker.steps(), worker.lesson(0)).into_bytes()));
         for part in &scene.parts {
-            out.push((format!("explanation of {:?}", part.id), encode(&worker.explain(&part_word(&part.id)))));
+            out.push((format!("explanation of {:?}", part.id), encode(&worker.explain(&part_word(&part.id))).unwrap()));
         }
         for kind in Kind::BUILT_IN {
             let request = RowsRequest { kind: Some(kind.clone()), to: 400, ..RowsRequest::default() };
-            out.push((format!("rows of {kind:?}"), encode(&worker.rows(&request))));
+            out.push((format!("rows of {kind:?}"), encode(&worker.rows(&request)).unwrap()));
         }
         leaks.extend(out.iter().filter_map(|(way, out)| leak(&format!("{name}, {way}"), out)));
     }

@@ -35,7 +35,7 @@ fn input_is_diagnosed_without_a_command() {
 
 #[test]
 fn the_spellings_of_kubectl_are_accepted() {
-    for (typed, plain) in [("-o json", "--format json"), ("--output=md", "--format markdown"), ("--lang zh-CN", "--lang zh")] {
+    for (typed, plain) in [("-o json", "--format json"), ("--lang zh-CN", "--lang zh")] {
         let [typed, plain] = [typed, plain].map(|it| fed(&it.split(' ').collect::<Vec<_>>(), PODS));
         assert!(typed.status.success() && typed.stdout == plain.stdout, "{}", err(&typed));
     }

@@ -1,6 +1,6 @@
 //! Case-insensitive search for many words at once, skipping up to three bytes per step (Wu and Manber, 1994).
 //!
-//! Not `aho-corasick`, whose automaton is built at run time: these tables are constants, and the type is part of the released API.
+//! Not `aho-corasick`, whose automaton is built at run time: these tables are constants.
 
 /// Number of byte pairs, using the low five bits of each byte, which do not depend on case.
 const PAIRS: usize = 1024;

@@ -1,11 +1,9 @@
 //! Read access to a parsed tree.
 
 use crate::base::tree::json::{self, Filter};
+use crate::base::tree::node::Sort;
 use crate::base::tree::node::{Node, Slice, Tree};
 use crate::base::tree::place::Place;
-
-#[doc(hidden)]
-pub use crate::base::tree::node::Sort;
 
 /// A value of a tree, with the text it was read from.
 #[derive(Clone, Copy, Debug)]

@@ -11,7 +11,7 @@ use porthole::export::clean::printable;
 use porthole::phrase;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
-use crate::flags::{ALWAYS_ACCEPTED, COMMON, FORMAT, Flag, LANG, Value};
+use crate::flags::{COMMON, Flag, LANG, VERSION, Value};
 use crate::options::Options;
 use crate::typos::{nearest, with_suggestion};
 
@@ -22,7 +22,6 @@ const MAX_QUOTED: usize = 200;
 struct Typed {
     name: String,
     value: Option<OsString>,
-    is_before_command: bool,
 }
 
 /// Fills in `options`, and returns the command to run. The language is set even if the arguments are invalid.
@@ -40,11 +39,7 @@ pub fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Co
     options.command = command.as_ref().ok().filter(|_| !is_general).map_or("", |it| it.name);
     options.words = words;
     let own = command.as_ref().map_or(&[][..], |it| it.flags);
-    let applied = typed.iter().try_for_each(|it| match own.iter().chain(ALWAYS_ACCEPTED).find(|flag| flag.is_named(&it.name)) {
-        // Earlier releases accept the format of a report before any command, even `draw`.
-        Some(flag) if it.is_before_command && FORMAT.is_named(&it.name) => {
-            apply(flag, it, options).or_else(|_| apply(&FORMAT, it, options))
-        }
+    let applied = typed.iter().try_for_each(|it| match find_flag(own, &it.name) {
         Some(flag) => apply(flag, it, options),
         None => Err(unknown_option(&it.name, own)),
     });
@@ -63,6 +58,11 @@ pub fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Co
     command.map_err(|problem| options.usage_error(&problem))
 }
 
+/// The option with this name, among those of a command and those that every command has.
+fn find_flag(own: &'static [Flag], name: &str) -> Option<&'static Flag> {
+    own.iter().chain(COMMON).chain([&VERSION]).find(|flag| flag.is_named(name))
+}
+
 /// Separates the options from the other words.
 fn split(arguments: &[OsString]) -> (Vec<OsString>, Vec<Typed>) {
     let (mut words, mut typed) = (Vec::<OsString>::new(), Vec::new());
@@ -79,19 +79,19 @@ fn split(arguments: &[OsString]) -> (Vec<OsString>, Vec<Typed>) {
         };
         let is_long = name.starts_with("--");
         // In `porthole explain --kubeconfig`, the flag is the name to explain.
-        let is_option = ALWAYS_ACCEPTED.iter().chain(explain::EXPLAIN.flags).any(|it| it.is_named(&name));
+        let is_option = find_flag(explain::EXPLAIN.flags, &name).is_some();
         if is_long && words.first().is_some_and(|it| it == explain::EXPLAIN.name) && !is_option {
             drop(parser.optional_value());
             words.push(name.into());
             continue;
         }
-        let value = match COMMANDS.iter().flat_map(|it| it.flags).chain(ALWAYS_ACCEPTED).find(|it| it.is_named(&name)).map(|it| it.value) {
+        let value = match COMMANDS.iter().find_map(|command| find_flag(command.flags, &name)).map(|it| it.value) {
             // The rest of `-Ao` is another option.
             Some(Value::None) if parser.clone().next().is_ok() => None,
             Some(Value::None) | None => parser.optional_value(),
             Some(_) => parser.value().ok(),
         };
-        typed.push(Typed { name, value, is_before_command: words.is_empty() });
+        typed.push(Typed { name, value });
     }
     (words, typed)
 }
@@ -171,7 +171,7 @@ mod tests {
         let (command, it) = parse("--lang zh-CN diagnose a -ojson - --fail-on warning --verbose --mask -x");
         assert_eq!(command, Ok("diagnose a -".to_owned()));
         assert_eq!((it.lang, it.format, it.fail_on, it.verbose), (Lang::Zh, Format::Json, Some(Severity::Warning), true));
-        let (_, it) = parse("kubectl -Ao md -n=shop --timeout 2m");
+        let (_, it) = parse("kubectl -Ao markdown -n=shop --timeout 2m");
         assert_eq!((it.all_namespaces, it.format, it.namespace.as_deref()), (true, Format::Markdown, Some("shop")));
         assert_eq!(it.timeout.map(|it| it.as_secs()), Some(120));
     }
@@ -192,9 +192,8 @@ mod tests {
             ("diff a --help", "help diff"),
             ("help link -h", "help link"),
             ("diagnose a -V", "version a"),
-            ("--format markdown draw a", "draw a"),
+            ("--format svg draw a", "draw a"),
             ("licences", "licenses"),
-            ("link a --verbose --view nodes", "link a"),
             ("explain kubelet --kubeconfig --lang zh", "explain kubelet --kubeconfig"),
         ] {
             assert_eq!(parse(line).0, Ok(expected.to_owned()), "{line}");
@@ -211,6 +210,7 @@ mod tests {
             ("diagnose x --verbos", "unknown option --verbos (did you mean --verbose?); see: porthole help diagnose"),
             ("diagnose x --silently", "unknown option --silently; see"),
             ("diagnose x --context a", "--context is an option only of: collect"),
+            ("rules --if x", "--if is an option only of: whatif"),
             ("diagnose x --verbose=no", "--verbose does not take a value"),
             ("diagnose x --color", "--color requires a value"),
             ("diagnose x -o jsno", "text | markdown | json | assistant, not \"jsno\" (did you mean json?)"),

@@ -24,8 +24,6 @@ pub type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
 pub struct Flag {
     pub long: &'static str,
     pub short: Option<char>,
-    /// Another long name, which the help does not show.
-    pub alias: Option<&'static str>,
     pub value: Value,
     pub help: Text,
     pub apply: Apply,
@@ -43,7 +41,7 @@ pub enum Value {
 
 impl Flag {
     pub const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
-        Self { long, short: None, alias: None, value, help, apply }
+        Self { long, short: None, value, help, apply }
     }
 
     pub const fn short(self, short: char) -> Self {
@@ -58,7 +56,7 @@ impl Flag {
     /// Whether it is written like this, with its dashes.
     pub fn is_named(&self, typed: &str) -> bool {
         match typed.strip_prefix("--") {
-            Some(long) => long == self.long || Some(long) == self.alias,
+            Some(long) => long == self.long,
             None => typed.chars().nth(1) == self.short,
         }
     }
@@ -66,10 +64,6 @@ impl Flag {
 
 /// The options of every command.
 pub const COMMON: &[Flag] = &[LANG, HELP];
-
-/// Every command accepts these, and ignores those that it does not use.
-pub const ALWAYS_ACCEPTED: &[Flag] =
-    &[LANG, HELP, VERSION, FORMAT, VERBOSE, COLOR, FAIL_ON, DISMISS, MASK, HIDE, REVIEW, VIEW, SET, KEY, IF, MAX_MEMORY];
 
 const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
 const ASSISTANT: &str = "assistant";
@@ -80,7 +74,7 @@ const VIEWS: [(&str, Picture); 5] = [
     ("architecture", Picture::Architecture),
     ("nodes", Picture::Nodes),
     ("traffic", Picture::Traffic),
-    ("workloads", Picture::Workloads),
+    ("workloads", Picture::Traffic),
     ("timeline", Picture::Timeline),
 ];
 /// The most seconds for `--timeout`: one day.
@@ -99,16 +93,13 @@ pub const LANG: Flag = Flag::new(
     |it, value| set(&mut it.lang, lang_of(&value.to_string_lossy()).ok_or_else(|| Phrase::untranslated("en | zh"))?),
 );
 
-pub const FORMAT: Flag = Flag {
-    alias: Some("output"),
-    ..Flag::new(
-        "format",
-        Value::OneOf(|| names(&FORMATS)),
-        text!("plain text (default), Markdown for issues and chat, or JSON", "供人阅读（默认）、贴到 issue 或聊天中、供程序读取"),
-        |it, value| set(&mut it.format, if value == "md" { Format::Markdown } else { choice(&FORMATS, value)? }),
-    )
-    .short('o')
-};
+pub const FORMAT: Flag = Flag::new(
+    "format",
+    Value::OneOf(|| names(&FORMATS)),
+    text!("plain text (default), Markdown for issues and chat, or JSON", "供人阅读（默认）、贴到 issue 或聊天中、供程序读取"),
+    |it, value| set(&mut it.format, choice(&FORMATS, value)?),
+)
+.short('o');
 
 /// `--format` for the commands that print a diagnosis.
 pub const REPORT_FORMAT: Flag = Flag {
@@ -259,8 +250,8 @@ pub const HIDE: Flag = Flag::new(
     "hide",
     Value::Named(text!("WHAT", "内容")),
     text!(
-        "use pseudonyms for any of: addresses,hosts,namespaces,registries; or for all",
-        "用化名代替以下任意几项：addresses,hosts,namespaces,registries；all 表示全部"
+        "in what is shared, use pseudonyms for any of: addresses,hosts,namespaces,registries; or for all",
+        "在分享的内容中，用化名代替以下任意几项：addresses,hosts,namespaces,registries；all 表示全部"
     ),
     |it, value| set(&mut it.hide, hidden(value)?),
 );

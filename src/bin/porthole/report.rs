@@ -14,8 +14,8 @@ use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
 use porthole::internal::Outgoing;
 use porthole::internal::{
-    Scope, Source, assistant_text_with_paste, choose_namespace, closing_line, dismissed_notice, has_only_unrendered, headlines,
-    is_incident_excerpt, markdown_map, namespaces, paste_lines, set_sender_note, size_with_paste,
+    Scope, Source, assistant_text, choose_namespace, closing_line, dismissed_notice, has_only_unrendered, headlines, is_incident_excerpt,
+    markdown_map, namespaces, paste_lines, set_sender_note, size_with_paste,
 };
 use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
@@ -130,7 +130,7 @@ fn print_note(note: &str, options: &Options) -> Result<(), Phrase> {
 pub fn for_assistant(outgoing: &Outgoing<'_>, paste: &[String], options: &Options) -> String {
     let lines = |source, from, to| outgoing.lines(source, from, to);
     let source = Source { quote: &|span| line(outgoing, span), lines: (options.scope == Scope::Everything).then_some(&lines) };
-    assistant_text_with_paste(outgoing.report(), options.lang, &source, paste, options.size.unwrap_or_else(|| size_with_paste(paste)))
+    assistant_text(outgoing.report(), options.lang, &source, paste, options.size.unwrap_or_else(|| size_with_paste(paste)))
 }
 
 /// Lines are not wrapped, so that other programs can count and search them.

@@ -15,11 +15,6 @@ impl Candidate {
         Self::with_severity(Severity::Critical, title)
     }
 
-    /// Reopens it, to give it another proof.
-    pub(crate) fn into_draft(self) -> Draft {
-        Draft(self)
-    }
-
     /// Starts a warning.
     pub(crate) fn warning(title: Wording) -> Draft {
         Self::with_severity(Severity::Warning, title)

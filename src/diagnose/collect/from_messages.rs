@@ -9,7 +9,7 @@ use crate::diagnose::collect::self_reported;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Input, Message, Record};
-use crate::diagnose::{DEFINITIONS, entry_title};
+use crate::diagnose::{RULES, entry_title};
 use crate::model::statement::Carrier;
 
 /// A program that exits often logs a line or two about its shutdown.
@@ -44,7 +44,7 @@ pub(super) fn candidate(input: &Input<'_>, at: usize, message: &Message<'_>, mut
     let proved = draft.proof(Proof::new(message.statement.span, Wording::Empty));
     Candidate {
         id: chain.outer.entry.id,
-        rule: DEFINITIONS.iter().find(|rule| rule.is_entry && rule.id == chain.outer.entry.id),
+        rule: RULES.iter().find(|rule| rule.is_entry && rule.id == chain.outer.entry.id),
         depth: chain.cause().entry.role().into(),
         reading: Some(Reading { message: at, chain, is_only_reason: false, overdue_secs }),
         messages: vec![at],

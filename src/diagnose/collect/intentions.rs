@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::DEFINITIONS;
+use super::RULES;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::collect_intentions as texts;
 use crate::model::spec::Node;
@@ -17,7 +17,7 @@ pub(crate) fn candidates(input: &Input<'_>, live: &[Candidate]) -> Vec<Candidate
     let known: BTreeSet<_> = live.iter().map(|candidate| (&candidate.id, &candidate.subject)).collect();
     let intended = Input::read(cluster);
     let mut found = Vec::new();
-    for candidate in DEFINITIONS.iter().flat_map(|rule| rule.candidates(&intended)) {
+    for candidate in RULES.iter().flat_map(|rule| rule.candidates(&intended)) {
         let is_in_manifest = candidate.evidence.iter().next().is_some_and(|line| lines.contains(&(line.span.source.0, line.span.line)));
         if candidate.is_alarm() && is_in_manifest && !known.contains(&(&candidate.id, &candidate.subject)) {
             found.push(Candidate {

@@ -12,7 +12,7 @@ use crate::diagnose::hanging::unreplaced;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::rank::{is_not_ready, pods_down};
 use crate::diagnose::render::dependents;
-use crate::diagnose::rule::Story;
+use crate::diagnose::render::story::RenderedStory;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -66,11 +66,11 @@ enum Tier {
 
 /// Adds the impact of the findings of an incident to its story. Returns the callers and routes that it affects, and the first sentence
 /// about a caller with that caller.
-pub(crate) fn add(
+pub(super) fn add(
     cluster: &Cluster,
     replicas: &Replicas<'_>,
     members: &[&Finding],
-    story: &mut Story,
+    story: &mut RenderedStory,
 ) -> (Vec<ObjectRef>, Option<(Phrase, ObjectRef)>) {
     story.still_works.splice(0..0, ready_nodes(cluster, members));
     let (mut affected, mut first_caller) = (Vec::new(), None);

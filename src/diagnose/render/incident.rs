@@ -13,7 +13,7 @@ use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::rank::Rank;
-use crate::diagnose::render::released;
+use crate::diagnose::render::story::story;
 use crate::diagnose::render::{Reasoned, impact};
 use crate::model::cluster::Cluster;
 use crate::model::identity::{Basis, WorkloadId};
@@ -34,9 +34,10 @@ pub(super) fn incident(
 ) -> Option<(Incident, Option<ObjectRef>)> {
     let cluster = reasoned.input.cluster;
     let root = findings.get(cascade.root)?;
-    let story_of = |at: usize| Some(released::story(reasoned.input, reasoned.candidates.get(at)?));
+    let story_of = |at: usize| Some(story(reasoned.input, reasoned.candidates.get(at)?));
     let completer = Completer::new(cluster, names, root);
-    let (mut story, settle) = released::story_and_commands(reasoned.input, reasoned.candidates.get(cascade.root)?);
+    let mut story = story_of(cascade.root)?;
+    let settle = std::mem::take(&mut story.settle);
     story.alternatives = story.alternatives.iter().map(|sentence| completer.sentence(sentence)).collect();
     // A message has no story of its own. What works despite its first effect still works.
     let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());

@@ -11,7 +11,7 @@ use crate::diagnose::namespace_filter::is_of_platform;
 use crate::diagnose::read::standing::calls::targets;
 use crate::diagnose::read::{Input, Message, Record};
 use crate::diagnose::render::brief::brief;
-use crate::diagnose::render::released::story;
+use crate::diagnose::render::story::story;
 use crate::diagnose::render::times;
 use crate::model::identity::{Basis, WorkloadId, whole_of};
 use crate::model::pod::Pod;

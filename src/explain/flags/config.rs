@@ -8,9 +8,6 @@ use crate::explain::flags::command::{Command, Given};
 use crate::explain::flags::{find, in_file, noted, risks_first};
 use crate::model::cluster::{Cluster, Other};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::explain_flags_config::*;
-
 /// Explains the known fields that the cluster's `ConfigMaps` set for a component; risks first.
 pub fn explain_config(component: &str, cluster: &Cluster) -> Vec<FlagNote> {
     cluster.others.values().find(|it| configured_component(it) == Some(component)).map(explain_map).unwrap_or_default()

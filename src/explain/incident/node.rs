@@ -50,37 +50,6 @@ fn status_of(node: &Node) -> &str {
     node.status.as_ref().map_or("", |it| it.value.as_str())
 }
 
-/// A tile for each node. If there are too many, affected and unhealthy ones come first and the rest are counted. `objects` are those of the
-/// incident.
-pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectRef>) -> Option<Group> {
-    let at = |id: &'a ObjectRef| match id.kind {
-        Kind::Node => Some(id.name.as_str()),
-        _ => cluster.pods.get(id)?.node.as_ref().map(|it| it.value.as_str()),
-    };
-    let hit: BTreeSet<_> = objects.filter_map(at).collect();
-    let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
-    let folds = nodes.len() > MAX_ITEMS;
-    if folds {
-        nodes.order_by_key(|node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
-    }
-    let rest = nodes.split_off(if folds { MAX_ITEMS - 1 } else { nodes.len() });
-    let mut items: Vec<Item> = nodes
-        .into_iter()
-        .map(|node| {
-            let item = Item::of(state(node), &node.id);
-            if hit.contains(&node.id.name.as_str()) { item.note(phrase!("affected", "受影响")) } else { item }
-        })
-        .collect();
-    if !rest.is_empty() {
-        let well = rest.iter().all(|node| state(node) == State::Done);
-        items.push(Item::new(
-            if well { State::Done } else { State::Look },
-            phrase!("{n} more ‹node|nodes›", "另有 {n} 个节点", n = rest.len()),
-        ));
-    }
-    (!items.is_empty()).then(|| Group { title: phrase!("Nodes", "节点"), form: Form::Tiles, items })
-}
-
 /// A node with its pods. Of the incident's `pods`, the stuck ones without a known node are assumed to be on this one.
 pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Vec<&Pod>) -> Group {
     let id = ObjectRef::node(name);

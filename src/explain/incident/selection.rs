@@ -5,7 +5,7 @@ use crate::explain::incident::{Form, Group, Item};
 use crate::explain::inspection::Inspection;
 use crate::model::object_ref::ObjectRef;
 
-/// The groups that concern a part. Tiles of nodes and a lone item are left out: the diagram and the findings show them.
+/// The groups that concern a part. A lone item is left out: the diagram and the findings show it.
 pub fn groups_about(groups: &[Group], part: &Inspection) -> Vec<Group> {
     let is_pod_of_start = part.shows_start && groups.iter().any(|it| it.form == Form::Steps);
     let pick = |group: &Group| {
@@ -14,7 +14,6 @@ pub fn groups_about(groups: &[Group], part: &Inspection) -> Vec<Group> {
             Form::Steps => part.shows_start,
             Form::Way => is_named && group.items.len() > 1,
             Form::Cards => is_named || is_pod_of_start,
-            Form::Tiles => false,
         };
         is_wanted.then(|| Group { items: group.items.iter().map(|it| narrowed(it, &part.objects)).collect(), ..group.clone() })
     };

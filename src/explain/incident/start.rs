@@ -24,9 +24,6 @@ use crate::model::query::pods::pod_status;
 use crate::model::statement::{Carrier, Statement, statements_about};
 use crate::{phrase, text};
 
-/// Maximum number of other affected pods that are shown by name.
-const MAX_OTHER_PODS: usize = 11;
-
 /// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 10] = [
     (
@@ -238,14 +235,6 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
     };
     let mut groups = vec![Group { title, form: Form::Steps, items }];
     groups.extend(dependencies::groups(cluster, id, pod, failed));
-    let alike: Vec<&ObjectRef> = finding.objects().filter(|it| it.kind == id.kind && *it != id).collect();
-    let mut items: Vec<Item> = alike.iter().take(MAX_OTHER_PODS).map(|it| Item::of(State::Failed, it)).collect();
-    if alike.len() > MAX_OTHER_PODS {
-        items.push(Item::new(State::Failed, phrase!("{n} more", "另有 {n} 个", n = alike.len() - MAX_OTHER_PODS)));
-    }
-    if !items.is_empty() {
-        groups.push(Group { title: phrase!("Also affected", "同样受影响"), form: Form::Tiles, items });
-    }
     groups
 }
 

@@ -126,13 +126,6 @@ fn cannot_count(layout: EtcdLayout) -> Phrase {
             "etcd does not run as Pods in this cluster, so its members do not appear in Pod lists.",
             "etcd 不以本集群的 Pod 运行，无法从 Pod 列表统计成员。"
         ),
-        EtcdLayout::Embedded => phrase!(
-            "This distribution runs its database inside its own process, not in a Pod.",
-            "该发行版把数据库内嵌在自己的进程里，不以 Pod 运行。"
-        ),
-        EtcdLayout::Managed => {
-            phrase!("The cloud provider runs the control plane; its etcd is not visible.", "控制平面由云厂商托管，其 etcd 不可见。")
-        }
         EtcdLayout::Stacked | EtcdLayout::Unknown => phrase!(
             "To count the members, paste the node list and the full list of Pods in `kube-system`.",
             "要统计成员，请粘贴节点列表和 `kube-system` 中 Pod 的完整列表。"

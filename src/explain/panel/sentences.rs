@@ -166,8 +166,6 @@ pub fn etcd_layout(layout: EtcdLayout) -> Phrase {
     match layout {
         EtcdLayout::Stacked => phrase!("stacked control plane", "堆叠式控制平面"),
         EtcdLayout::External => phrase!("external etcd", "外部 etcd"),
-        EtcdLayout::Embedded => phrase!("embedded in the distribution", "内嵌于发行版"),
-        EtcdLayout::Managed => phrase!("managed control plane", "托管控制平面"),
         EtcdLayout::Unknown => phrase!("unknown layout", "部署方式未知"),
     }
 }

@@ -2,8 +2,8 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
+use crate::diagnose::definition::Rule;
 use crate::diagnose::render::entry::texts;
-use crate::diagnose::rule::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;
 use crate::explain::articles::{article_about, named, plain};

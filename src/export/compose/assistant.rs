@@ -66,18 +66,13 @@ struct Piece {
     text: String,
 }
 
-/// The text, of at most `size` characters.
-pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, size: usize) -> String {
-    assistant_text_with_paste(report, lang, source, &[], size)
-}
-
 /// The default size of a text that has room for these lines too.
 pub fn size_with_paste(paste: &[String]) -> usize {
     ASSISTANT_SIZE + paste.iter().map(|line| line.chars().count().min(MAX_PASTED_CHARS) + INDENT_CHARS).sum::<usize>()
 }
 
-/// [`assistant_text`], followed by the lines of the input if they fit.
-pub fn assistant_text_with_paste(report: &Report, lang: Lang, source: &Source<'_>, paste: &[String], size: usize) -> String {
+/// The text, of at most `size` characters, followed by the lines of the input if they fit.
+pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, paste: &[String], size: usize) -> String {
     let quote = |span| (source.quote)(span);
     let mut writer = Writer { composer: Composer::with_inputs(lang, &quote, &report.sources), pieces: Vec::new() };
     let diagnosis = &report.diagnosis;

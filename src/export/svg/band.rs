@@ -2,10 +2,10 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
+use crate::export::svg::cells::cells;
 use crate::export::svg::chip::{fit, fit_name, fitting, sign};
 use crate::export::svg::face::{ready_dot, reason};
 use crate::export::svg::shapes::{n, path, rect, text, text_at, text_to};
-use crate::export::svg::tile::cells;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::{SMALL, heading_end, heading_rect};
 use crate::layout::geometry::Rect;

@@ -2,9 +2,9 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
+use crate::export::svg::cells::cells;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::symbols::symbol;
-use crate::export::svg::tile::cells;
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{face, icon};
 use crate::layout::diagram::chips::{HIGH, LOW, SMALL};

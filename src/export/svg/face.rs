@@ -2,12 +2,12 @@
 
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
+use crate::export::svg::cells::dots;
 use crate::export::svg::chip::{fit, fitting};
 use crate::export::svg::icon;
 use crate::export::svg::names::name_within;
 use crate::export::svg::shapes::{circle, n, path, rect, text, text_to};
 use crate::export::svg::symbols::{large_symbol, symbol};
-use crate::export::svg::tile::dots;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::Rect;

@@ -3,11 +3,10 @@
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{fit, fit_name};
-use crate::export::svg::icon;
 use crate::export::svg::shapes::{n, path, rect, text};
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::SMALL;
-use crate::layout::measure::{BOLD, DETAIL, wrap};
+use crate::layout::measure::BOLD;
 use crate::layout::scene::{Caption, Part};
 
 /// Paints the kubectl client.
@@ -41,16 +40,5 @@ pub fn endpoint(part: &Part, lang: Lang) -> Svg {
             .with("transform", format!("translate({} {})", n(r.x + 24.0), n(middle + 2.0))),
         text("dg-detail", r.x + 46.0, kind_y, fit(&kind.map(|it| caption_text(it, lang)).unwrap_or_default(), r.w - 52.0, SMALL)),
         address.map(|address| text("dg-address", r.x + 46.0, r.y + 36.0, fit_name(&address, r.w - 52.0, BOLD)))
-    ]
-}
-
-/// Paints the note about what the input does not show.
-pub fn note(part: &Part, lang: Lang) -> Svg {
-    let r = part.rect;
-    let lines = part.captions.iter().flat_map(|it| wrap(&caption_text(it, lang), (r.w - 56.0) / DETAIL));
-    svg![
-        rect("dg-note", r, 11.0),
-        icon::state(part.health, part.presence, r.x + 20.0, r.y + 19.0),
-        lines.enumerate().map(|(i, line)| text("dg-detail", r.x + 40.0, r.y + 23.0 + 18.0 * i as f32, line)).collect::<Svg>()
     ]
 }

@@ -4,43 +4,23 @@ use crate::base::i18n::{Lang, Text};
 use crate::base::strings::truncate;
 use crate::base::visible::reveal_for_page;
 use crate::export::captions::{caption_text, quorum};
-#[doc(hidden)]
-pub use crate::export::edge_purposes::node_of;
+use crate::export::edge_purposes::node_of;
 use crate::layout::measure::SHOWN_CHARS;
-use crate::layout::nodes::captions::is_line;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::text;
 
 /// The accessible name of a part: its visible text, then its node and its state.
 ///
-/// Voice control users say what they see, and the viewport may cut off the right side, so right-aligned text comes last.
+/// Voice control users say what they see, so the visible text comes first.
 pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
-    let tile = part.shape == Shape::Tile;
-    let (mut pieces, mut unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
-    // A tile shows its ready pods as `3/4`. The visible form comes first, and the spelled-out form follows.
-    unseen.extend(part.captions.iter().filter(|it| tile && matches!(it, Caption::PodsReady(..))));
-    let title = (!pieces.is_empty()).then(|| pieces.remove(0)).map(|it| match &part.id {
-        // A tile may show only the end of a long name.
-        PartId::Node(name) if part.shape == Shape::Tile => reveal_for_page(name),
-        _ => title(it, lang),
-    });
+    let (mut pieces, unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
+    let title = (!pieces.is_empty()).then(|| title(pieces.remove(0), lang));
     // A long name is drawn truncated. The visible form comes first, and the full name follows.
-    let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && matches!(part.shape, Shape::Card | Shape::Group));
+    let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && part.shape == Shape::Card);
     let title = title.map(|it| if whole.is_some() { truncate(&it, SHOWN_CHARS) } else { it });
-    let at_the_end = |it: &&Caption| match part.shape {
-        Shape::Tile => !is_line(it),
-        Shape::Group => matches!(it, Caption::Verbatim(_)),
-        _ => false,
-    };
-    let (right, left): (Vec<_>, Vec<_>) = pieces.into_iter().partition(at_the_end);
-    let details = left.into_iter().chain(right).map(|it| match it {
-        Caption::PodsReady(ready, all) if tile => format!("{ready}/{all}"),
-        _ => caption_text(it, lang),
-    });
-    let details = details.collect::<Vec<_>>().join(match part.shape {
+    let details = pieces.into_iter().map(|it| caption_text(it, lang)).collect::<Vec<_>>().join(match part.shape {
         Shape::Card | Shape::Chip | Shape::Band | Shape::Mark | Shape::App(_) => " · ",
-        Shape::Tile => ", ",
         _ => " ",
     });
     let mut pieces: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();

@@ -3,11 +3,11 @@
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
 use crate::export::svg::band;
+use crate::export::svg::cells::dots;
 use crate::export::svg::chip::{fit, fitting};
 use crate::export::svg::face::sign;
 use crate::export::svg::names::name_within;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
-use crate::export::svg::tile::dots;
 use crate::export::svg::tree::{Svg, svg};
 use crate::layout::diagram::chips::{SMALL, TILE_HEADING};
 use crate::layout::geometry::Rect;

@@ -3,26 +3,22 @@
 use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
 use crate::export::svg::tree::{Svg, svg};
-use crate::export::svg::{band, card, chip, face, gauge, group, head, overview, panel, tile, timeline};
+use crate::export::svg::{band, card, chip, face, gauge, head, overview, panel, section, timeline};
 use crate::layout::scene::{Caption, Drawn, Format, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 
 /// The children of a part's element.
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
     match part.shape {
-        Shape::Group => group::group(part, lang),
         Shape::Section if scene.is_fitted() && matches!(part.id, PartId::Group { .. }) => overview::heading(part, lang),
-        Shape::Section => group::section(part, lang),
+        Shape::Section => section::section(part, lang),
         Shape::Card => card::card(part, lang),
         Shape::Client => head::client(part, lang),
         Shape::Endpoint => head::endpoint(part, lang),
         Shape::Gauge { members, alive, needed } => gauge::gauge(scene, part, (members, alive, needed), lang),
-        Shape::Note => head::note(part, lang),
-        Shape::Tile => tile::tile(part, lang),
-        Shape::Meter { permille } if scene.is_fitted() => {
+        Shape::Meter { permille } => {
             part.captions.iter().map(|words| face::bar(caption_text(words, lang), permille / 10, part.rect, part.rect.y + 12.0)).collect()
         }
-        Shape::Meter { permille } => tile::meter(part, permille, lang),
         Shape::Lane => timeline::lane(part, lang),
         Shape::Mark => svg![timeline::mark(part), timeline::mark_label(scene, part, lang)],
         Shape::Tick => timeline::tick(part, lang),
@@ -61,19 +57,16 @@ pub fn presence_class(presence: Drawn) -> &'static str {
 
 /// Whether a shape is painted below the edges.
 pub fn is_ground(shape: Shape) -> bool {
-    matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
+    matches!(shape, Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
 }
 
 pub fn shape_class(shape: Shape) -> &'static str {
     match shape {
-        Shape::Group => "dg-group",
         Shape::Section => "dg-section",
         Shape::Card => "dg-card",
         Shape::Client => "dg-is-client",
         Shape::Endpoint => "dg-is-endpoint",
         Shape::Gauge { .. } => "dg-gauge",
-        Shape::Note => "dg-is-note",
-        Shape::Tile => "dg-tile",
         Shape::Meter { .. } => "dg-meter",
         Shape::Lane => "dg-lane",
         Shape::Mark => "dg-mark",

@@ -4,10 +4,6 @@ use crate::ingest::link_format::flaw::Flaw;
 use crate::ingest::link_format::saved_page::{embedded_payload, is_page};
 use crate::ingest::link_format::{MARK, Payload, letters};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::unused::drill_of_file;
-
 /// The version mark of a drill. The format is the same, but the recipient must find the cause instead of seeing the diagnosis.
 pub const DRILL: &str = "1t";
 

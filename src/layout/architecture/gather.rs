@@ -3,9 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::plan;
 use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Drawn, Health};
@@ -14,10 +11,6 @@ use crate::model::part::PartId;
 use crate::model::scope::Reach;
 use crate::model::topology::Presence;
 use crate::report::Report;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::architecture::content::PARTS_CAP;
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
 pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {

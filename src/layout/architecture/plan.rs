@@ -2,10 +2,6 @@
 
 use crate::layout::card::Card;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::architecture::content::{Column, Plan, Pool};
-
 /// Access to the cluster: kubectl and the address that it uses.
 #[derive(Clone, Debug)]
 pub struct Entry {

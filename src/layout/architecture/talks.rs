@@ -7,9 +7,6 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_architecture_talks::*;
-
 /// Sets the purpose of every edge.
 pub fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
     let Scene { parts, edges, .. } = scene;

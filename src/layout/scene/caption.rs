@@ -8,7 +8,6 @@ use crate::base::time::Stamp;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Face, Setting};
-use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::{PartId, Section};
 
@@ -19,8 +18,6 @@ pub enum Caption {
     Name(String),
     /// A component's display name (product id).
     Product(String),
-    /// A product with the number of its pods.
-    ProductCount(String, u32),
     /// A value as printed in the text (STATUS, an address, a version).
     Verbatim(String),
     /// Restarts, and seconds since the last.
@@ -29,8 +26,6 @@ pub enum Caption {
     StatusRestarts(String, u64),
     /// This many of this many are ready.
     ReadyOf(u32, u32),
-    /// The role of a component.
-    Role(Role),
     /// A titled area.
     Section(Section),
     /// Address, role and version of a node, in one line.
@@ -59,8 +54,6 @@ pub enum Caption {
     NamespaceNotPasted,
     /// "placed by counting: one per node".
     PlacedByCounting,
-    /// "node not shown: the list was not -o wide".
-    NodeNotShown,
     /// "load-balanced endpoint" or one address.
     EndpointKind {
         /// Whether it balances between several API servers.
@@ -80,22 +73,12 @@ pub enum Caption {
     NoValue(Grouping),
     /// This many of this many pods are ready.
     PodsReady(u32, u32),
-    /// A node's problem, as printed: its STATUS, a condition.
-    Trouble(String),
-    /// The most informative taint, and how many more there are.
-    Taint(String, u32),
     /// CPU requested by pods, in percent of the node's.
     CpuRequests(u32),
     /// Memory requested by pods, in percent of the node's.
     MemoryRequests(u32),
     /// The number of pods, and the node's limit.
     PodsOf(u32, u32),
-    /// The number of pending pods.
-    PodsWaiting(u32),
-    /// The number of pods whose node is unknown.
-    PodsUnplaced(u32),
-    /// "requests and capacity: kubectl describe nodes shows both".
-    CapacityNotShown,
     /// Something that happened.
     Happened(MomentKind),
     /// How often something happened; nothing for once.
@@ -126,49 +109,12 @@ pub enum Caption {
     NamespaceNotTold,
     /// The number of workloads.
     Workloads(u32),
-    /// The number of Services.
-    Services(u32),
     /// This many of this many runs are complete.
     Completed(u32, u32),
-    /// "rollout in progress".
-    Rollout,
-    /// The newer ReplicaSet (`true`) or an older one.
-    Revision(bool),
     /// "scaled to zero".
     ScaledToZero,
-    /// "suspended".
-    Suspended,
-    /// "static pods", which a kubelet runs on its own.
-    StaticPods,
-    /// "pod without an owner".
-    BarePod,
-    /// "owner not shown".
-    OwnerNotShown,
-    /// An autoscaler's minimum, maximum and current replicas.
-    Scales {
-        /// The fewest replicas.
-        least: String,
-        /// The most replicas.
-        most: String,
-        /// Current replicas; empty if unknown.
-        now: String,
-    },
-    /// How many pods a budget allows to be evicted.
-    Disruptions(u32),
-    /// A headless Service.
-    Headless,
-    /// "no endpoints".
-    NoEndpoints,
-    /// The number of addresses without a known pod.
-    Addresses(u32),
-    /// "pods not shown".
-    PodsNotShown,
-    /// "backends not shown".
-    BackendsNotShown,
     /// Ports opened on every node.
     NodePort(String),
-    /// Which output would show the pods behind Services.
-    BehindHint,
     /// The purpose and port of an edge.
     Talks {
         what: EdgePurpose,
@@ -181,8 +127,6 @@ pub enum Caption {
     Words(Phrase),
     /// The ports of an application, such as `80, 443`.
     Port(String),
-    /// No longer drawn; [`Self::Setting`] replaces it.
-    Field(Phrase),
     /// The purpose of an arrow of the application map.
     Reference {
         /// What the text declares or shows.

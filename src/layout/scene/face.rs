@@ -14,9 +14,6 @@ use crate::model::records::drawn_role;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Face {
     pub symbol: Symbol,
-    #[doc(hidden)]
-    #[deprecated(note = "always false: every fault keeps its colour")]
-    pub is_muted: bool,
     pub format: Format,
     pub head: Head,
     /// Whether it is outside the namespace or product that is open.
@@ -137,9 +134,8 @@ impl Face {
     /// The height of a row.
     pub(crate) const ROW: f32 = 23.0;
 
-    #[expect(deprecated, reason = "the released field")]
     pub(crate) const fn new(symbol: Symbol, format: Format) -> Self {
-        Self { symbol, is_muted: false, format, head: Head::Low, is_outside: false, shared_words: 0 }
+        Self { symbol, format, head: Head::Low, is_outside: false, shared_words: 0 }
     }
 
     /// A name without its first words.

@@ -1,15 +1,12 @@
 //! The ports of a Service, from any output format.
 
-use crate::base::kind::Kind;
 use crate::diagnose::finding::Severity;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
-use crate::layout::objects::find_object;
 use crate::layout::scene::{Caption, Health};
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::report::Report;
 
 /// Its own ports: `80, 53/UDP`.
 pub fn ports(it: &Other) -> Option<String> {
@@ -58,26 +55,6 @@ pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
     let node = ObjectRef::path(it.id.namespace.as_deref(), &it.id.name);
     let id = PartId::Component { product: product.to_owned(), node };
     Some(Card { health, objects: vec![it.id.clone()], ..Card::new(id, captions) })
-}
-
-/// The port of its pods, if there is only one.
-pub fn target(report: &Report, it: &Other) -> Option<String> {
-    if let Some(line) = it.at("summary.targetPort") {
-        let mut all = line.value.lines();
-        return all.next().filter(|_| all.next().is_none()).map(|it| own(it.trim()).0);
-    }
-    let of_api = numbered(it, "targetPort");
-    if !of_api.is_empty() {
-        return of_api.first().filter(|_| of_api.len() == 1).cloned();
-    }
-    let endpoints = find_object(report, Kind::Endpoints, it.id.namespace.as_deref(), &it.id.name)?;
-    let mut all: Vec<&str> =
-        endpoints.column("summary.endpoints")?.value.split(',').filter_map(|it| it.rsplit_once(':').map(|parts| parts.1)).collect();
-    all.dedup();
-    match all.as_slice() {
-        [only] if only.bytes().all(|it| it.is_ascii_digit()) => Some((*only).to_owned()),
-        _ => None,
-    }
 }
 
 /// The port and the node port in `80:32359/TCP`. TCP is left out, being the default.

@@ -3,10 +3,6 @@
 use crate::base::kind::Kind;
 use crate::model::cluster::Other;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::traffic::backends::{Backend, address, backends};
-
 /// Whether objects of that kind provide access from outside.
 pub fn is_way_in(kind: &Kind) -> bool {
     match kind {

@@ -36,8 +36,6 @@ pub(super) fn join(drafts: Drafts<'_>) -> Drafts<'_> {
             listed: None,
             direct: Vec::new(),
             sets: Map::new(),
-            scalers: Vec::new(),
-            budgets: Vec::new(),
         });
         if draft.listed.is_some() {
             all.sets.slot((Kind::Job, draft.place.name), || Between { listed: draft.listed, pods: draft.direct });

@@ -14,12 +14,6 @@ use crate::model::identity::are_siblings;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_workloads_gather::*;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::workloads::{attach_guards, gather};
-
 /// A workload before layout.
 #[derive(Debug)]
 pub struct Draft<'a> {
@@ -31,10 +25,6 @@ pub struct Draft<'a> {
     pub direct: Vec<&'a Pod>,
     /// Pods grouped by the ReplicaSet or Job between them and the workload.
     pub sets: Map<(Kind, String), Between<'a>>,
-    /// Its autoscalers.
-    pub scalers: Vec<&'a Other>,
-    /// Its disruption budgets, and how they are known to apply.
-    pub budgets: Vec<(&'a Other, Drawn)>,
 }
 
 /// A ReplicaSet or Job.
@@ -101,7 +91,7 @@ fn slot<'a, 'b>(report: &'a Ranked<'a>, drafts: &'b mut Drafts<'a>, namespace: O
     let key = (rank(place.kind.as_ref()), place.name.clone(), place.kind.clone());
     drafts.slot(key, || {
         let listed = place.kind.clone().and_then(|kind| report.cluster.others.get(&object_ref(kind, namespace, &place.name)));
-        Draft { place, listed, direct: Vec::new(), sets: Map::new(), scalers: Vec::new(), budgets: Vec::new() }
+        Draft { place, listed, direct: Vec::new(), sets: Map::new() }
     })
 }
 

@@ -9,11 +9,6 @@ use crate::model::identity::{KnownBy, Parent, parent_of};
 use crate::model::pod::Pod;
 use crate::report::Report;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::layout_workloads_owner::*;
-#[doc(hidden)]
-pub use crate::compat::owner_sets::*;
-
 /// A workload: the top-level owner, and the object between it and its pods.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {

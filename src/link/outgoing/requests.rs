@@ -6,8 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::parse::log::access::{METHODS, Request, is_id, is_probe_segment};
-use crate::parse::log::line::{Body, line};
+use crate::parse::log::line::Body;
 use crate::parse::log::said::{message_of_line, time_of_line};
+use crate::parse::log::shapes::line;
 use crate::parse::log::timing::common_log_time;
 use crate::parse::record::Level;
 use crate::redact::MASK;

@@ -1,9 +1,6 @@
 //! Queries about single pods that several rules share.
 
 use crate::base::span::Span;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::commands::{in_namespace, kubectl, on_node};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;

@@ -9,9 +9,6 @@ use crate::model::pod::Pod;
 use crate::model::query::replicas::shown_selector;
 use crate::model::query::templates::{Template, Templates};
 
-#[doc(hidden)]
-pub use crate::compat::selectors::*;
-
 /// Its selector and the line that shows it; empty if it has none, `None` if unknown.
 pub fn selector(service: &Other) -> Option<(Vec<(&str, &str)>, Span)> {
     // An API object always has a cluster IP, so then an absent selector is an empty one.

@@ -8,10 +8,6 @@ use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::unused::storage_field;
-
 /// STATUS of a claim or volume.
 pub fn volume_status(other: &Other) -> &str {
     other.known_at("status.phase").map_or("", |it| it.value.as_str())

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::strings::{is_generated, without_ordinal};
@@ -12,10 +11,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_reason};
 use crate::model::replaced::age_of;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::unused::strip_generated_suffix;
 
 /// Pods of one workload with the same STATUS.
 pub struct Group<'a> {
@@ -40,11 +35,6 @@ impl<'a> Group<'a> {
     /// The others by their ids.
     pub fn also(&self) -> Vec<ObjectRef> {
         self.rest.iter().map(|pod| pod.id.clone()).collect()
-    }
-
-    /// The title for one pod, or for several from their number and workload.
-    pub fn title(&self, one: Phrase, several: impl Fn(usize, &str) -> Phrase) -> Phrase {
-        if self.rest.is_empty() { one } else { several(self.rest.len() + 1, &self.workload) }
     }
 }
 

@@ -4,9 +4,6 @@
 use crate::base::kind::Kind;
 use crate::parse::outline::{Field, find};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_describe_keys::*;
-
 /// Keys at the left edge of some object's description.
 pub const TOP: &[&str] = &[
     "Name",

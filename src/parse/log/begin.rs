@@ -13,9 +13,6 @@ use crate::parse::message::NOT_COLLECTED;
 use crate::parse::message::{classify, is_notice};
 use crate::parse::record::{Level, MessageClass};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_begin::*;
-
 /// Why lines are taken for a log. This also decides where the log ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogEvidence {

@@ -3,9 +3,6 @@
 use crate::base::time::MONTHS;
 use crate::base::time::Stamp;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_clock::*;
-
 /// Keys that hold the time in structured logs.
 pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
 

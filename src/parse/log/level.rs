@@ -2,9 +2,6 @@
 
 use crate::parse::record::Level;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_level::*;
-
 /// Length of the longest level name.
 const MAX_LEVEL_LEN: usize = 9;
 

@@ -2,9 +2,6 @@
 
 use crate::parse::record::Level;
 
-#[doc(hidden)]
-pub use crate::parse::log::shapes::{json::is_json_log, line};
-
 /// How the message is stored in a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Body {

@@ -4,9 +4,6 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_program::*;
-
 /// Programs with the files, folders or packages that only they have.
 const SOURCES: &[(&str, &[&str])] = &[
     (

@@ -1,17 +1,13 @@
 //! The message and time of a log line. For structured logs, message and error are joined.
 
 use crate::base::time::Stamp;
+use crate::parse::log::clock::TIMES;
 use crate::parse::log::clock::stamp;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 use crate::parse::log::shapes::logfmt::Fields;
 use crate::parse::record::Level;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_said::*;
-#[doc(hidden)]
-pub use crate::parse::log::clock::TIMES;
 
 /// Keys that hold the kind of the object that a controller works on.
 const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];

@@ -4,9 +4,6 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::log::shapes::line;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_section::*;
-
 /// Namespace, pod and container from a start marker: `==== START logs for container etcd of pod kube-system/etcd-1 ====`.
 pub fn section_start(text: &str) -> Option<(&str, &str, &str)> {
     let inside = text.trim().strip_prefix("==== START logs for container ")?;

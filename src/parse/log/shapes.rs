@@ -13,9 +13,6 @@ pub mod logfmt;
 pub mod plain;
 pub mod syslog;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_shapes::*;
-
 /// How deeply formats may be nested: the container runtime, syslog and the program may each add a prefix.
 const MAX_DEPTH: u8 = 4;
 

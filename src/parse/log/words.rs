@@ -3,9 +3,6 @@
 use crate::base::i18n::{Phrase, thousands};
 use crate::phrase;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_words::*;
-
 /// "the log of etcd (kube-system/etcd-cp-1), 1,204 lines".
 pub fn describe_log(namespace: Option<&str>, name: Option<&str>, program: Option<&str>, lines: u32) -> Phrase {
     let place = match (namespace, name) {

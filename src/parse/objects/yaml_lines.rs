@@ -12,13 +12,9 @@ use crate::parse::issue::damage::{lost_indentation, stray_line};
 use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
+use crate::parse::objects::yaml_key::split_yaml_key;
 use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission};
 use crate::phrase;
-
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_objects_yaml_lines::*;
-#[doc(hidden)]
-pub use crate::parse::objects::yaml_key::split_yaml_key;
 
 /// How many invalid lines are reported one by one.
 const MAX_ISSUES: usize = 5;

@@ -2,9 +2,6 @@
 
 use crate::base::time::parse_age;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_table_cell::*;
-
 /// The kind of cells of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CellKind {

@@ -3,9 +3,6 @@
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_table_counted::*;
-
 /// Resources with a common name: singular, plural, Chinese. Others are called by their kind in both languages.
 const WORDS: &[(&str, &str, &str, &str)] = &[
     ("pods", "pod", "pods", "Pod"),

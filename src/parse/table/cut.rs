@@ -1,12 +1,10 @@
 //! Splits a row into cells: by the header's positions, else by gaps, else by the possible values of each column.
 
+use crate::parse::record::Cell;
 use crate::parse::record::Column;
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::header::{Apart, Header, bar_of};
-
-#[doc(hidden)]
-pub use crate::parse::record::Cell;
 
 /// The columns of a table and the values they may have.
 #[derive(Clone, Debug)]

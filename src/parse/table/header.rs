@@ -1,10 +1,8 @@
 //! The header of a table: its columns, their positions, and how cells are separated.
 //! kubectl pads each column to its widest cell plus three spaces. Positions count characters, not bytes.
 
+use crate::parse::record::Column;
 use crate::parse::table::kinds::{completed, is_column};
-
-#[doc(hidden)]
-pub use crate::parse::record::Column;
 
 /// How the cells of a table are separated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,9 +14,6 @@ use crate::parse::table::reading::TableReading;
 use crate::parse::table::resource::Resource;
 use crate::parse::table::signature::{kind_prefix, signed_resource, usage_columns};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_table_headless::*;
-
 /// Kinds whose rows cannot be confused with others.
 const DISTINCTIVE_RESOURCES: &[&str] = &[
     "pods",

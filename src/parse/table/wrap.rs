@@ -8,9 +8,6 @@ use crate::parse::record::Column;
 use crate::parse::table::header::{Apart, Header, continued, header};
 use crate::parse::table::kinds::is_column;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_table_wrap::*;
-
 /// Minimum width of a terminal.
 pub const NARROWEST: usize = 40;
 

@@ -58,11 +58,6 @@ impl Answer {
         Self { lines, outcome: Outcome::Failed, ..Self::default() }
     }
 
-    /// A command that the pasted outputs cannot answer.
-    pub fn missing(note: Phrase) -> Self {
-        Self { note, outcome: Outcome::Missing, ..Self::default() }
-    }
-
     /// A command that drills do not support.
     pub fn refused(note: Phrase) -> Self {
         Self { note, outcome: Outcome::Refused, ..Self::default() }

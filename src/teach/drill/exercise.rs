@@ -135,10 +135,6 @@ impl Exercise {
         it
     }
 
-    pub fn drill(&self) -> &Drill {
-        &self.drill
-    }
-
     /// Whether the texts contain any recognised output.
     pub fn is_playable(&self) -> bool {
         self.kubectl.report().understood()

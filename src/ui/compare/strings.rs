@@ -4,10 +4,6 @@ use crate::base::i18n::{Phrase, Text};
 use crate::compare::comparison::{Chapter, KnownBy, Turn};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::COMPARE_INSTEAD as INSTEAD;
-
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
 pub const HOW: Text = text!(
     "Paste, drop or choose output of the same commands from a different time. Porthole detects which is older.",

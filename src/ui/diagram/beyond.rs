@@ -34,7 +34,7 @@ pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
 
 /// Whether a part counts as a fault. Areas do not, because their health only reflects the parts inside them.
 pub fn is_fault(part: &Part) -> bool {
-    part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane)
+    part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Band | Shape::Section | Shape::Lane)
 }
 
 /// The side on which the part is furthest outside the viewport, and the distance.

@@ -4,9 +4,6 @@ use crate::export::svg::decimal::hundredths;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::ui::route::Look;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::ui_diagram_camera::*;
-
 const MAX_SCALE: f32 = 3.0;
 /// The largest initial scale, so that a small cluster is not blown up to fill the screen.
 const MAX_START_SCALE: f32 = 1.3;
@@ -190,16 +187,6 @@ mod tests {
         let before = camera.to_scene(at);
         let after = camera.zoomed(SCENE, at, 1.7).to_scene(at);
         assert!((before.x - after.x).abs() < 0.01 && (before.y - after.y).abs() < 0.01);
-    }
-
-    #[test]
-    #[expect(deprecated, reason = "the released method has to keep working")]
-    fn resizing_resets_the_camera_unless_the_user_has_moved_it() {
-        let (wide, narrower) = (Size { w: 1_000.0, h: 800.0 }, Size { w: 700.0, h: 800.0 });
-        let first = Camera::start(SCENE, wide, Some(at(0.0, 0.0)));
-        assert_eq!(first.resized(SCENE, narrower, Some(at(0.0, 0.0))), Camera::start(SCENE, narrower, Some(at(0.0, 0.0))));
-        let moved = first.zoomed(SCENE, Point { x: 9.0, y: 9.0 }, 1.5);
-        assert_eq!(moved.resized(SCENE, narrower, Some(at(0.0, 0.0))).scale, moved.scale);
     }
 
     #[test]

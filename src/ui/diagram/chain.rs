@@ -177,7 +177,7 @@ mod tests {
         let mut canvas = Canvas::default();
         let rect = |x: f32| Rect { x, y: 10.0, w: 80.0, h: 40.0 };
         canvas.add(None, rect(10.0), Shape::Card, &Card { objects: vec![pod("a")], ..Card::new(PartId::Pod(pod("a")), Vec::new()) });
-        let tile = canvas.add(None, rect(200.0), Shape::Tile, &Card::new(PartId::Node("n".into()), Vec::new()));
+        let tile = canvas.add(None, rect(200.0), Shape::Card, &Card::new(PartId::Node("n".into()), Vec::new()));
         let names = ["b", "c"].into_iter().map(str::to_owned).chain((0..10).map(|i| format!("p{i}")));
         let of = names.map(|it| (pod(&it), Health::Ok)).collect();
         canvas.set_cells(tile, Cells { at: Point { x: 200.0, y: 12.0 }, columns: 4, pitch: 8.0, of });
@@ -210,7 +210,7 @@ mod tests {
             let rect = Rect { x: 0.0, y: 0.0, w: 80.0, h: 40.0 };
             let card = |id| Card { objects: vec![node.clone()], ..Card::new(id, Vec::new()) };
             let kubelet = PartId::Component { product: "kubelet".into(), node: "n".into() };
-            canvas.add(None, rect, Shape::Tile, &card(PartId::Node("n".into())));
+            canvas.add(None, rect, Shape::Card, &card(PartId::Node("n".into())));
             canvas.add(None, rect, Shape::Chip, &Card { presence, ..card(kubelet) });
             assert_eq!(places(&canvas.finish(), &steps).iter().map(|(_, it)| it.part).collect::<Vec<_>>(), expected);
         }

@@ -11,8 +11,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::fates::Fates;
-#[doc(hidden)]
-pub use crate::ui::diagram::mark::Mark;
+use crate::ui::diagram::mark::Mark;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -6,8 +6,6 @@ use crate::model::part::PartId;
 use crate::ui::diagram::beyond::is_fault;
 use crate::ui::diagram::camera::Camera;
 
-/// A viewport below this width, in pixels, is a phone's.
-pub(crate) const NARROW_WINDOW: f32 = 600.0;
 /// In a narrower viewport, a timeline keeps its size and is panned.
 const MIN_TIMELINE_SCALE: f32 = 0.85;
 
@@ -37,12 +35,10 @@ pub fn is_large(scene: &Scene) -> bool {
 }
 
 /// The initial camera. A fitted scene takes the width of the viewport, as a timeline does if it stays readable.
-/// A large scene is shown whole, and so are the nodes,
-/// except on a phone, where they are a column that takes the width.
+/// A large scene is shown whole.
 pub fn first_camera(scene: &Scene, window: Size) -> Camera {
     if scene.is_fitted() || scene.parts.iter().any(|part| part.shape == Shape::Lane) && window.w >= MIN_TIMELINE_SCALE * scene.size.w {
         return Camera { corner: Point::default(), scale: window.w / scene.size.w, window };
     }
-    let is_whole = is_large(scene) || window.w >= NARROW_WINDOW && scene.parts.iter().any(|it| it.shape == Shape::Tile);
-    Camera::start(scene.size, window, (!is_whole).then(|| first_sight(scene)))
+    Camera::start(scene.size, window, (!is_large(scene)).then(|| first_sight(scene)))
 }

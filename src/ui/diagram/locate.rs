@@ -74,7 +74,7 @@ mod tests {
         let tile = canvas.add(
             None,
             rect,
-            Shape::Tile,
+            Shape::Card,
             &Card { objects: vec![ObjectRef::node("n")], ..Card::new(PartId::Node("n".into()), Vec::new()) },
         );
         canvas.set_cells(tile, Cells { at: Point::default(), columns: 4, pitch: 8.0, of: vec![(pod.clone(), Health::Ok)] });

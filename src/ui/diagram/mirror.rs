@@ -41,7 +41,7 @@ pub fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callback<usize
 }
 
 fn rows(scene: &Scene) -> Vec<(usize, u8)> {
-    let group = |shape: Shape| matches!(shape, Shape::Group | Shape::Band | Shape::Lane);
+    let group = |shape: Shape| matches!(shape, Shape::Band | Shape::Lane);
     let focusable = scene.parts.iter().enumerate().filter(|(_, part)| part.focusable);
     let wanted = focusable.filter(|(_, part)| group(part.shape) || part.health >= Health::Look);
     wanted.map(|(at, part)| (at, if part.parent.is_some() { 2 } else { 1 })).take(MAX_ROWS).collect()

@@ -76,7 +76,7 @@ mod tests {
         let id = |name: &str| PartId::Product(name.to_owned());
         let mut canvas = Canvas::default();
         let rect = Rect { x: 0.0, y: 0.0, w: 9.0, h: 9.0 };
-        let group = canvas.add(None, rect, Shape::Group, &Card::new(id("group"), Vec::new()));
+        let group = canvas.add(None, rect, Shape::Band, &Card::new(id("group"), Vec::new()));
         for name in ["a", "b", "c", "d", "e"] {
             canvas.add((name == "b").then_some(group), rect, Shape::Card, &Card::new(id(name), Vec::new()));
         }

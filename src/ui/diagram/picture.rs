@@ -6,9 +6,8 @@ use crate::base::i18n::Lang;
 use crate::explain::purpose::purpose;
 use crate::export::svg::edge::edge_in;
 use crate::export::svg::labels::label;
+use crate::export::svg::parts::is_ground;
 use crate::export::svg::parts::{content, part_classes};
-#[doc(hidden)]
-pub use crate::export::svg::parts::{is_ground, shape_class};
 use crate::export::svg::shapes::{grown, rect};
 use crate::export::svg::tree::Svg;
 use crate::layout::diagram::arrivals::is_arrival;
@@ -166,10 +165,8 @@ fn written(svg: &Svg) -> String {
 
 /// The selection ring, and a focus ring that the style sheet shows when needed.
 fn ring(part: &Part, selected: Option<Located>) -> Html {
-    // Small tiles are close together, so their rings are tighter.
     let (radius, by) = match part.shape {
         Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
-        Shape::Tile if part.rect.w < 115.0 => (3.0, 1.5),
         Shape::Chip | Shape::Band | Shape::App(_) => (10.0, 2.0),
         _ => (13.0, 4.0),
     };

@@ -1,4 +1,4 @@
-//! Paints large scenes on a canvas: a bitmap from [`raster`](crate::ui::diagram::raster), with names and rings drawn on top.
+//! Paints large scenes on a canvas: a bitmap from [`raster`](crate::ui::diagram::raster), with headings and rings drawn on top.
 
 use std::cell::RefCell;
 
@@ -8,17 +8,13 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 use crate::base::i18n::Lang;
 use crate::base::strings::truncate;
 use crate::export::captions::caption_text;
-use crate::export::svg::decimal::tenths;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
-use crate::layout::nodes::level::Level;
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};
 
-/// Names smaller than this are not drawn, in CSS pixels.
-const MIN_FONT_SIZE: f32 = 12.0;
 /// Font size of a heading, at any zoom.
 const HEADING_SIZE: f32 = 12.5;
 
@@ -81,7 +77,7 @@ impl Pixels<'_> {
             context.put_image_data(&image, 0.0, 0.0)
         })?;
         context.set_transform(f64::from(ratio), 0.0, 0.0, f64::from(ratio), 0.0, 0.0)?;
-        self.names(&context, &token("--dg-text"), &token("--dg-soft"))?;
+        self.headings(&context, &token("--dg-soft"))?;
         for (ring, color, width) in
             [(self.rings[2], "--dg-accent", 1.0), (self.rings[1], "--focus", 2.0), (self.rings[0], "--dg-accent", 3.0)]
         {
@@ -99,41 +95,22 @@ impl Pixels<'_> {
         Rect { x: (rect.x - corner.x) * scale, y: (rect.y - corner.y) * scale, w: rect.w * scale, h: rect.h * scale }
     }
 
-    fn names(&self, context: &CanvasRenderingContext2d, text: &str, soft: &str) -> Result<(), JsValue> {
+    fn headings(&self, context: &CanvasRenderingContext2d, color: &str) -> Result<(), JsValue> {
         let scale = self.camera.scale;
         let seen = self.scene.parts.iter().enumerate().filter(|(_, part)| self.camera.sees(part.rect));
         for (_, part) in seen.filter(|(at, _)| self.lifted.get(*at) != Some(&false)) {
             let r = self.on_page(part.rect);
-            match part.shape {
-                Shape::Group | Shape::Section if r.w > 60.0 => {
-                    context.set_fill_style_str(soft);
-                    context.set_font("700 12.5px system-ui, sans-serif");
-                    // The heading stays visible when its area scrolls out to the left.
-                    let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING_SIZE + 2.0));
-                    let title = self.title(part);
-                    if self.heading_limit(part) > r.right() && x + ems(&title) * HEADING_SIZE > r.right() {
-                        // Erase the area's border where the heading crosses it.
-                        context.clear_rect(f64::from(r.right() - 3.0), f64::from(y - HEADING_SIZE), 6.0, f64::from(HEADING_SIZE + 4.0));
-                    }
-                    write(context, &title, x, y, self.heading_limit(part) - x - 8.0, HEADING_SIZE * 0.6)?;
+            if part.shape == Shape::Section && r.w > 60.0 {
+                context.set_fill_style_str(color);
+                context.set_font("700 12.5px system-ui, sans-serif");
+                // The heading stays visible when its area scrolls out to the left.
+                let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING_SIZE + 2.0));
+                let title = self.title(part);
+                if self.heading_limit(part) > r.right() && x + ems(&title) * HEADING_SIZE > r.right() {
+                    // Erase the area's border where the heading crosses it.
+                    context.clear_rect(f64::from(r.right() - 3.0), f64::from(y - HEADING_SIZE), 6.0, f64::from(HEADING_SIZE + 4.0));
                 }
-                Shape::Tile | Shape::Card => {
-                    let level = Level::of_pitch(part.cells.as_ref().map_or(12.0, |it| it.pitch));
-                    let size = (level.name * scale).min(16.0);
-                    if size >= MIN_FONT_SIZE {
-                        context.set_fill_style_str(text);
-                        context.set_font(&format!("600 {}px ui-monospace, monospace", tenths(size)));
-                        write(
-                            context,
-                            &self.title(part),
-                            r.x + level.pad * scale,
-                            r.y + level.head * scale * 0.5 + size * 0.35,
-                            r.w - 2.0 * level.pad * scale,
-                            size * 0.61,
-                        )?;
-                    }
-                }
-                _ => {}
+                write(context, &title, x, y, self.heading_limit(part) - x - 8.0, HEADING_SIZE * 0.6)?;
             }
         }
         Ok(())

@@ -6,9 +6,6 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::ui_diagram_raster::*;
-
 /// RGBA.
 pub type Color = [u8; 4];
 
@@ -154,7 +151,7 @@ impl Brush<'_> {
         let at = self.px(part.rect);
         let faded = |color: Color| if dim { mixed(color, self.palette.ground, 0.65) } else { color };
         let (fill, mut line) = match part.shape {
-            Shape::Group | Shape::Lane => self.palette.area,
+            Shape::Lane => self.palette.area,
             Shape::Meter { permille } => {
                 let filled = Rect { w: part.rect.w * (permille.min(1000) as f32 / 1000.0), ..part.rect };
                 let (area, bar) = (faded(self.palette.area.1), faded(self.palette.color_of(part.health)));
@@ -307,7 +304,7 @@ mod tests {
             id: PartId::Node("n".to_owned()),
             parent: None,
             rect,
-            shape: Shape::Tile,
+            shape: Shape::Card,
             health: Health::Ok,
             presence: Drawn::Seen,
             captions: Vec::new(),

@@ -3,9 +3,6 @@
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Part, Scene, Shape};
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::ui_diagram_steer::*;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
     Left,
@@ -49,7 +46,7 @@ pub fn next_in_direction(scene: &Scene, from: usize, direction: Direction) -> Op
 fn anchor(part: &Part) -> Point {
     let center = part.rect.center();
     match part.shape {
-        Shape::Group | Shape::Band => Point { x: center.x, y: part.rect.y + 20.0 },
+        Shape::Band => Point { x: center.x, y: part.rect.y + 20.0 },
         _ => center,
     }
 }

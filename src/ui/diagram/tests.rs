@@ -12,34 +12,9 @@ use crate::layout::geometry::Rect;
 use crate::layout::measure::{caption_ems, ems, quorum_ems, wrap};
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape};
-use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::{PartId, Section};
 use crate::ui::diagram::steer::{self, Direction};
-
-const ROLES: [Role; 21] = [
-    Role::ApiServer,
-    Role::Etcd,
-    Role::ControllerManager,
-    Role::Scheduler,
-    Role::CloudControllerManager,
-    Role::KubeProxy,
-    Role::Cni,
-    Role::CniController,
-    Role::Dns,
-    Role::Metrics,
-    Role::Storage,
-    Role::Ingress,
-    Role::LoadBalancer,
-    Role::Mesh,
-    Role::Monitoring,
-    Role::Logging,
-    Role::Delivery,
-    Role::Security,
-    Role::Autoscaling,
-    Role::Management,
-    Role::AddOn,
-];
 
 fn samples() -> Vec<Caption> {
     let sections = [Section::ControlPlane, Section::EveryNode, Section::Workloads, Section::ClusterServices];
@@ -47,7 +22,6 @@ fn samples() -> Vec<Caption> {
     let mut all = vec![
         Caption::Name("node-00002".into()),
         Caption::Product("kube-controller-manager".into()),
-        Caption::ProductCount("coredns".into(), 12),
         Caption::Verbatim("127.0.0.1:2379".into()),
         Caption::Restarts(0, None),
         Caption::Restarts(1, Some(90_000)),
@@ -59,7 +33,6 @@ fn samples() -> Vec<Caption> {
         Caption::ExpectedAbsent,
         Caption::NamespaceNotPasted,
         Caption::PlacedByCounting,
-        Caption::NodeNotShown,
         Caption::EndpointKind { balanced: true },
         Caption::EndpointKind { balanced: false },
         Caption::Refused,
@@ -71,17 +44,9 @@ fn samples() -> Vec<Caption> {
         Caption::NodesReady(1, None),
         Caption::NodesReady(5_000, Some(4_998)),
         Caption::PodsReady(150_000, 150_000),
-        Caption::Trouble("NotReady · DiskPressure".into()),
-        Caption::Taint("dedicated=gpu:NoSchedule".into(), 0),
-        Caption::Taint("dedicated=gpu:NoSchedule".into(), 2),
         Caption::CpuRequests(7),
         Caption::MemoryRequests(130),
         Caption::PodsOf(28, 110),
-        Caption::PodsWaiting(1),
-        Caption::PodsWaiting(1_234),
-        Caption::PodsUnplaced(1),
-        Caption::PodsUnplaced(150_000),
-        Caption::CapacityNotShown,
         Caption::Times(65_301),
         Caption::Ago(0),
         Caption::Ago(5_300),
@@ -97,39 +62,11 @@ fn samples() -> Vec<Caption> {
         Caption::NamespaceNotTold,
         Caption::Workloads(1),
         Caption::Workloads(1_234),
-        Caption::Services(1),
-        Caption::Services(1_234),
         Caption::Completed(1, 12),
-        Caption::Rollout,
-        Caption::Revision(true),
-        Caption::Revision(false),
         Caption::ScaledToZero,
-        Caption::Suspended,
-        Caption::StaticPods,
-        Caption::BarePod,
-        Caption::OwnerNotShown,
-        Caption::Scales { least: "2".into(), most: "10".into(), now: "2".into() },
-        Caption::Scales { least: "2".into(), most: "10".into(), now: String::new() },
-        Caption::Disruptions(0),
-        Caption::Headless,
-        Caption::NoEndpoints,
-        Caption::Addresses(1),
-        Caption::Addresses(250),
-        Caption::PodsNotShown,
-        Caption::BackendsNotShown,
         Caption::NodePort("30080, 30443".into()),
-        Caption::BehindHint,
     ];
-    let path = || "shop.example.com/api".to_owned();
-    for what in [
-        EdgePurpose::Command,
-        EdgePurpose::Request,
-        EdgePurpose::Store,
-        EdgePurpose::Agree,
-        EdgePurpose::Route(String::new()),
-        EdgePurpose::Route(path()),
-        EdgePurpose::Spread,
-    ] {
+    for what in [EdgePurpose::Command, EdgePurpose::Request, EdgePurpose::Store, EdgePurpose::Agree, EdgePurpose::Spread] {
         all.extend([("6443", true), ("2379", false), ("", true)].map(|(port, told)| Caption::Talks {
             what: what.clone(),
             port: port.into(),
@@ -157,7 +94,6 @@ fn samples() -> Vec<Caption> {
         ]
         .map(Caption::Happened),
     );
-    all.extend(ROLES.map(Caption::Role));
     all.extend(sections.map(Caption::Section));
     all
 }
@@ -217,7 +153,7 @@ fn scene() -> Scene {
     for column in 0..3 {
         let x = column as f32 * 150.0;
         let group = parts.len();
-        let mut node = part("", None, (x, 60.0, 130.0, 300.0), Shape::Group);
+        let mut node = part("", None, (x, 60.0, 130.0, 300.0), Shape::Band);
         node.id = PartId::Node(format!("n{column}"));
         parts.push(node);
         for (row, y) in [100.0, 150.0, 250.0].into_iter().enumerate() {

@@ -341,10 +341,7 @@ pub fn View(props: &ViewProps) -> Html {
     } else {
         let gliding = glide_start.zip(camera).filter(|(drawn, wanted)| drawn.window == wanted.window);
         let (camera, style) = (gliding.map(|it| it.0).or(camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
-        // Names that are too small to read are hidden until the user zooms in. The tooltip and screen readers still have them.
-        let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
-        let class =
-            classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING), far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
+        let class = classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING));
         let line = hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None });
         let line = line.or_else(|| scene.edges.iter().position(|it| it.proof().is_some_and(|proof| Some(proof) == selected.as_ref())));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);

@@ -66,8 +66,6 @@ pub enum DrillMsg {
     Settled(String),
     /// Opens the drill with this payload.
     Play(Rc<str>),
-    /// The input with this id turned out to be a drill. Kept for released programs; the page sends `Play`.
-    Taken(u32, Rc<str>),
     /// The worker has loaded the drill with this payload.
     Read(Rc<str>, Box<Opened>),
     /// The text at the prompt changed.
@@ -221,11 +219,6 @@ impl AppState {
         match msg {
             DrillMsg::Question(typed) => self.drill_question.typed = Some(typed),
             DrillMsg::Settled(question) if self.drill_question.typed.as_ref() == Some(&question) => self.drill_question.settled = question,
-            DrillMsg::Taken(input, payload) => {
-                self.inputs.retain(|it| it.id != input);
-                self.start();
-                self.update_drill(DrillMsg::Play(payload));
-            }
             // Back and Forward can revisit the URL of the current drill.
             DrillMsg::Play(payload) if self.drill.as_ref().is_some_and(|it| it.payload == payload) => {}
             DrillMsg::Play(payload) => {

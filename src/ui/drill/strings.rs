@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::DRILL_INSTEAD as INSTEAD;
-
 pub const MAKE: Text = text!("Create a drill", "制作演练");
 pub const MAKE_WHY: Text = text!(
     "Trainees troubleshoot this cluster by typing kubectl commands. Names are masked and the diagnosis is hidden.",

@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{QUESTION, SHOWS_CAUSE as SEEN, UNSEEN};
-
 pub const BEFORE: Text = text!("Earlier evidence", "此前的依据");
 pub const AFTER: Text = text!("New evidence", "新的依据");
 

@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{ANOTHER, EXPLAINS, INTO_PAGE, LONG, NOTHING, PICTURE, one_of};
-
 pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
 pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
 pub const WHY: Text = text!("Why", "原因与依据");

@@ -16,10 +16,6 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::components::incident_list;
-
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;
 /// The rows in the fold at first, and how many each click adds. An outage can have thousands.

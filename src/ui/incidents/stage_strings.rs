@@ -4,10 +4,6 @@ use crate::base::i18n::Text;
 use crate::explain::incident::State;
 use crate::text;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::TAB;
-
 /// The name of a state, for screen readers.
 pub const fn state(state: State) -> Text {
     match state {

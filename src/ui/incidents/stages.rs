@@ -12,16 +12,10 @@ use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::stage_strings;
-use crate::ui::shell::notice_strings;
 use crate::ui::widgets::buttons::select_part;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
-
-/// Everything about the open incident.
-pub fn fault_view(app: &App) -> Html {
-    groups_of(app).map_or_else(|| html! { <p class="soft">{ app.t(notice_strings::DRAWING) }</p> }, |groups| list(app, groups))
-}
 
 /// What the incident of the selected part shows about that part.
 pub fn fault_of_part(app: &App, part: &Inspection) -> Html {
@@ -32,7 +26,7 @@ pub fn fault_of_part(app: &App, part: &Inspection) -> Html {
 /// `None` while the groups are still those of another incident.
 fn groups_of(app: &App) -> Option<&[Group]> {
     let (incident, groups) = app.state.told.fault.as_ref()?;
-    (app.state.fault_wanted() == Some(*incident)).then_some(&**groups)
+    (app.state.incident_of_selected() == Some(*incident)).then_some(&**groups)
 }
 
 fn list(app: &App, groups: &[Group]) -> Html {
@@ -44,7 +38,6 @@ fn group(app: &App, it: &Group) -> Html {
         Form::Steps => "is-steps",
         Form::Way => "is-way",
         Form::Cards => "is-cards",
-        Form::Tiles => "is-tiles",
     };
     html! {
         <section class={classes!("fault-group", class)}>

@@ -9,10 +9,6 @@ pub use crate::export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{DETAILS_AND_CAUSES, EFFECT, MORE_FOLD as MORE, SHOW_STEPS};
-
 pub const DIFF: Text = text!("Suggested change", "建议的修改");
 pub const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
 

@@ -12,13 +12,11 @@ use crate::ui::incidents::dismissal::dismissed;
 use crate::ui::incidents::folds::folds;
 use crate::ui::incidents::list::{hidden_notice, rows_around_open};
 use crate::ui::incidents::receipt::receipt;
-use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::incidents::verdict::verdict;
 use crate::ui::share::notice::shared_notice;
 use crate::ui::sources::secrets::secrets_card;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::view::View;
 use crate::ui::widgets::stop_notice::stop_notice;
 
 /// The column. It has three children, so that a narrow window can show the diagram between the first two.
@@ -39,7 +37,6 @@ pub fn findings(app: &App) -> Html {
             </header>
             <div class="reason">
                 { second }
-                if app.state.view == View::Fault { { fault_view(app) } }
                 { folds(app) }
             </div>
             <div class="others">

@@ -4,7 +4,6 @@ use crate::base::i18n::Text;
 use crate::text;
 
 pub const COLUMN: Text = text!("Details", "详情");
-pub const CLUSTER: Text = text!("This cluster", "集群概览");
 pub const HERE: Text = text!("In this cluster", "当前状态");
 pub const LINES: Text = text!("Connections", "通信关系");
 pub const PROOF: Text = text!("In your text", "原文依据");

@@ -300,17 +300,4 @@ pub(super) mod tests {
         state.class = Some(Class { at, ..Class::default() });
         assert!(state.lit_parts().contains(&PartId::Quorum));
     }
-
-    #[test]
-    #[expect(deprecated, reason = "the released method has to keep working")]
-    fn a_state_is_shown_from_the_step_that_reveals_it() {
-        let steps = course();
-        let (at, step) = steps.iter().enumerate().find(|(_, it)| !it.lit.is_empty() && !it.covered.is_empty()).expect("a step with parts");
-        let part = &step.lit[0];
-        let class = Class { at, ..Class::default() };
-        assert!(!class.tells(part, &steps));
-        let last = Class { uncovered: step.covered.len(), ..class };
-        assert!(last.tells(part, &steps));
-        assert!(Class { at: at + 1, ..Class::default() }.tells(part, &steps));
-    }
 }

@@ -4,10 +4,6 @@ use crate::base::i18n::{Phrase, Text};
 use crate::ui::lesson::class_state::Switch;
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{ETCD, others};
-
 pub const BEGIN: Text = text!("Teach with this cluster", "用这个集群上课");
 pub const BEGIN_WHY: Text = text!(
     "Step through the class with the space bar or a clicker. Answers stay hidden until you reveal them.",

@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::BUTTON;
-
 pub const SAVED_SESSIONS: Text = text!("Saved sessions", "已保存的会话");
 pub const NAME: Text = text!("Session name", "会话名称");
 pub const SAVE: Text = text!("Save", "保存");

@@ -25,10 +25,6 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::clipboard::copy;
 use crate::ui::worker::sharing::{Sharing, SharingRequest};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::components::hands_over;
-
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = porthole, js_name = pictureStyle)]

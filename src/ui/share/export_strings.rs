@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::CURRENT_VIEW as SEEN;
-
 pub const EXPORT: Text = text!("Export", "导出");
 pub const WHOLE: Text = text!("Whole diagram", "完整图片");
 pub const EDITABLE: Text = text!("Editable diagram", "可编辑的图");

@@ -3,10 +3,6 @@
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::strings::OPENED;
-
 pub const SHARE: Text = text!("Share", "分享");
 pub const LINK_WHY: Text = text!(
     "Anyone with the link sees this diagram, the findings and their evidence. All data is in the link: nothing is uploaded, and \

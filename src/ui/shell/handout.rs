@@ -14,7 +14,6 @@ use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::overlay::chain;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::incidents::card::printed_incident;
-use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::lesson::sheet::sheet;
 use crate::ui::shell::strings as page;
@@ -38,7 +37,6 @@ pub fn handout(app: &App) -> Html {
         <article key="handout" class="handout">
             <h1>{ app.t(page::RESULT) }{ " " }{ &analysis.brief.called }</h1>
             <dl class="handout-facts">{ for analysis.brief.facts.iter().map(fact) }</dl>
-            if app.state.view == View::Fault { { fault_view(app) } }
             if !scene.parts.is_empty() { { picture(app, &scene) } }
             if !diagnosis.incidents.is_empty() {
                 <h2>{ app.p(&incidents::incident_counts(diagnosis.incidents.len(), notes.len())) }</h2>

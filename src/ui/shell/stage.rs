@@ -100,7 +100,7 @@ fn picture(app: &App) -> Html {
 fn lacks(scene: &Scene) -> Vec<&'static str> {
     let command = |it: &Caption| match it {
         Caption::NotPasted(Kind::Node) => Some("kubectl get nodes -o wide"),
-        Caption::NotPasted(Kind::Service) | Caption::BehindHint => Some("kubectl get services,endpoints,pods -A -o wide"),
+        Caption::NotPasted(Kind::Service) => Some("kubectl get services,endpoints,pods -A -o wide"),
         Caption::NotPasted(_) | Caption::OnlyNamespaces(_) => Some("kubectl get pods -A -o wide"),
         _ => None,
     };

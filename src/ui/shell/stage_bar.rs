@@ -33,7 +33,6 @@ const VIEWS: [(View, Text, Option<&str>); 4] = [
 pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let shown = match app.state.view {
-        View::Fault | View::Traffic | View::Workloads => View::Architecture,
         View::Lesson if app.state.whatif.is_some() => View::Architecture,
         view => view,
     };
@@ -122,7 +121,7 @@ fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool
     let blocks = || summary.sources.iter().flat_map(|it| &it.blocks);
     let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
     match view {
-        View::Fault | View::Architecture | View::Traffic | View::Workloads => true,
+        View::Architecture => true,
         View::Nodes => summary.has_nodes || Level::of_scene(&analysis.scene) == Some(Level::Nodes),
         View::Lesson => !summary.empty,
         View::Timeline => summary.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),

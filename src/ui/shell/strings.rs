@@ -1,14 +1,7 @@
 //! User-facing text of the frame: title, top bar and stage bar.
 
 use crate::base::i18n::Text;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::views::{TRAFFIC, WORKLOADS};
 use crate::text;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{LANGUAGE, MORE};
 
 pub const TITLE: Text = text!("Porthole: see a cluster from its kubectl output", "Porthole：从 kubectl 输出看懂集群");
 pub const HOME: Text = text!("Porthole", "Porthole");

@@ -4,9 +4,6 @@ use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
 use crate::base::visible::reveal_for_page;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::components::output_count;
 use crate::phrase;
 use crate::report::excerpt::typed_command;
 use crate::report::{BlockReport, IssueReport, SourceReport};

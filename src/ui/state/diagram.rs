@@ -142,7 +142,7 @@ impl AppState {
     }
 
     /// The incident that the selected part belongs to, the open one first.
-    pub(super) fn incident_of_selected(&self) -> Option<usize> {
+    pub(crate) fn incident_of_selected(&self) -> Option<usize> {
         let selected = self.selected.as_ref()?;
         let mut objects = self.objects_of_selected();
         match selected {

@@ -40,15 +40,6 @@ impl AppState {
         self.shared_by = Some((by, opened.payload));
     }
 
-    /// Applies the notes of a shared input, unless the session also has other inputs.
-    pub(super) fn take_notes(&mut self, input: u32, notes: Notes) {
-        if self.inputs.iter().all(|it| it.id == input) {
-            let by = self.apply_notes(notes);
-            self.start();
-            self.shared_by = Some((by, None));
-        }
-    }
-
     /// Adopts the analysis options in `notes`. Returns the version of Porthole that wrote them.
     fn apply_notes(&mut self, notes: Notes) -> String {
         let Notes { version, corrections, dismissals, cluster } = notes;

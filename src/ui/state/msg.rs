@@ -40,8 +40,6 @@ pub enum Msg {
     CommandPasted(Vec<Input>),
     /// A shared diagnosis replaces all inputs.
     Opened(Box<Opened>),
-    /// The analysis options that came with the shared input of this id. Kept for released programs; the page sends `Opened`.
-    Noted(u32, Box<Notes>),
     /// The cover of the shared input.
     Cover(Rc<Cover>),
     /// Opens or closes the sender's log.

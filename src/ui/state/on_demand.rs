@@ -8,10 +8,8 @@ use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::table::{Rows, RowsRequest};
-use crate::link::Handover;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::sheet::Sheet;
@@ -48,8 +46,6 @@ pub struct Answers {
     pub found: Option<(String, Rc<Set<ObjectRef>>)>,
     /// Rows of the table.
     pub rows: Option<(RowsRequest, Rc<Rows>)>,
-    /// The shareable link, with its masking options. Kept for released programs; the share dialog requests its own.
-    pub shared: Option<(HideOptions, Rc<Handover>)>,
     /// A drill made from this cluster, with its question.
     pub drill: Option<(String, Rc<Made>)>,
 }
@@ -75,8 +71,6 @@ pub struct Queries {
     pub find: Option<String>,
     /// Rows of the table.
     pub rows: Option<RowsRequest>,
-    /// The masking options for a shareable link. Kept for released programs.
-    pub shared: Option<HideOptions>,
     /// The question for a drill.
     pub drill: Option<String>,
 }
@@ -87,7 +81,7 @@ impl AppState {
         let explained = self.told.explanation.as_ref().map(|it| &it.part);
         Queries {
             part: self.selected.clone().filter(|part| explained != Some(part)),
-            fault: self.fault_wanted().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
+            fault: self.incident_of_selected().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
             course: self.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty() && self.course().is_none()),
             lesson: Some(self.homework.question_set().seed).filter(|_| self.view == View::Lesson && self.told.questions.is_none()),
             // The lesson view needs the steps to print the teaching notes.
@@ -95,7 +89,6 @@ impl AppState {
             find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
             picture: self.layout_request().filter(|it| self.told.picture.as_ref().is_none_or(|(of, _)| of != it)),
             diagram: self.diagram_request().filter(|it| self.told.diagram.as_ref().is_none_or(|(of, _)| of != it)),
-            shared: None,
             drill: Some(self.drill_question.settled.clone())
                 .filter(|it| self.overlay == Some(Overlay::Drill) && self.told.drill.as_ref().is_none_or(|(of, _)| of != it)),
             rows: self.rows_request().filter(|it| self.told.rows.as_ref().is_none_or(|(of, _)| of != it)),
@@ -108,11 +101,6 @@ impl AppState {
         let is_covered = self.drill.is_some() || self.class.is_some();
         let has_stage = !is_covered && self.analysis.as_ref().is_some_and(|analysis| analysis.brief.understood());
         !has_stage || self.picture() != Some(Picture::Architecture) || self.told.diagram.is_some()
-    }
-
-    /// The incident whose stages are shown: that of the selected part, or the open one in [`View::Fault`].
-    pub fn fault_wanted(&self) -> Option<usize> {
-        self.incident_of_selected().or((self.view == View::Fault).then(|| self.incident.unwrap_or(0)))
     }
 
     /// The search query, unless it is blank.
@@ -180,7 +168,6 @@ impl AppState {
         if answers.rows.is_some() {
             self.told.rows = answers.rows;
         }
-        self.told.shared = answers.shared.or(self.told.shared.take());
         self.told.drill = answers.drill.or(self.told.drill.take());
         self.told.fault = answers.fault.or(self.told.fault.take());
         self.told.course = answers.course.or(self.told.course.take());

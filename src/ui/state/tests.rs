@@ -261,12 +261,11 @@ fn walking_highlights_an_incident_until_another_part_is_selected() {
 fn the_architecture_opens_for_its_room_and_the_open_incident() {
     let state = state_after(&with_incidents(), [Msg::Room(1000, 650)]);
     let drawn = |state: &AppState| state.diagram_request().map(|it| (it.width, it.incident));
-    assert_eq!((state.view, state.fault_wanted(), drawn(&state)), (View::Architecture, None, Some((1000, Some(0)))));
+    assert_eq!((state.view, state.incident_of_selected(), drawn(&state)), (View::Architecture, None, Some((1000, Some(0)))));
     assert_eq!(drawn(&state_after(&state, [Msg::Walk(Turn::Next)])), Some((1000, Some(1))));
     assert_eq!(drawn(&state_after(&state, [Msg::View(View::Lesson)])), Some((1000, None)), "a lesson does not give it away");
     let selected = state_after(&state, [Msg::Select(Some(PartId::Node("a".to_owned())))]);
-    assert_eq!((selected.diagram_request(), selected.fault_wanted()), (state.diagram_request(), Some(0)));
-    assert_eq!(state_after(&state, [Msg::View(View::Fault)]).fault_wanted(), Some(0), "as an old address asks");
+    assert_eq!((selected.diagram_request(), selected.incident_of_selected()), (state.diagram_request(), Some(0)));
 }
 
 /// A result with two incidents about the same node.

@@ -4,10 +4,6 @@ use crate::base::i18n::{Phrase, Text};
 use crate::whatif::failure::What;
 use crate::{phrase, text};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::compat::strings::{END, LEAVE};
-
 pub const HEADING: Text = text!("What if something fails?", "如果发生故障？");
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");
 pub const WEAK: Text = text!("Single points of failure", "单点故障");

@@ -5,9 +5,6 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::compat::components::weak_points;
 use crate::export::whatif::enough;
 use crate::model::part::PartId;
 use crate::ui::context::App;

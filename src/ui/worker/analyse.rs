@@ -115,7 +115,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     }
     let open = Queries {
         part: app.state.selected.clone(),
-        fault: app.state.fault_wanted(),
+        fault: app.state.incident_of_selected(),
         lesson: Some(app.state.homework.question_set().seed).filter(|_| app.state.view == View::Lesson),
         steps: app.state.class.is_some(),
         picture: app.state.layout_request(),
@@ -123,7 +123,6 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
         find: app.state.query().map(str::to_owned),
         rows: app.state.rows_request(),
         course: app.state.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty()),
-        shared: None,
         drill: None,
     };
     let answers = fetch_answers(client, &open).await;

@@ -15,9 +15,6 @@ use crate::ui::worker::handler::Handler;
 use crate::ui::worker::progress::report_progress;
 use crate::ui::worker::state::WorkerState;
 
-#[doc(hidden)]
-pub use crate::compat::worker_exports::*;
-
 thread_local! {
     pub(crate) static HANDLER: RefCell<Handler> =
         RefCell::new(Handler::new(WorkerState::new(Session::with_gb18030(decoder)).with_progress(report_progress)));

@@ -102,9 +102,6 @@ pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers,
     if let Some(request) = &wanted.rows {
         answers.rows = Some((request.clone(), Rc::new(client.rows(request).await?)));
     }
-    if let Some(hide) = wanted.shared {
-        answers.shared = Some((hide, Rc::new(client.share(false, hide).await?)));
-    }
     if let Some(question) = &wanted.drill {
         answers.drill = Some((question.clone(), Rc::new(client.make_drill(question).await?)));
     }

@@ -48,10 +48,6 @@ impl Handler {
             }
             Request::Analyze(options) => Some(Response::Analysis(state.analyze(options))),
             Request::Scene(request) => return Ok(Answer { response: state.scene_response(&request)?, attachment }),
-            Request::PrepareScene(request) => {
-                state.scene_response(&request)?;
-                Some(Response::Done)
-            }
             Request::Diagram(request) => state.diagram(&request).map(Response::Scene),
             Request::Sample { text, request } => Some(Response::Sample(sample(&text, &request))),
             Request::Reach { from, to } => state.reach(&from, &to).map(Response::Connection),
@@ -80,9 +76,6 @@ impl Handler {
             Request::MaskCounts => Some(Response::MaskCounts(state.mask_counts())),
             Request::Report { as_json, lang } => state.report(as_json, lang).map(Response::Text),
             Request::Summary { incident, lang, hide, link } => state.summary(incident, lang, hide, &link).map(Response::Text),
-            Request::Share { whole, hide } => state.share(whole, hide).map(Response::Handover),
-            Request::FileText(hide) => state.file_text(hide).map(Response::Text),
-            #[cfg(feature = "web")]
             Request::Sharing(request) => state.answer_sharing(&request),
             #[cfg(feature = "web")]
             Request::Log(request) => state.log_page(&request).map(Response::Log),

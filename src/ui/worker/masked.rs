@@ -1,7 +1,6 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
 use crate::diagnose::finding::Finding;
-#[cfg(feature = "web")]
 use crate::link::cover::CoverDraft;
 use crate::redact::masks::Masks;
 use crate::report::Report;
@@ -27,7 +26,6 @@ impl MaskedCopy {
     }
 
     /// A draft for the original report, as one for this copy, which lacks the sources that could not be read.
-    #[cfg(feature = "web")]
     pub fn cover(&self, original: &Report, draft: &CoverDraft, masks: &Masks) -> CoverDraft {
         let source = |at: usize| {
             let name = masks.apply(&original.sources.get(at)?.name);

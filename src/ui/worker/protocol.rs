@@ -41,10 +41,6 @@ pub enum Request {
     StartComparison,
     Analyze(AnalysisOptions),
     Scene(LayoutRequest),
-    /// Lays out a scene ahead of time, so that a later [`Self::Scene`] is served from the cache.
-    ///
-    /// Only earlier releases send it.
-    PrepareScene(LayoutRequest),
     Diagram(DiagramRequest),
     /// Analyses a text on its own, without changing the worker's inputs.
     Sample {
@@ -97,11 +93,6 @@ pub enum Request {
         hide: HideOptions,
         link: String,
     },
-    Share {
-        whole: bool,
-        hide: HideOptions,
-    },
-    FileText(HideOptions),
     Disguise {
         text: String,
         hide: HideOptions,
@@ -121,7 +112,6 @@ pub enum Request {
         payload: String,
         command: String,
     },
-    #[cfg(feature = "web")]
     Sharing(super::sharing::SharingRequest),
     #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::PageRequest),
@@ -163,7 +153,6 @@ pub enum Response<'a> {
     #[cfg(feature = "web")]
     Journey(crate::explain::journey::Journey),
     /// A scene to export, with the diagnosis for its caption.
-    #[cfg(feature = "web")]
     Picture((Scene, crate::diagnose::diagnosis::Diagnosis)),
 }
 

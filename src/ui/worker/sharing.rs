@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Lang;
-use crate::export::compose::assistant::{Source, assistant_text_with_paste, size_with_paste};
+use crate::export::compose::assistant::{Source, assistant_text, size_with_paste};
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::layout;
 use crate::layout::request::LayoutRequest;
@@ -56,7 +56,7 @@ pub enum SharingRequest {
 }
 
 impl WorkerState {
-    pub(super) fn answer_sharing(&self, request: &SharingRequest) -> Option<Response<'static>> {
+    pub fn answer_sharing(&self, request: &SharingRequest) -> Option<Response<'static>> {
         Some(match *request {
             SharingRequest::Link(ref sharing) => Response::Handover(self.handover(self.scoped(sharing, false)?)),
             SharingRequest::File(ref sharing) => Response::Handover(self.handover(self.scoped(sharing, true)?)),
@@ -99,7 +99,7 @@ impl WorkerState {
         let lines = |source, from, to| outgoing.lines(source, from, to);
         let source = Source { quote: &quote, lines: has_context.then_some(&lines) };
         let paste = paste_lines(&outgoing);
-        let hidden = |size: usize| aliases(report, hide).text(&assistant_text_with_paste(report, lang, &source, &paste, size));
+        let hidden = |size: usize| aliases(report, hide).text(&assistant_text(report, lang, &source, &paste, size));
         let Some(size) = size else { return Some(hidden(size_with_paste(&paste))) };
         // Pseudonyms can be longer than the names that they replace.
         let text = hidden(size);

@@ -23,8 +23,7 @@ use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest, TableData};
 use crate::link::notes::Notes;
 use crate::link::outgoing::Outgoing;
-use crate::link::review::review_text;
-use crate::link::{Handover, ShareInput, aliases, for_file, for_link, masked_secrets};
+use crate::link::{Handover, ShareInput, aliases, masked_secrets};
 use crate::model::object_ref::ObjectRef;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
@@ -48,9 +47,6 @@ use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
 
-#[doc(hidden)]
-pub use crate::ui::worker::protocol::AnalysisOptions;
-
 /// Longer lines are truncated for display, because a whole JSON file can be one line.
 const MAX_LINE_CHARS: usize = 4_000;
 
@@ -67,7 +63,6 @@ pub struct WorkerState {
     other_side: Option<OtherSide>,
     /// Whether new inputs go to the second side.
     adds_to_other_side: bool,
-    #[cfg(feature = "web")]
     pub(super) last_payload: std::cell::Cell<Option<super::sharing::LastPayload>>,
     /// The text that the user has chosen to mask in everything that is shared.
     pub(super) masks: Masks,
@@ -174,11 +169,6 @@ impl WorkerState {
         (report_summary, self.pictures.get_mut().scene(report, &request))
     }
 
-    /// The scene of a view.
-    pub fn scene(&self, request: &LayoutRequest) -> Option<Scene> {
-        self.report.as_ref().map(|report| self.pictures.borrow_mut().scene(report, request))
-    }
-
     /// [`Self::scene`] as an encoded response. The last one of each view is cached.
     pub(super) fn scene_response(&mut self, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
         match &self.report {
@@ -247,7 +237,6 @@ impl WorkerState {
 
     fn forget_shared(&mut self) {
         self.masked.take();
-        #[cfg(feature = "web")]
         self.last_payload.take();
     }
 
@@ -272,7 +261,6 @@ impl WorkerState {
     }
 
     /// For pictures, whose requests name objects as the screen does. The page applies the user's masks to them.
-    #[cfg(feature = "web")]
     pub(super) fn outgoing_without_masks(&self) -> Option<Outgoing<'_>> {
         Some(Outgoing::reduced(self.shown_session(), self.report.as_ref()?))
     }
@@ -282,7 +270,6 @@ impl WorkerState {
         self.masked().zip(self.report.as_ref()).map_or(incident, |(it, original)| it.incident(original, incident, &self.masks))
     }
 
-    #[cfg(feature = "web")]
     pub(super) fn shared_cover(&self, draft: &crate::link::cover::CoverDraft) -> crate::link::cover::CoverDraft {
         self.masked().zip(self.report.as_ref()).map_or_else(|| draft.clone(), |(copy, original)| copy.cover(original, draft, &self.masks))
     }
@@ -307,28 +294,12 @@ impl WorkerState {
         Some(if link.is_empty() { text } else { [&text, link].join("\n") })
     }
 
-    /// Packs the inputs for sharing: all of them for a file (`whole`), or an excerpt for a link.
-    pub fn share(&self, whole: bool, hide: HideOptions) -> Option<Handover> {
-        Some(self.handover(self.share_input(whole, hide)?))
-    }
-
     pub(super) fn handover(&self, mut shared: ShareInput) -> Handover {
         if self.masked().is_some() {
             // The copy has no secrets left to count.
             shared.replaced = [masked_secrets(&self.session), shared.replaced].concat();
         }
         shared.handover()
-    }
-
-    /// The text that a shared file contains.
-    pub fn file_text(&self, hide: HideOptions) -> Option<String> {
-        Some(review_text(&self.share_input(true, hide)?.parcel))
-    }
-
-    fn share_input(&self, whole: bool, hide: HideOptions) -> Option<ShareInput> {
-        let (session, report) = self.shared()?;
-        let notes = self.notes(session);
-        Some(if whole { for_file(session, report, &notes, hide) } else { for_link(session, report, &notes, hide) })
     }
 
     pub(super) fn notes(&self, session: &Session) -> Notes {

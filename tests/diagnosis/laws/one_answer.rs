@@ -3,6 +3,9 @@
 use porthole::base::i18n::Lang;
 use porthole::export::compose::summary::summary;
 use porthole::internal::{MIN_ASSISTANT_SIZE, Source, assistant_text, headlines, with_placeholders};
+use porthole::redact::aliases::HideOptions;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::state::WorkerState;
 use porthole::{compose, json, markdown};
 use serde_json::Value;
 
@@ -23,8 +26,10 @@ fn every_output_has_the_headline() {
         let headline = report.diagnosis.headline().title;
         // The short report gives one title to several incidents that are alike.
         let has_several = report.diagnosis.incidents.len() > 1;
-        #[expect(deprecated, reason = "the page's summary, as the library offers it")]
-        let copied = porthole::export::summary::summary(&report, 0, lang);
+        let mut page = WorkerState::default();
+        page.add("paste", Box::new(text.as_bytes().to_vec()));
+        page.analyze(AnalysisOptions::default());
+        let copied = page.summary(0, lang, HideOptions::default(), "")?;
         let outputs = [
             ("the full report", markdown(&compose(&report, lang, &quote), lang)),
             (
@@ -33,7 +38,7 @@ fn every_output_has_the_headline() {
             ),
             ("--quiet", headlines(&report, lang).into_iter().map(|(_, line)| line).collect()),
             ("the summary", copied),
-            ("the assistant's text", assistant_text(&report, lang, &Source { quote: &quote, lines: None }, MIN_ASSISTANT_SIZE)),
+            ("the assistant's text", assistant_text(&report, lang, &Source { quote: &quote, lines: None }, &[], MIN_ASSISTANT_SIZE)),
             ("JSON", serde_json::to_value(json(&report, lang, &quote)).unwrap()["headline"].as_str().unwrap().to_owned()),
         ];
         // A doubt about skipped files may follow it, and the summary cuts a long one.

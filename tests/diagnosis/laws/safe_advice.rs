@@ -86,7 +86,7 @@ fn no_entry_has_destructive_advice_outside_its_last_resort() {
 fn no_rule_has_destructive_advice_outside_its_last_resort() {
     check(&faults(), Just(()), |text, ()| {
         let cluster = crate::support::read(text).cluster;
-        let mut findings = RULES.iter().flat_map(|rule| rule.findings(&cluster));
+        let mut findings = RULES.iter().flat_map(|rule| rule.own_findings(&cluster));
         findings.find_map(|it| Some(format!("{}: {}", it.rule, destructive(&it.fix.en).or_else(|| commands(&it).find_map(destructive))?)))
     });
 }

@@ -58,7 +58,7 @@ fn shared(text: &str) -> [String; 2] {
     let link = for_link(&session, &report, &Notes::default(), HideOptions::default());
     let outgoing = porthole::internal::Outgoing::reduced(&session, &report);
     let quote = |span| outgoing.line_text(span).into();
-    let for_assistant = assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, ASSISTANT_SIZE);
+    let for_assistant = assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, &[], ASSISTANT_SIZE);
     [link.parcel.texts.iter().map(|named| named.text.as_str()).collect(), for_assistant]
 }
 

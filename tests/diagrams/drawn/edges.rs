@@ -4,11 +4,6 @@ use porthole::layout::geometry::{Point, Rect};
 use porthole::layout::scene::{Scene, Shape};
 use porthole::model::part::PartId;
 
-/// Edges start and end on the borders of their parts, and cross no other card. Only the arrows of the map may be slanted.
-pub fn edges(scene: &Scene) {
-    assert_eq!(line_faults(scene), [""; 0]);
-}
-
 /// The lines that break one of these rules.
 pub fn line_faults(scene: &Scene) -> Vec<String> {
     let find = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).expect("an edge of a part");
@@ -25,7 +20,7 @@ pub fn line_faults(scene: &Scene) -> Vec<String> {
             {
                 found.push(format!("{name} is slanted"));
             }
-            let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Group | Shape::Section | Shape::Band | Shape::Label));
+            let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Section | Shape::Band | Shape::Label));
             let crossed = cards.filter(|it| it.id != edge.from && it.id != edge.to && it.rect.overlaps(thin(pair[0], pair[1])));
             found.extend(crossed.map(|it| format!("{name} crosses {:?}", it.id)));
         }

@@ -191,7 +191,7 @@ fn offsets_beyond_four_gigabytes_work() {
     let size = 512 + large + after.len() as u64;
     let gap = Gap { pieces: vec![(0, head.as_bytes().to_vec()), (512 + large, after)], size };
     let mut seen = Vec::new();
-    let refused = unpack("x", &gap, Limits::default(), &mut |file| {
+    let refused = unpack("x", &gap, Limits::default(), None, &mut |file| {
         seen.push((file.path, file.size));
         ControlFlow::Continue(())
     });

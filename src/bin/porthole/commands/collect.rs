@@ -11,7 +11,8 @@ use crate::collector::flags::{
 };
 use crate::collector::{Ending, collect};
 use crate::flags::{
-    ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FULL, JSON, MASK, NAMESPACE, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, TIMEOUT, VERBOSE,
+    ALL_NAMESPACES, COLOR, DISMISS, FAIL_ON, FULL, HIDE, JSON, MASK, MAX_MEMORY, NAMESPACE, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE,
+    TIMEOUT, VERBOSE,
 };
 use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
@@ -60,6 +61,8 @@ pub const COLLECT: Command = Command {
         FAIL_ON,
         DISMISS,
         MASK,
+        MAX_MEMORY,
+        HIDE,
         COLOR,
         CLIENT,
         CLUSTER,

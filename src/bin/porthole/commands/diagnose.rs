@@ -10,7 +10,7 @@ use super::open::{open_payload, shared_payload, starts_drill};
 use super::{Command, EXIT_CODES, EXIT_FOUND, EXIT_NOT_KUBECTL, Operands, Table};
 use crate::analysis::session_of;
 use crate::flags::{
-    COLOR, DISMISS, FAIL_ON, FULL, JSON, MASK, MAX_MEMORY, ONLY_NAMESPACE, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, VERBOSE,
+    COLOR, DISMISS, FAIL_ON, FULL, HIDE, JSON, MASK, MAX_MEMORY, ONLY_NAMESPACE, OPEN, QUIET, REPORT_FORMAT, SAVE, SIZE, VERBOSE,
 };
 use crate::inputs::{self, Input};
 use crate::options::Options;
@@ -37,7 +37,7 @@ pub const DIAGNOSE: Command = Command {
             或用 - 表示标准输入；不给路径时也读取标准输入。多个路径会一起读取；不同集群的内容会分别诊断。只有一个故障时，报告不超过一屏。"
         ),
     ],
-    flags: &[VERBOSE, QUIET, ONLY_NAMESPACE, REPORT_FORMAT, JSON, SIZE, FAIL_ON, DISMISS, MASK, SAVE, OPEN, FULL, MAX_MEMORY, COLOR],
+    flags: &[VERBOSE, QUIET, ONLY_NAMESPACE, REPORT_FORMAT, JSON, SIZE, FAIL_ON, DISMISS, MASK, SAVE, OPEN, FULL, HIDE, MAX_MEMORY, COLOR],
     tables: &[Table {
         title: EXIT_CODES,
         rows: &[

@@ -17,7 +17,7 @@ use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, for_format, line, session, warn_of_stops, warn_of_unused_masks};
-use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, VERBOSE};
+use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, MAX_MEMORY, VERBOSE};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json, print_report_text};
 use crate::report::check_dismissals;
@@ -51,6 +51,7 @@ pub const DIFF: Command = Command {
         )),
         DISMISS.with_help(text!("ignore a rule's findings", "忽略该规则报告的问题")),
         MASK,
+        MAX_MEMORY,
         COLOR,
     ],
     tables: &[Table {

@@ -8,7 +8,7 @@ use porthole::text;
 
 use super::{Command, LARGEST_CLUSTER, PATHS};
 use crate::analysis::analyzed;
-use crate::flags::{DRAWING_FORMAT, MASK, VIEW};
+use crate::flags::{DRAWING_FORMAT, MASK, MAX_MEMORY, VIEW};
 use crate::options::{Drawing, Options};
 use crate::output::print;
 use crate::report::exit_code;
@@ -21,7 +21,7 @@ pub const DRAW: Command = Command {
         text!("Exports a cluster diagram as an SVG picture, or for Mermaid or draw.io.", "把集群画成其他程序可以打开的图。"),
         LARGEST_CLUSTER,
     ],
-    flags: &[DRAWING_FORMAT, VIEW, MASK],
+    flags: &[DRAWING_FORMAT, VIEW, MASK, MAX_MEMORY],
     tables: &[],
     examples: &[
         "porthole draw outputs/ > cluster.mmd",

@@ -18,7 +18,7 @@ use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};
 use crate::NOT_KUBECTL;
 use crate::analysis::analyzed_inputs;
-use crate::flags::{MASK, REVIEW};
+use crate::flags::{MASK, MAX_MEMORY, REVIEW};
 use crate::inputs;
 use crate::options::Options;
 use crate::output::print;
@@ -43,6 +43,7 @@ pub const DRILL: Command = Command {
     ],
     flags: &[
         MASK,
+        MAX_MEMORY,
         REVIEW.with_help(text!(
             "print the text that a shared drill contains, instead of running it",
             "不运行演练，而是输出分享演练时所包含的文本"

@@ -9,7 +9,7 @@ use porthole::text;
 use super::{Command, PATH_AS_FOR_DIAGNOSE, PATHS};
 use crate::NOT_KUBECTL;
 use crate::analysis::{analyzed, line};
-use crate::flags::{COLOR, KEY, MASK, PROSE_FORMAT, SET};
+use crate::flags::{COLOR, KEY, MASK, MAX_MEMORY, PROSE_FORMAT, SET};
 use crate::options::Options;
 use crate::output::print_blocks;
 
@@ -24,7 +24,7 @@ pub const LESSON: Command = Command {
         ),
         PATH_AS_FOR_DIAGNOSE,
     ],
-    flags: &[KEY, SET, PROSE_FORMAT, MASK, COLOR],
+    flags: &[KEY, SET, PROSE_FORMAT, MASK, MAX_MEMORY, COLOR],
     tables: &[],
     examples: &["porthole lesson outputs/", "porthole lesson --set 7 --key -o markdown outputs/ > solutions.md"],
     run: print_lesson,

@@ -9,7 +9,7 @@ use porthole::{phrase, text};
 use super::{Command, LARGEST_CLUSTER, PATHS};
 use crate::NOT_KUBECTL;
 use crate::analysis::analyzed;
-use crate::flags::{FULL, MASK, SIZE};
+use crate::flags::{FULL, MASK, MAX_MEMORY, SIZE};
 use crate::mcp::serve;
 use crate::mcp::tools::Tools;
 use crate::options::Options;
@@ -28,7 +28,12 @@ pub const MCP: Command = Command {
         ),
         LARGEST_CLUSTER,
     ],
-    flags: &[FULL, SIZE.with_help(text!("the largest size of a reply (default: 12000)", "每条回复的最大长度（默认：12000）")), MASK],
+    flags: &[
+        FULL,
+        SIZE.with_help(text!("the largest size of a reply (default: 12000)", "每条回复的最大长度（默认：12000）")),
+        MASK,
+        MAX_MEMORY,
+    ],
     tables: &[],
     examples: &["porthole mcp must-gather.tar.gz"],
     run: mcp,

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};
 use crate::analysis::{analyzed, for_format};
-use crate::flags::{COLOR, FORMAT, JSON, MASK};
+use crate::flags::{COLOR, FORMAT, JSON, MASK, MAX_MEMORY};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
 use crate::{FOUND, NOT_KUBECTL};
@@ -39,7 +39,7 @@ pub const REACH: Command = Command {
             IP 地址或 URL，末尾可加 :端口 或 :端口/udp。Service 与工作负载同名时，目标指 Service。路径的写法与 diagnose 相同。"
         ),
     ],
-    flags: &[FORMAT, JSON, MASK, COLOR],
+    flags: &[FORMAT, JSON, MASK, MAX_MEMORY, COLOR],
     tables: &[Table {
         title: EXIT_CODES,
         rows: &[

@@ -10,7 +10,7 @@ use porthole::whatif::ranking::single_points;
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;
 use crate::analysis::{analyzed, for_format};
-use crate::flags::{COLOR, FORMAT, IF, JSON, MASK};
+use crate::flags::{COLOR, FORMAT, IF, JSON, MASK, MAX_MEMORY};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
 
@@ -27,7 +27,7 @@ pub const WHATIF: Command = Command {
         ),
         LARGEST_CLUSTER,
     ],
-    flags: &[IF, FORMAT, JSON, MASK, COLOR],
+    flags: &[IF, FORMAT, JSON, MASK, MAX_MEMORY, COLOR],
     tables: &[Table {
         title: text!("Failures", "故障"),
         rows: &[

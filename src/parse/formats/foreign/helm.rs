@@ -17,9 +17,6 @@ use crate::parse::record::Record;
 use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_formats_foreign_helm::*;
-
 /// The kind listed by such a table, if one starts at the first line ahead.
 pub fn helm_table_kind(look: Lookahead<'_>) -> Option<&str> {
     let (_, kind) = look.text(0).trim().strip_prefix("==> ")?.rsplit_once('/')?;

@@ -4,9 +4,6 @@ use memchr::memmem;
 
 use crate::ingest::window::Lookahead;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_formats_foreign_sign::*;
-
 /// A signature and the program that prints it.
 #[derive(Clone, Copy, Debug)]
 pub struct Sign {

@@ -8,9 +8,6 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::note;
 use crate::parse::record::Level;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_shapes_klog::*;
-
 /// Date, time and the dot before the fraction, without the letter in front.
 const HEAD: &str = "9999 99:99:99.";
 /// Maximum length of the header.

@@ -6,9 +6,6 @@ use crate::parse::log::line::Line;
 use crate::parse::log::shapes::{klog, note};
 use crate::parse::record::Level;
 
-#[doc(hidden)]
-pub use crate::compat::f09e732::parse_log_shapes_leveled::*;
-
 /// How many words may come between the time and the level: a zone, a thread, a process, a logger.
 const MAX_WORDS_BEFORE_LEVEL: usize = 5;
 /// Longer text in brackets belongs to the message.

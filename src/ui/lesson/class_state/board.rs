@@ -178,7 +178,7 @@ fn node_of(id: &PartId) -> Option<&String> {
 
 /// Whether a part is one of `ids`. The lesson names pods, while the diagram may draw their workload or a folded chip.
 fn is_among(part: &Part, ids: &[PartId]) -> bool {
-    let is_area = matches!(part.shape, Shape::Band | Shape::Group | Shape::Section);
+    let is_area = matches!(part.shape, Shape::Band | Shape::Section);
     let holds_pods = !is_area && matches!(part.id, PartId::Pod(_) | PartId::Product(_) | PartId::Group { .. });
     ids.iter().any(|id| match (id, &part.id) {
         (PartId::Product(named), PartId::Component { product, node }) => node.is_empty() && named == product,

@@ -114,9 +114,8 @@ impl Client {
     }
 
     /// Simulates failures.
-    #[allow(clippy::ptr_arg, reason = "the signature is released")]
-    pub async fn course(&self, failures: &Vec<Failure>) -> Result<Course, Fault> {
-        content!(Course, self.call(Request::Course(failures.clone())).await?)
+    pub async fn course(&self, failures: &[Failure]) -> Result<Course, Fault> {
+        content!(Course, self.call(Request::Course(failures.to_vec())).await?)
     }
 
     /// Fetches the steps of the guided lesson.
@@ -176,11 +175,6 @@ impl Client {
     /// Fetches a short summary of an incident that ends with `link`.
     pub async fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Result<String, Fault> {
         content!(Text, self.call_masked(Request::Summary { incident, lang, hide, link: link.to_owned() }).await?)
-    }
-
-    /// Packs the inputs for sharing: all of them for a file (`whole`), or an excerpt for a link.
-    pub async fn share(&self, whole: bool, hide: HideOptions) -> Result<Handover, Fault> {
-        content!(Handover, self.call_masked(Request::Share { whole, hide }).await?)
     }
 
     /// Fetches the number of occurrences of each mask.

@@ -1,16 +1,22 @@
-//! Converts between the types of the engine and the released types.
+//! Turns a candidate into a finding, and a suggestion into a step.
 
 use crate::base::i18n::Phrase;
-use crate::catalogue::entries::entry;
-use crate::diagnose::advise::causes::alternatives;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Suggestion;
+use crate::diagnose::definition::Rule;
 use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Finding, Step};
 use crate::diagnose::read::Input;
 use crate::diagnose::render::title::trim_end;
-use crate::diagnose::wording::{Worded, Wording};
-use crate::diagnose::{rule, rule_with_id};
+use crate::diagnose::wording::Wording;
+use crate::model::cluster::Cluster;
+
+impl Rule {
+    /// The findings of this rule before the other stages change them, for the tests of its advice.
+    pub fn own_findings(&'static self, cluster: &Cluster) -> Vec<Finding> {
+        self.candidates(&Input::read(cluster)).map(|candidate| candidate.finding()).collect()
+    }
+}
 
 impl Candidate {
     /// The finding with its sentences, and with its commands as the rule has written them.
@@ -46,16 +52,6 @@ impl Candidate {
     }
 }
 
-/// For released functions that take a finding.
-impl From<&Finding> for Candidate {
-    fn from(it: &Finding) -> Self {
-        let draft = Self::with_severity(it.severity, it.title.wording()).confidence(it.confidence).about(&it.subject).also(it.also.clone());
-        let draft = draft.why(it.why.wording()).fix(it.fix.wording()).steps(it.next.iter().map(Step::suggestion).collect());
-        let id = rule_with_id(&it.rule).map(|rule| rule.id).or_else(|| Some(entry(&it.rule)?.id));
-        Self { id: id.unwrap_or_default(), ..draft.proof(it.evidence.map(Worded::wording)) }
-    }
-}
-
 impl Suggestion {
     pub(crate) fn step(&self) -> Step {
         self.command.step_at(self.place.clone(), self.purpose.phrase())
@@ -64,18 +60,4 @@ impl Suggestion {
 
 fn steps(suggestions: &[Suggestion]) -> Vec<Step> {
     suggestions.iter().map(Suggestion::step).collect()
-}
-
-/// What the incident with this root says beyond it.
-pub(super) fn story(input: &Input<'_>, root: &Candidate) -> rule::Story {
-    let (story, settle) = story_and_commands(input, root);
-    rule::Story { settle: steps(&settle), ..story }
-}
-
-/// The same with the commands that settle it as values.
-pub(super) fn story_and_commands(input: &Input<'_>, root: &Candidate) -> (rule::Story, Vec<Suggestion>) {
-    let story = root.rule.map(|rule| (rule.story)(input, root)).unwrap_or_default();
-    let lists = [story.hit, story.still_works, story.at_risk, alternatives(input, root, &story.ruled_out)];
-    let [hit, still_works, at_risk, alternatives] = lists.map(|list| list.iter().map(Wording::phrase).collect());
-    (rule::Story { hit, still_works, at_risk, alternatives, settle: Vec::new() }, story.settle)
 }
